@@ -1,9 +1,7 @@
 package minos.systems.driver;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
@@ -11,31 +9,28 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import minos.cluster.Client;
 import minos.history.Op;
+import minos.systems.driver.ServerSession.Answer;
 import minos.time.Time;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A client with a blocking connection. It stays with one server until that refuses an operation or
- * breaks the connection.
+ * A client with a blocking connection, and a thread for each open operation. It stays with one
+ * server until that refuses an operation or breaks the connection.
  */
 final class BlockingClient implements Client {
-  private static final int HOPS_MAX = 3;
+  private static final int REDIRECTS_MAX = 2;
 
   private final List<DriverSettings.Server> servers;
   private final List<String> nodes;
   private final StoreConnection.Opener opener;
   private final Time time;
 
-  /** A platform thread: many database drivers would block all virtual threads before JDK 24. */
-  private final ExecutorService thread;
+  /** Platform threads: many database drivers would block all virtual threads before JDK 24. */
+  private final ExecutorService threads;
 
-  /**
-   * The position of the current server; like {@code connection}, it is used only on the client's
-   * thread.
-   */
+  /** The position of the current server; like the session, it changes only on the event loop. */
   private int current;
 
-  private @Nullable StoreConnection connection;
+  private ServerSession session;
 
   /**
    * @param process decides with which server it begins
@@ -46,9 +41,10 @@ final class BlockingClient implements Client {
     this.nodes = servers.stream().map(DriverSettings.Server::node).toList();
     this.opener = opener;
     this.current = process % servers.size();
+    this.session = new ServerSession(servers.get(current), opener);
     this.time = time;
-    this.thread =
-        Executors.newSingleThreadExecutor(
+    this.threads =
+        Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("client " + process).factory());
   }
 
@@ -60,10 +56,41 @@ final class BlockingClient implements Client {
 
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
-    thread.execute(() -> {
+    continueAt(Client.position(invocation, nodes, current));
+    perform(invocation, REDIRECTS_MAX, done);
+  }
+
+  /**
+   * Performs an operation and follows redirects, which are no retries because the first server did
+   * nothing.
+   */
+  private void perform(Op op, int redirects, Consumer<Completion> done) {
+    ServerSession used = session;
+    offload(
+        used,
+        op,
+        answer -> {
+          Optional<Integer> next = answer.redirect().flatMap(this::serverAt);
+          if (threads.isShutdown()) {
+            done.accept(answer.completion());
+          } else if (next.isPresent() && redirects > 0) {
+            continueAt(next.get());
+            perform(op, redirects - 1, done);
+          } else {
+            if (answer.shouldLeave() && used.equals(session)) {
+              reconnect((current + 1) % servers.size());
+            }
+            done.accept(answer.completion());
+          }
+        });
+  }
+
+  private void offload(ServerSession used, Op op, Consumer<Answer> onLoop) {
+    used.retain();
+    threads.execute(() -> {
       try {
-        Completion completion = perform(invocation);
-        time.after(0, () -> done.accept(completion));
+        Answer answer = used.perform(op);
+        time.after(0, () -> onLoop.accept(answer));
       } catch (RuntimeException e) {
         // On the event loop it ends the run; here it would be lost.
         time.after(
@@ -71,33 +98,10 @@ final class BlockingClient implements Client {
             () -> {
               throw e;
             });
+      } finally {
+        used.release();
       }
     });
-  }
-
-  /**
-   * Performs an operation and follows redirects, which are no retries because the first server did
-   * nothing.
-   */
-  private Completion perform(Op op) {
-    int wanted = Client.position(op, nodes, current);
-    if (wanted != current) {
-      disconnect();
-      current = wanted;
-    }
-    for (int hop = 0; hop < HOPS_MAX; hop++) {
-      try {
-        return performHere(op);
-      } catch (DefiniteFailureException e) {
-        Optional<Integer> next = e.address().flatMap(this::serverAt);
-        if (next.isEmpty()) {
-          return refused(op, e);
-        }
-        disconnect();
-        current = next.get();
-      }
-    }
-    return refused(op, DefiniteFailureException.here("redirected " + HOPS_MAX + " times"));
   }
 
   /**
@@ -119,73 +123,21 @@ final class BlockingClient implements Client {
         .toList();
   }
 
-  private Completion refused(Op op, DefiniteFailureException why) {
-    DriverSettings.Server server = servers.get(current);
-    if (why.mayWorkElsewhere()) {
-      leave();
-    }
-    return ended(Op.Type.FAIL, op, why, server);
-  }
-
-  private Completion performHere(Op op) throws DefiniteFailureException {
-    DriverSettings.Server server = servers.get(current);
-    StoreConnection used;
-    try {
-      used = connection == null ? opener.open(server) : connection;
-      connection = used;
-    } catch (Exception e) {
-      // The operation was not sent.
-      leave();
-      return ended(Op.Type.FAIL, op, e, server);
-    }
-    try {
-      return new Completion(Op.Type.OK, used.perform(op), Map.of("node", server.node()));
-    } catch (DefiniteFailureException | IllegalArgumentException e) {
-      throw e;
-    } catch (Exception e) {
-      leave();
-      return ended(onlyReads(op) ? Op.Type.FAIL : Op.Type.INFO, op, e, server);
+  private void continueAt(int server) {
+    if (server != current) {
+      reconnect(server);
     }
   }
 
-  private static boolean onlyReads(Op op) {
-    return switch (op.f()) {
-      case "read", "get" -> true;
-      case "txn" -> TransactionStep.of(op).stream().allMatch(TransactionStep::reads);
-      default -> false;
-    };
-  }
-
-  private static Completion ended(
-      Op.Type type, Op op, Exception why, DriverSettings.Server server) {
-    String words =
-        why instanceof DefiniteFailureException ? String.valueOf(why.getMessage()) : why.toString();
-    String error = words.lines().findFirst().orElse("");
-    return new Completion(
-        type, op.value(), new TreeMap<>(Map.of("error", error, "node", server.node())));
-  }
-
-  /** Continues with the next server. */
-  private void leave() {
-    disconnect();
-    current = (current + 1) % servers.size();
-  }
-
-  private void disconnect() {
-    StoreConnection old = connection;
-    connection = null;
-    if (old != null) {
-      try {
-        old.close();
-      } catch (Exception e) {
-        // It may be broken already.
-      }
-    }
+  private void reconnect(int server) {
+    threads.execute(session::release);
+    current = server;
+    session = new ServerSession(servers.get(server), opener);
   }
 
   @Override
   public void close() {
-    thread.execute(this::disconnect);
-    thread.shutdown();
+    threads.execute(session::release);
+    threads.shutdown();
   }
 }

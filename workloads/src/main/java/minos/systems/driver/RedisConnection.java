@@ -89,7 +89,7 @@ final class RedisConnection implements StoreConnection {
   @Override
   public @Nullable Object perform(Op op) throws IOException, DefiniteFailureException {
     if (op.f().equals("txn")) {
-      return transaction(op);
+      return alone(() -> transaction(op));
     }
     String object = op.extra().getOrDefault("object", "register").toString();
     String key = object + ":" + OpArguments.key(op);
@@ -97,7 +97,7 @@ final class RedisConnection implements StoreConnection {
       case "register read", "register get" -> value(call(List.of("GET", key)));
       case "register write", "register put" -> change(op, "SET", key, OpArguments.text(op));
       case "register delete" -> change(op, "DEL", key);
-      case "register cas" -> compareAndSet(op, key);
+      case "register cas" -> alone(() -> compareAndSet(op, key));
       case "set add" -> change(op, "SADD", key, OpArguments.text(op));
       case "set read" -> values(call(List.of("SMEMBERS", key)));
       case "counter add" -> change(op, "INCRBY", key, OpArguments.text(op));
@@ -110,6 +110,25 @@ final class RedisConnection implements StoreConnection {
           throw new IllegalArgumentException(
               "the redis client does not support %s on a %s".formatted(op.f(), object));
     };
+  }
+
+  /** Performs commands with MULTI, which would also take in those of other threads. */
+  private @Nullable Object alone(Exchange exchange) throws IOException, DefiniteFailureException {
+    synchronized (stream) {
+      try {
+        return exchange.perform();
+      } catch (IOException | DefiniteFailureException e) {
+        if (!(e instanceof DefiniteFailureException failure) || failure.mayWorkElsewhere()) {
+          // The transaction may still be open, and the server would only queue further commands.
+          stream.close();
+        }
+        throw e;
+      }
+    }
+  }
+
+  private interface Exchange {
+    @Nullable Object perform() throws IOException, DefiniteFailureException;
   }
 
   private @Nullable Object change(Op op, String... command)

@@ -12,11 +12,15 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends commands in the Redis serialization protocol (RESP2) and reads the replies: a {@code
  * String}, a {@code Long}, a {@code List}, an {@link ErrorReply}, or null.
+ *
+ * <p>Thread-safe: a thread sends its commands without waiting for the replies to those of others,
+ * and the threads read their replies in the order in which they have sent.
  */
 final class RespConnection implements AutoCloseable {
   private static final int BYTES_MAX = 1 << 26;
@@ -24,6 +28,9 @@ final class RespConnection implements AutoCloseable {
   private final Socket socket;
   private final InputStream in;
   private final OutputStream out;
+
+  /** Completes when the replies to all commands so far were read, or with false if that failed. */
+  private CompletableFuture<Boolean> allRead = CompletableFuture.completedFuture(true);
 
   /** A reply that reports an error, such as {@code READONLY You can't write against a replica}. */
   record ErrorReply(String message) {
@@ -51,8 +58,33 @@ final class RespConnection implements AutoCloseable {
     }
   }
 
-  /** Sends several commands together, and returns their replies. */
+  /**
+   * Sends several commands together, and returns their replies. No other thread sends anything
+   * while the caller holds the lock of this object.
+   */
   List<@Nullable Object> send(List<List<String>> commands) throws IOException {
+    CompletableFuture<Boolean> ownRead = new CompletableFuture<>();
+    try {
+      if (!enqueue(commands, ownRead).join()) {
+        // The next reply could belong to an earlier command.
+        throw new IOException("an earlier command on the same connection got no reply");
+      }
+      List<@Nullable Object> replies = new ArrayList<>();
+      for (int count = 0; count < commands.size(); count++) {
+        replies.add(reply());
+      }
+      ownRead.complete(true);
+      return replies;
+    } finally {
+      ownRead.complete(false);
+    }
+  }
+
+  /** Writes commands, and returns what completes when their replies are the next ones. */
+  private synchronized CompletableFuture<Boolean> enqueue(
+      List<List<String>> commands, CompletableFuture<Boolean> ownRead) throws IOException {
+    CompletableFuture<Boolean> earlierRead = allRead;
+    allRead = ownRead;
     ByteArrayOutputStream request = new ByteArrayOutputStream();
     for (List<String> words : commands) {
       write(request, "*" + words.size());
@@ -62,11 +94,7 @@ final class RespConnection implements AutoCloseable {
       }
     }
     request.writeTo(out);
-    List<@Nullable Object> replies = new ArrayList<>();
-    for (int count = 0; count < commands.size(); count++) {
-      replies.add(reply());
-    }
-    return replies;
+    return earlierRead;
   }
 
   private static void write(ByteArrayOutputStream request, String line) {

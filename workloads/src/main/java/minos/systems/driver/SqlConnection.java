@@ -79,7 +79,8 @@ final class SqlConnection implements StoreConnection {
   }
 
   @Override
-  public @Nullable Object perform(Op op) throws SQLException, DefiniteFailureException {
+  public synchronized @Nullable Object perform(Op op)
+      throws SQLException, DefiniteFailureException {
     Object result;
     try {
       result = objects.perform(op);

@@ -6,7 +6,8 @@ import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection of one client to one server. Its methods block, and are called on one thread.
+ * The connection of one client to one server. Its methods block. Several threads may perform
+ * operations at the same time.
  *
  * <p>It must never retry: the history would not show the retry, and a correct store would look
  * wrong.

@@ -41,6 +41,11 @@ public enum StoreProtocol {
     return List.of(workloads.split(" ", -1));
   }
 
+  /** Whether the client sends requests on a connection before earlier ones were answered. */
+  public boolean pipelinesRequests() {
+    return this == REDIS;
+  }
+
   /** The name in store descriptions. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);

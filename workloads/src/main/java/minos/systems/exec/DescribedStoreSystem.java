@@ -155,10 +155,9 @@ public final class DescribedStoreSystem implements ProgramSystemUnderTest {
     return store.map(it -> it.isolation().name());
   }
 
-  /** Whether the store has a client program, which gets each operation with an id. */
   @Override
   public boolean pipelinesRequests() {
-    return store.flatMap(StoreDescription::client).isPresent();
+    return store.filter(StoreDescription::pipelinesRequests).isPresent();
   }
 
   /**

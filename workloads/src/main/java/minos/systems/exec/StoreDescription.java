@@ -101,6 +101,11 @@ record StoreDescription(
         .orElse(calls.keySet());
   }
 
+  /** Whether its clients can pipeline; a client program can, since each operation has an id. */
+  boolean pipelinesRequests() {
+    return client.isPresent() || driver.filter(it -> it.protocol().pipelinesRequests()).isPresent();
+  }
+
   /** The workloads whose operations the clients support. */
   List<String> workloads() {
     return driver

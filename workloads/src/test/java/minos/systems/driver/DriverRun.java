@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import minos.check.anomaly.Isolation;
 import minos.cluster.Client;
 import minos.cluster.Client.Completion;
@@ -28,11 +29,22 @@ final class DriverRun implements AutoCloseable {
   }
 
   Completion perform(String object, String f, @Nullable Object value) {
-    Op op = new Op(0, 0, 0, Op.Type.INVOKE, f, 1L, value, Map.of("object", object));
-    List<Completion> completions = new ArrayList<>();
-    client.invoke(op, completions::add);
-    boolean ignored = time.await(Duration.ofSeconds(10), () -> !completions.isEmpty());
-    return completions.getFirst();
+    return together(List.of(op(object, f, value))).getFirst();
+  }
+
+  static Op op(String object, String f, @Nullable Object value) {
+    return new Op(0, 0, 0, Op.Type.INVOKE, f, 1L, value, Map.of("object", object));
+  }
+
+  /** Starts all these operations at once, and returns their completions in the same order. */
+  List<Completion> together(List<Op> ops) {
+    Map<Integer, Completion> completions = new TreeMap<>();
+    for (int each = 0; each < ops.size(); each++) {
+      int position = each;
+      client.invoke(ops.get(position), completion -> completions.put(position, completion));
+    }
+    boolean ignored = time.await(Duration.ofSeconds(10), () -> completions.size() == ops.size());
+    return List.copyOf(completions.values());
   }
 
   /** Such as {@code ok 7} or {@code fail: READONLY}. */

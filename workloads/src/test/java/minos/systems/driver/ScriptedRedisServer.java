@@ -21,7 +21,7 @@ final class ScriptedRedisServer implements AutoCloseable {
   private final List<String> commands = Collections.synchronizedList(new ArrayList<>());
 
   /**
-   * @param replies in the Redis protocol, without the last end of line
+   * @param replies in the Redis protocol, without the last end of line; empty for none yet
    */
   ScriptedRedisServer(String... replies) throws IOException {
     this("master", List.of(replies));
@@ -55,7 +55,9 @@ final class ScriptedRedisServer implements AutoCloseable {
       write(client, "*1\r\n$%d\r\n%s".formatted(role.length(), role));
       for (String reply : replies) {
         commands.add(command(in));
-        write(client, reply);
+        if (!reply.isEmpty()) {
+          write(client, reply);
+        }
       }
       commands.add(command(in));
     } catch (IOException e) {

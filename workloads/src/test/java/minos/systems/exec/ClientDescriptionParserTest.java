@@ -1,6 +1,7 @@
 package minos.systems.exec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -48,6 +49,12 @@ class ClientDescriptionParserTest {
         read("client: {etcd: 'http://{address}:{client}'}\noperations: [read, add]");
 
     assertEquals(List.of("set"), store.workloads());
+  }
+
+  @Test
+  void pipelines_requests_only_for_Redis() throws Exception {
+    assertTrue(read("client: {redis: '{address}:{client}'}").pipelinesRequests());
+    assertFalse(read("client: {etcd: 'http://{address}:{client}'}").pipelinesRequests());
   }
 
   @Test
