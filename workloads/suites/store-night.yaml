@@ -30,6 +30,10 @@ matrix:
     set: reads-after-write=4
     faults: [none, "partition,kill,pause"]
     seed: 3001..3100
+  - workload: [register, list-append, queue]
+    set: surge=10
+    faults: ["kill,pause", "partition,kill"]
+    seed: 4001..4100
   - faults: ["kill,pause", "partition,kill"]
     fault-schedule: [rotation, bursts]
     rate: 400

@@ -30,6 +30,16 @@ public interface Generator {
   }
 
   /**
+   * Returns the generator that continues during a surge of the load around a fault, when operations
+   * come faster and concern few objects; usually this one.
+   *
+   * @param factor how many times as high the rate is; 1 ends the surge
+   */
+  default Generator surge(int factor) {
+    return this;
+  }
+
+  /**
    * The state of the run that a generator may depend on.
    *
    * @param nanos since the run began

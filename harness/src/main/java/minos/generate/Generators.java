@@ -127,7 +127,7 @@ public final class Generators {
    * one, which would cause a burst.
    */
   public static Generator stagger(Seed seed, long meanNanos, Generator generator) {
-    return new Staggered(seed, meanNanos, OptionalLong.empty(), generator);
+    return new Staggered(seed, meanNanos, 1, OptionalLong.empty(), generator);
   }
 
   private static Next wrap(Next next, UnaryOperator<Generator> wrapper) {
@@ -220,7 +220,12 @@ public final class Generators {
     }
   }
 
-  private record Staggered(Seed seed, long meanNanos, OptionalLong at, Generator generator)
+  /**
+   * @param factor of the current surge; 1 without one
+   * @param at when the next operation is due; empty for at once
+   */
+  private record Staggered(
+      Seed seed, long meanNanos, int factor, OptionalLong at, Generator generator)
       implements Generator {
     @Override
     public Next next(Context context) {
@@ -232,9 +237,11 @@ public final class Generators {
         case Next.Invoke(Invocation invocation, Generator rest) ->
             new Next.Invoke(
                 invocation,
-                new Staggered(seed.next(), meanNanos, OptionalLong.of(after(due, context)), rest));
+                new Staggered(
+                    seed.next(), meanNanos, factor, OptionalLong.of(after(due, context)), rest));
         case Next.Wait(long until, Generator rest) ->
-            new Next.Wait(until, new Staggered(seed, meanNanos, OptionalLong.of(due), rest));
+            new Next.Wait(
+                until, new Staggered(seed, meanNanos, factor, OptionalLong.of(due), rest));
         case Next.Done done -> done;
       };
     }
@@ -249,8 +256,16 @@ public final class Generators {
       return generator.after(succeeded);
     }
 
+    /** A surge does not wait for the next operation of the usual rate, which may come after it. */
+    @Override
+    public Generator surge(int next) {
+      OptionalLong due = next > factor ? OptionalLong.empty() : at;
+      return new Staggered(seed, meanNanos, next, due, generator.surge(next));
+    }
+
     private long after(long due, Context context) {
-      return Math.max(due, context.nanos() - CATCH_UP_NANOS) + seed.between(0, 2 * meanNanos);
+      return Math.max(due, context.nanos() - CATCH_UP_NANOS)
+          + seed.between(0, 2 * meanNanos) / factor;
     }
   }
 }

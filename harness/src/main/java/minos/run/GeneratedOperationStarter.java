@@ -64,15 +64,28 @@ final class GeneratedOperationStarter implements OperationStarter {
   }
 
   @Override
+  public void surge(int factor) {
+    if (!todo.isEmpty()) {
+      todo.addFirst(todo.remove().surge(factor));
+      stopWaiting();
+      pump();
+    }
+  }
+
+  @Override
   public Generator stop() {
     Generator last =
         Generators.sequence(todo.stream().map(Generator::last).toArray(Generator[]::new));
     todo.clear();
+    stopWaiting();
+    return last;
+  }
+
+  private void stopWaiting() {
     if (timer != null) {
       timer.cancel();
       timer = null;
     }
-    return last;
   }
 
   @Override

@@ -24,6 +24,7 @@ final class NemesisProcess {
   private final Nemesis nemesis;
   private final Time time;
   private final HistoryRecorder recorder;
+  private final LoadSurges surges;
   private final long callLimitNanos;
   private FaultSchedule schedule;
   private Time.@Nullable Timer timer;
@@ -39,11 +40,13 @@ final class NemesisProcess {
       FaultSchedule schedule,
       Time time,
       HistoryRecorder recorder,
+      LoadSurges surges,
       RunTimeouts limits) {
     this.nemesis = nemesis;
     this.schedule = schedule;
     this.time = time;
     this.recorder = recorder;
+    this.surges = surges;
     this.callLimitNanos = limits.faultCall().toNanos();
   }
 
@@ -70,6 +73,7 @@ final class NemesisProcess {
       }
       case Next.Wait(long until, FaultSchedule rest) -> {
         schedule = rest;
+        surges.expectChangeIn(until - now);
         timer = time.after(Math.max(1, until - now), this::advance);
       }
       case Next.Done done -> stopped = true;
@@ -136,6 +140,7 @@ final class NemesisProcess {
 
   private void call(FaultAction action, Runnable then) {
     Invocation asked = action.operation();
+    surges.changeBegan();
     recorder.nemesis(asked, new Completion(Op.Type.INFO, asked.value(), asked.extra()));
     long limitNanos = callLimitNanos * nemesis.turns(action);
     Call call = new Call(asked, limitNanos, then);
@@ -173,6 +178,7 @@ final class NemesisProcess {
       }
       recorder.nemesis(asked, completion);
       underWay.remove(this);
+      surges.changeCompleted();
       then.run();
     }
   }

@@ -55,6 +55,11 @@ record NodeSwitches(Seed seed, int reads, List<String> nodes, Generator operatio
     return new AtEachNode(nodes, List.of(), operations.last());
   }
 
+  @Override
+  public Generator surge(int factor) {
+    return new NodeSwitches(seed, reads, nodes, operations.surge(factor));
+  }
+
   /** Repeats each read of a generator at every node. */
   static Generator atEachNode(List<String> nodes, Generator reads) {
     return new AtEachNode(nodes, List.of(), reads);

@@ -7,6 +7,13 @@ interface OperationStarter {
   void start();
 
   /**
+   * Begins or ends a surge of the load, unless the operations have fixed times.
+   *
+   * @param factor as in {@link Generator#surge}
+   */
+  default void surge(int factor) {}
+
+  /**
    * Starts no more operations.
    *
    * @return final reads in addition to those of the workload

@@ -34,6 +34,7 @@ import minos.run.PartSeeds.Part;
  * @param faultScript source of the schedule; empty if it is random
  * @param concurrency number of processes
  * @param pipeline number of processes that share a connection; 1 for none
+ * @param surge how many times as high the rate is around faults; 1 for a steady load
  * @param time duration of the load
  * @param seed for the targets of faults
  */
@@ -47,6 +48,7 @@ public record RunPlan(
     Optional<FaultScript> faultScript,
     int concurrency,
     int pipeline,
+    int surge,
     Duration time,
     Seed seed,
     RunTimeouts limits) {
@@ -71,6 +73,7 @@ public record RunPlan(
         faults,
         Optional.empty(),
         concurrency,
+        1,
         1,
         time,
         seed,
@@ -109,6 +112,7 @@ public record RunPlan(
         test.faults().script(),
         test.clients().concurrency(),
         test.clients().settings().pipeline(),
+        test.clients().settings().surge(),
         test.time(),
         faults.child("nemesis"),
         test.faults().recovery().map(RunTimeouts.DEFAULT::promising).orElse(RunTimeouts.DEFAULT));

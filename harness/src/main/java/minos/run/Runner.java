@@ -88,7 +88,8 @@ public final class Runner {
                     plan.load(), processes, time, recorder, (asked, said) -> {}));
     this.clocks = new ClockOffsetRecorder(cluster, time, nemesis, recorder);
     this.leaders = new LeaderRecorder(cluster, time, recorder);
-    this.faults = new NemesisProcess(nemesis, plan.faults(), time, recorder, plan.limits());
+    LoadSurges surges = new LoadSurges(load, plan.surge(), time);
+    this.faults = new NemesisProcess(nemesis, plan.faults(), time, recorder, surges, plan.limits());
   }
 
   /**

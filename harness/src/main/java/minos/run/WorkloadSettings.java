@@ -36,6 +36,9 @@ public record WorkloadSettings(Map<String, String> values) {
   /** The name of the setting for the number of clients that share a connection. */
   public static final String PIPELINE = "pipeline";
 
+  /** The name of the setting for how much higher the rate is around faults. */
+  public static final String SURGE = "surge";
+
   private static final String LEADER = "leader";
   private static final String ALL = "all";
 
@@ -118,6 +121,15 @@ public record WorkloadSettings(Map<String, String> values) {
     return count(PIPELINE, 1);
   }
 
+  /**
+   * How many times as high the rate is while a fault begins or ends; 1 for a steady load.
+   *
+   * @throws IllegalArgumentException with one clear line if it is no number of at least 1
+   */
+  public int surge() {
+    return count(SURGE, 1);
+  }
+
   /** A copy in which clients read from all servers. */
   public WorkloadSettings readingFromAll() {
     return with(READ_FROM, ALL);
@@ -128,10 +140,15 @@ public record WorkloadSettings(Map<String, String> values) {
     return with(READS_PER_NODE, Integer.toString(reads));
   }
 
+  /** A copy with further settings, which replace those of the same name. */
+  public WorkloadSettings and(WorkloadSettings others) {
+    Map<String, String> all = new TreeMap<>(values);
+    all.putAll(others.values);
+    return new WorkloadSettings(all);
+  }
+
   private WorkloadSettings with(String name, String value) {
-    Map<String, String> more = new TreeMap<>(values);
-    more.put(name, value);
-    return new WorkloadSettings(more);
+    return and(new WorkloadSettings(Map.of(name, value)));
   }
 
   /** The settings in the form that users write: {@code a=1,b=2}. */

@@ -66,6 +66,26 @@ class NodeSwitchesTest {
   }
 
   @Test
+  void take_part_in_a_surge() {
+    Generator writesInSurges =
+        new Generator() {
+          @Override
+          public Next next(Context context) {
+            return new Next.Done();
+          }
+
+          @Override
+          public Generator surge(int factor) {
+            return Generators.once(WRITE);
+          }
+        };
+
+    Generator surging = new NodeSwitches(new Seed(1), 5, NODES, writesInSurges).surge(10);
+
+    assertEquals(List.of(WRITE), operations(2, surging));
+  }
+
+  @Test
   void read_every_object_at_each_node_in_the_end() {
     List<Invocation> reads =
         operations(9, NodeSwitches.atEachNode(NODES, Generators.each(List.of(READ, WRITE))));

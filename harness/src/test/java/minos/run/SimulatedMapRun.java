@@ -38,6 +38,7 @@ final class SimulatedMapRun {
   Optional<FaultScript> faultScript = Optional.empty();
   long seed = 1;
   double rate = 100;
+  int surge = 1;
   RunTimeouts limits = RunTimeouts.DEFAULT;
   Generator load = readsAndWrites(new Seed(7));
   Generator finalReads = Generators.each(reads());
@@ -70,6 +71,7 @@ final class SimulatedMapRun {
         faultScript,
         CONCURRENCY,
         1,
+        surge,
         length,
         root.child("nemesis"),
         limits);

@@ -127,6 +127,11 @@ public final class MixedWorkload implements Workload {
     public Generator last() {
       return Generators.sequence(parts.stream().map(Generator::last).toArray(Generator[]::new));
     }
+
+    @Override
+    public Generator surge(int factor) {
+      return new AnyOf(seed, concurrency, parts.stream().map(part -> part.surge(factor)).toList());
+    }
   }
 
   /** Gives the objects of one kind numbers that no other kind uses. */
@@ -153,6 +158,11 @@ public final class MixedWorkload implements Workload {
     @Override
     public Generator last() {
       return new Renumbered(kind, generator.last());
+    }
+
+    @Override
+    public Generator surge(int factor) {
+      return new Renumbered(kind, generator.surge(factor));
     }
 
     private Invocation renumbered(Invocation invocation) {

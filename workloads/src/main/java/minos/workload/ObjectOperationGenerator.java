@@ -20,9 +20,11 @@ import minos.run.Workload;
  *     by this much
  * @param fresh the next unused value
  * @param objects objects in use, with their changes so far
+ * @param isSurging whether all operations concern the first object
  */
 record ObjectOperationGenerator(
-    Kind kind, Seed seed, int concurrency, long fresh, List<Asked> objects) implements Generator {
+    Kind kind, Seed seed, int concurrency, long fresh, List<Asked> objects, boolean isSurging)
+    implements Generator {
   /** After this many changes, a growing object is read half as often as a new one. */
   private static final double HALF_AS_OFTEN = 50;
 
@@ -66,7 +68,8 @@ record ObjectOperationGenerator(
         new Seed(options.seed()),
         options.concurrency(),
         1,
-        LongStream.range(0, options.keys()).mapToObj(Asked::nothing).toList());
+        LongStream.range(0, options.keys()).mapToObj(Asked::nothing).toList(),
+        false);
   }
 
   /**
@@ -84,8 +87,13 @@ record ObjectOperationGenerator(
 
   @Override
   public Next next(Context context) {
-    int place = seed.child("key").below(objects.size());
+    int place = isSurging ? 0 : seed.child("key").below(objects.size());
     return reads(context, objects.get(place).changes) ? read(place) : change(place);
+  }
+
+  @Override
+  public Generator surge(int factor) {
+    return new ObjectOperationGenerator(kind, seed, concurrency, fresh, objects, factor > 1);
   }
 
   /** Creates reads of the objects that are in use at the end, and of those that they replaced. */
@@ -120,7 +128,7 @@ record ObjectOperationGenerator(
   private Next read(int place) {
     return new Next.Invoke(
         kind.read(objects.get(place).key),
-        new ObjectOperationGenerator(kind, seed.next(), concurrency, fresh, objects));
+        new ObjectOperationGenerator(kind, seed.next(), concurrency, fresh, objects, isSurging));
   }
 
   private Next change(int place) {
@@ -134,6 +142,6 @@ record ObjectOperationGenerator(
             : new Asked(before.key, before.changes + 1, fresh));
     return new Next.Invoke(
         kind.change(before.key, fresh, before.latest, seed),
-        new ObjectOperationGenerator(kind, seed.next(), concurrency, fresh + 1, after));
+        new ObjectOperationGenerator(kind, seed.next(), concurrency, fresh + 1, after, isSurging));
   }
 }

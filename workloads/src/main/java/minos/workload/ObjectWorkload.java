@@ -8,6 +8,10 @@ import minos.run.WorkloadSettings;
 
 /** A workload on a few objects of one kind: see {@link ObjectOperationGenerator}. */
 interface ObjectWorkload extends Workload {
+  String SURGE_SUMMARY =
+      "how many times as high the rate is while a fault begins or ends; all clients then use the"
+          + " same object (default: 1, a steady load)";
+
   ObjectOperationGenerator.Kind kind();
 
   @Override
@@ -24,7 +28,10 @@ interface ObjectWorkload extends Workload {
             + " requests; otherwise clients leave a node only after an error)",
         WorkloadSettings.PIPELINE,
         "number of clients that share a connection, without waiting for the responses to each"
-            + " other's requests; for raft-kv and client programs (default: each has its own)");
+            + " other's requests; for raft-kv, Redis and client programs (default: each has its"
+            + " own)",
+        WorkloadSettings.SURGE,
+        SURGE_SUMMARY);
   }
 
   @Override
@@ -33,6 +40,7 @@ interface ObjectWorkload extends Workload {
     boolean unusedChoice = options.settings().readsFromAll(); // rejects other values
     OptionalInt unusedReads = options.settings().readsPerNode();
     int unusedClients = options.settings().pipeline();
+    int unusedFactor = options.settings().surge();
     int reads = options.settings().count(ReadsAfterWrites.SETTING, 0);
     return reads == 0 ? operations : new ReadsAfterWrites(kind(), reads, operations);
   }

@@ -12,6 +12,7 @@ import minos.generate.Generators;
 import minos.generate.Seed;
 import minos.model.FifoQueue;
 import minos.run.Workload;
+import minos.run.WorkloadSettings;
 
 /**
  * Clients enqueue to and dequeue from a few FIFO queues; finds lost, duplicate and reordered
@@ -46,17 +47,14 @@ public final class QueueWorkload implements Workload {
   }
 
   @Override
+  public Map<String, String> settings() {
+    return Map.of(WorkloadSettings.SURGE, ObjectWorkload.SURGE_SUMMARY);
+  }
+
+  @Override
   public Generator generator(Options options) {
-    return Generators.draw(
-        new Seed(options.seed()),
-        (number, seed) -> {
-          long key = seed.child("key").below(options.keys());
-          boolean filling = number / PHASE % 2 == 0;
-          double share = filling ? ENQUEUES_WHILE_FILLING : ENQUEUES_WHILE_DRAINING;
-          return seed.child("enqueue").uniform() < share
-              ? new Invocation("enqueue", key, number + 1, QUEUE)
-              : dequeue(key);
-        });
+    int unusedFactor = options.settings().surge(); // rejects other values
+    return new Operations(new Seed(options.seed()), options.keys(), 0, false);
   }
 
   @Override
@@ -76,5 +74,29 @@ public final class QueueWorkload implements Workload {
 
   private static Invocation dequeue(long key) {
     return new Invocation("dequeue", key, null, QUEUE);
+  }
+
+  /**
+   * @param number of earlier operations
+   * @param isSurging whether all operations concern the first queue
+   */
+  private record Operations(Seed seed, int keys, long number, boolean isSurging)
+      implements Generator {
+    @Override
+    public Next next(Context context) {
+      long key = isSurging ? 0 : seed.child("key").below(keys);
+      boolean filling = number / PHASE % 2 == 0;
+      double share = filling ? ENQUEUES_WHILE_FILLING : ENQUEUES_WHILE_DRAINING;
+      return new Next.Invoke(
+          seed.child("enqueue").uniform() < share
+              ? new Invocation("enqueue", key, number + 1, QUEUE)
+              : dequeue(key),
+          new Operations(seed.next(), keys, number + 1, isSurging));
+    }
+
+    @Override
+    public Generator surge(int factor) {
+      return new Operations(seed, keys, number, factor > 1);
+    }
   }
 }

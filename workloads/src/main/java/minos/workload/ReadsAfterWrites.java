@@ -40,4 +40,9 @@ record ReadsAfterWrites(ObjectOperationGenerator.Kind kind, int reads, Generator
   public Generator last() {
     return operations.last();
   }
+
+  @Override
+  public Generator surge(int factor) {
+    return new ReadsAfterWrites(kind, reads, operations.surge(factor));
+  }
 }

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import minos.cluster.Deployment;
 import minos.cluster.World;
 import minos.fault.FaultTiming;
+import minos.generate.Generator;
 import minos.history.Op;
 import minos.run.ClientPlan;
 import minos.run.FaultPlan;
@@ -63,6 +64,24 @@ class MixedWorkloadTest {
     long more = reads(run(Map.of("reads-after-write", "2")));
 
     assertTrue(more > usual + usual / 2, usual + " and " + more + " reads");
+  }
+
+  @Test
+  void uses_one_object_of_each_kind_during_a_surge_and_all_of_them_afterwards() {
+    WorkloadSettings settings = new WorkloadSettings(Map.of("reads-after-write", "2"));
+    Generator surging =
+        new MixedWorkload()
+            .generator(new ClientPlan("mixed", 10, 100, 12).with(settings).options(1))
+            .surge(10);
+
+    assertEquals(Set.of(0L, 1L, 2L, 3L), keys(surging));
+    assertEquals(12, keys(surging.surge(1)).size());
+  }
+
+  private static Set<Object> keys(Generator generator) {
+    return GeneratedOps.first(500, 1, generator).stream()
+        .map(Generator.Invocation::key)
+        .collect(Collectors.toSet());
   }
 
   private static long reads(List<Op> history) {

@@ -120,6 +120,7 @@ public record ProgramRun(Verdict verdict, RunResult result) {
         plan.faultScript(),
         plan.concurrency(),
         plan.pipeline(),
+        plan.surge(),
         plan.time(),
         plan.seed(),
         limits);
