@@ -184,6 +184,9 @@ final class HuntCommand implements Callable<Integer> {
         threads == null || threads >= 1, "--threads " + threads + ": must be at least 1");
     int together = threads == null ? Runtime.getRuntime().availableProcessors() : threads;
     Test pattern = pattern(choice.timing());
+    for (Workload workload : chosen.values()) {
+      SettingsValidator.validate(pattern.clients(), workload);
+    }
     HuntPrinter text = new HuntPrinter(console, earlier, tested, pattern);
     Hunt hunt =
         new Hunt(
@@ -211,10 +214,11 @@ final class HuntCommand implements Callable<Integer> {
     return new Test(
         new Deployment(system, World.SIM, nodes, List.of(), ""),
         new ClientPlan(
-            "",
-            Integer.parseInt(RunOptionDefaults.CONCURRENCY),
-            rate,
-            Integer.parseInt(RunOptionDefaults.KEYS)),
+                "",
+                Integer.parseInt(RunOptionDefaults.CONCURRENCY),
+                rate,
+                Integer.parseInt(RunOptionDefaults.KEYS))
+            .with(choice.settings()),
         new FaultPlan(List.of(), Optional.empty(), timing),
         time,
         seed,

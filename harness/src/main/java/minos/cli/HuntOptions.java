@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import minos.cluster.SystemUnderTest;
 import minos.fault.FaultSupport;
@@ -22,6 +23,7 @@ import minos.hunt.TrialConditions;
 import minos.results.RunOptionDefaults;
 import minos.run.FaultPlan;
 import minos.run.Workload;
+import minos.run.WorkloadSettings;
 import minos.text.ClosestMatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -52,6 +54,13 @@ final class HuntOptions {
               + MIXED
               + ", which has several kinds of objects).")
   private List<String> workloads = new ArrayList<>();
+
+  @Option(
+      names = "--set",
+      paramLabel = "NAME=VALUE",
+      split = ",",
+      description = "Setting of the workload in all runs, as in run, such as surge=10.")
+  private Map<String, String> settings = new TreeMap<>();
 
   @Option(
       names = "--faults",
@@ -110,6 +119,13 @@ final class HuntOptions {
       chosen.put(name, catalogue.workload(name));
     }
     return chosen;
+  }
+
+  WorkloadSettings settings() throws BadArguments {
+    BadArguments.unless(
+        !settings.containsKey(WorkloadSettings.AVAILABILITY),
+        "--set availability: no detector of a hunt counts failed operations; drop this setting");
+    return new WorkloadSettings(settings);
   }
 
   /**

@@ -44,7 +44,9 @@ final class HuntPrinter {
           "rate",
           RunOptionDefaults.RATE,
           "time",
-          RunOptionDefaults.TIME);
+          RunOptionDefaults.TIME,
+          "set",
+          "");
 
   private final Console console;
   private final Map<String, HuntResultJson.Earlier> earlier;

@@ -8,15 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import minos.check.Checker;
 import minos.check.anomaly.Isolation;
 import minos.cluster.Deployment;
 import minos.cluster.Latency;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
-import minos.generate.Generator;
 import minos.process.CommandSplitter;
 import minos.results.RunOptionDefaults;
 import minos.run.ClientPlan;
@@ -214,29 +210,9 @@ public final class TestOptions {
 
   /** Rejects settings that the workload does not have. */
   public void validateSettings(Workload chosen) throws BadArguments {
-    for (String name : settings.keySet()) {
-      BadArguments.unless(
-          name.equals(WorkloadSettings.AVAILABILITY) || chosen.settings().containsKey(name),
-          "--set %s: workload %s has only the settings %s"
-              .formatted(
-                  name,
-                  chosen.name(),
-                  Stream.concat(
-                          Stream.of(WorkloadSettings.AVAILABILITY),
-                          chosen.settings().keySet().stream().sorted())
-                      .collect(Collectors.joining(", "))));
-    }
-    Workload.Options options =
-        new ClientPlan(chosen.name(), concurrency, rate, keys)
-            .with(new WorkloadSettings(settings))
-            .options(1);
-    try {
-      Optional<Double> unusedShare = options.settings().availability();
-      Generator unusedLoad = chosen.generator(options);
-      Checker unusedChecker = chosen.checker(options);
-    } catch (IllegalArgumentException e) {
-      throw new BadArguments("--set: " + e.getMessage());
-    }
+    SettingsValidator.validate(
+        new ClientPlan(chosen.name(), concurrency, rate, keys).with(new WorkloadSettings(settings)),
+        chosen);
   }
 
   /** Adds the settings that the system has by default, if the workload has them. */

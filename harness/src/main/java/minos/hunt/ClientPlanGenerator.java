@@ -3,6 +3,7 @@ package minos.hunt;
 import java.util.List;
 import minos.generate.Seed;
 import minos.run.ClientPlan;
+import minos.run.WorkloadSettings;
 
 /**
  * Generates clients that see a change of the leader: in half of the tests they read from all
@@ -18,15 +19,17 @@ final class ClientPlanGenerator {
    * @param choosesServers whether clients of the workload can read from all servers
    */
   static ClientPlan draw(ClientPlan pattern, boolean choosesServers, Seed seed) {
+    WorkloadSettings chosen = pattern.settings();
     ClientPlan clients =
         new ClientPlan(
                 pattern.workload(),
                 seed.child("concurrency").pick(List.of(5, 10, 20)),
                 seed.child("rate").pick(List.of(50, 100, 200)),
                 seed.child("keys").pick(List.of(1, 3, 5)))
-            .with(pattern.settings());
+            .with(chosen);
     return choosesServers && seed.child("any server").flip()
-        ? clients.with(clients.settings().readingFromAll().withReadsPerNode(READS_PER_NODE))
+        ? clients.with(
+            WorkloadSettings.NONE.readingFromAll().withReadsPerNode(READS_PER_NODE).and(chosen))
         : clients;
   }
 }

@@ -141,10 +141,11 @@ final class SwarmTestGenerator {
     return new Test(
         pattern.deployment().withNodes(nodes).inSwarm(true),
         new ClientPlan(
-            pattern.clients().workload(),
-            seed.child("concurrency").pick(List.of(2, 5, 10, 20)),
-            seed.child("rate").pick(List.of(30, 100, 200)),
-            seed.child("keys").pick(List.of(1, 3, 5))),
+                pattern.clients().workload(),
+                seed.child("concurrency").pick(List.of(2, 5, 10, 20)),
+                seed.child("rate").pick(List.of(30, 100, 200)),
+                seed.child("keys").pick(List.of(1, 3, 5)))
+            .with(pattern.clients().settings()),
         new FaultPlan(
             faults,
             Optional.empty(),

@@ -34,6 +34,14 @@ class HuntReproductionTest {
         reproduction("hunt --flaw CL01 --judge invariant --seed 37 --catches 1 --runs 1"));
   }
 
+  @Test
+  void has_the_settings_of_the_workload() {
+    String command =
+        reproduction("hunt --flaw CL01 --judge invariant --set surge=3 --catches 1 --runs 9");
+
+    assertTrue(command.contains(" --set surge=3 --seed "), command);
+  }
+
   private static String reproduction(String hunt) {
     String text = minos(hunt);
     return text.lines()
