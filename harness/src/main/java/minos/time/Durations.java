@@ -73,10 +73,10 @@ public final class Durations {
     if (nanos < 1_000) {
       return nanos + " ns";
     }
-    if (nanos < 1_000_000) {
+    if (nanos < 999_500) { // from here on it would be rounded to 1000 µs
       return threeDigits(nanos, 1_000) + " µs";
     }
-    if (nanos < 1_000_000_000) {
+    if (nanos < 999_500_000) {
       return threeDigits(nanos, 1_000_000) + " ms";
     }
     return threeDigits(nanos, 1_000_000_000) + " s";
