@@ -23,6 +23,8 @@ final class SettingsValidator {
     Workload.Options options = clients.options(1);
     try {
       Optional<Double> unusedShare = options.settings().availability();
+      int unusedClients = options.settings().pipeline();
+      int unusedFactor = options.settings().surge();
       Generator unusedLoad = chosen.generator(options);
       Checker unusedChecker = chosen.checker(options);
     } catch (IllegalArgumentException e) {

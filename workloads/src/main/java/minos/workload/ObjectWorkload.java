@@ -8,10 +8,6 @@ import minos.run.WorkloadSettings;
 
 /** A workload on a few objects of one kind: see {@link ObjectOperationGenerator}. */
 interface ObjectWorkload extends Workload {
-  String SURGE_SUMMARY =
-      "how many times as high the rate is while a fault begins or ends; all clients then use the"
-          + " same object (default: 1, a steady load)";
-
   ObjectOperationGenerator.Kind kind();
 
   @Override
@@ -27,11 +23,9 @@ interface ObjectWorkload extends Workload {
             + " end, each object is read at every node (default: 10 if a store description has the"
             + " requests; otherwise clients leave a node only after an error)",
         WorkloadSettings.PIPELINE,
-        "number of clients that share a connection, without waiting for the responses to each"
-            + " other's requests; for raft-kv, Redis and client programs (default: each has its"
-            + " own)",
+        SharedSettings.PIPELINE_MEANING,
         WorkloadSettings.SURGE,
-        SURGE_SUMMARY);
+        SharedSettings.SURGE_MEANING);
   }
 
   @Override
@@ -39,8 +33,6 @@ interface ObjectWorkload extends Workload {
     Generator operations = ObjectOperationGenerator.of(options, kind());
     boolean unusedChoice = options.settings().readsFromAll(); // rejects other values
     OptionalInt unusedReads = options.settings().readsPerNode();
-    int unusedClients = options.settings().pipeline();
-    int unusedFactor = options.settings().surge();
     int reads = options.settings().count(ReadsAfterWrites.SETTING, 0);
     return reads == 0 ? operations : new ReadsAfterWrites(kind(), reads, operations);
   }

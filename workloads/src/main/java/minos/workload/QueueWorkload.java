@@ -48,12 +48,15 @@ public final class QueueWorkload implements Workload {
 
   @Override
   public Map<String, String> settings() {
-    return Map.of(WorkloadSettings.SURGE, ObjectWorkload.SURGE_SUMMARY);
+    return Map.of(
+        WorkloadSettings.PIPELINE,
+        SharedSettings.PIPELINE_MEANING,
+        WorkloadSettings.SURGE,
+        SharedSettings.SURGE_MEANING);
   }
 
   @Override
   public Generator generator(Options options) {
-    int unusedFactor = options.settings().surge(); // rejects other values
     return new Operations(new Seed(options.seed()), options.keys(), 0, false);
   }
 

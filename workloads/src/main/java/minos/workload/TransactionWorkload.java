@@ -6,6 +6,7 @@ import minos.check.anomaly.Isolation;
 import minos.check.anomaly.IsolationChecker;
 import minos.generate.Generator;
 import minos.run.Workload;
+import minos.run.WorkloadSettings;
 import minos.text.ClosestMatch;
 
 /** A workload of transactions, checked for an isolation level. */
@@ -24,7 +25,9 @@ interface TransactionWorkload extends Workload {
         TransactionGenerator.STEPS,
         "greatest number of steps in a transaction (default: 4)",
         TransactionGenerator.WRITES,
-        TransactionGenerator.WRITES_MEANING);
+        TransactionGenerator.WRITES_MEANING,
+        WorkloadSettings.PIPELINE,
+        SharedSettings.PIPELINE_MEANING);
   }
 
   @Override

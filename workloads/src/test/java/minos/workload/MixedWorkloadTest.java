@@ -78,6 +78,14 @@ class MixedWorkloadTest {
     assertEquals(12, keys(surging.surge(1)).size());
   }
 
+  @Test
+  void has_more_operations_around_faults_if_asked_to() throws Exception {
+    long steady = reads(run(Map.of(), List.of("partition")));
+    long surging = reads(run(Map.of("surge", "10"), List.of("partition")));
+
+    assertTrue(surging > steady + 50, steady + " and " + surging + " reads");
+  }
+
   private static Set<Object> keys(Generator generator) {
     return GeneratedOps.first(500, 1, generator).stream()
         .map(Generator.Invocation::key)
@@ -100,11 +108,15 @@ class MixedWorkloadTest {
   }
 
   private static List<Op> run(Map<String, String> settings) throws Exception {
+    return run(settings, List.of());
+  }
+
+  private static List<Op> run(Map<String, String> settings, List<String> faults) throws Exception {
     return SimulatedRun.of(
             new minos.run.Test(
                 new Deployment("raft-kv", World.SIM, 5, List.of(), ""),
                 new ClientPlan("mixed", 10, 100, 4).with(new WorkloadSettings(settings)),
-                new FaultPlan(List.of(), Optional.empty(), FaultTiming.DEFAULT),
+                new FaultPlan(faults, Optional.empty(), FaultTiming.DEFAULT),
                 LOAD,
                 1),
             new MixedWorkload(),
