@@ -205,7 +205,7 @@ final class HuntCommand implements Callable<Integer> {
     onInterrupt(hunt);
     long begun = clock.nanos();
     List<FlawResult> rows = hunt.run(together, text::print);
-    text.printSummary(rows, clock.nanos() - begun);
+    text.printSummary(rows, choice.leftOut(tested), clock.nanos() - begun);
     write(rows);
     return exitCode(rows);
   }

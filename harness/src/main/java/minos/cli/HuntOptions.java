@@ -147,8 +147,15 @@ final class HuntOptions {
         : flaws.stream().distinct().toList();
   }
 
+  /** The flaws that a hunt for all of them leaves out; empty if the user chose the flaws. */
+  List<String> leftOut(SystemUnderTest tested) {
+    return tested.flaws().keySet().stream()
+        .filter(flaw -> flaws.isEmpty() && isShownByTestOnly(tested, flaw))
+        .toList();
+  }
+
   /** Whether only a unit test can show a flaw; it is hunted only on request. */
-  static boolean isShownByTestOnly(SystemUnderTest tested, String flaw) {
+  private static boolean isShownByTestOnly(SystemUnderTest tested, String flaw) {
     return tested.sights().getOrDefault(flaw, Set.of()).contains(SystemUnderTest.SCENE);
   }
 

@@ -172,7 +172,10 @@ final class HuntPrinter {
         : Optional.empty();
   }
 
-  void printSummary(List<FlawResult> rows, long nanos) {
+  /**
+   * @param leftOut flaws that were not hunted, since no run can show them
+   */
+  void printSummary(List<FlawResult> rows, List<String> leftOut, long nanos) {
     long trials = rows.stream().mapToLong(FlawResult::trials).sum();
     List<FlawResult> flaws = rows.stream().filter(row -> !row.flaw().equals(Hunt.NONE)).toList();
     List<FlawResult> missed = flaws.stream().filter(row -> row.caught() == 0).toList();
@@ -188,10 +191,9 @@ final class HuntPrinter {
       console.say("flaws without a run were not tested: allow more --budget, or hunt fewer flaws");
     }
     summariesByVisibility(flaws).forEach(console::say);
-    tested.flaws().entrySet().stream()
-        .filter(flaw -> HuntOptions.isShownByTestOnly(tested, flaw.getKey()))
-        .forEach(flaw ->
-            console.say("only shown by a unit test: " + flaw.getKey() + " " + flaw.getValue()));
+    for (String flaw : leftOut) {
+      console.say("only shown by a unit test: " + flaw + " " + tested.flaws().get(flaw));
+    }
     rows.stream()
         .filter(row -> row.flaw().equals(Hunt.NONE))
         .forEach(none ->
