@@ -69,11 +69,17 @@ final class HuntPrinter {
 
   void printHeader(List<String> hunted, int grounds, Duration budget) {
     long flaws = hunted.stream().filter(flaw -> !flaw.equals(Hunt.NONE)).count();
+    List<String> subjects = new ArrayList<>();
+    if (flaws > 0) {
+      subjects.add(flaws == 1 ? "1 flaw" : flaws + " flaws");
+    }
+    if (flaws < hunted.size()) {
+      subjects.add("the store without a flaw");
+    }
     console.say(
-        "testing %s%s, with %s, for at most %s"
+        "testing %s, with %s, for at most %s"
             .formatted(
-                flaws == 1 ? "1 flaw" : flaws + " flaws",
-                flaws < hunted.size() ? " and the store without a flaw" : "",
+                String.join(" and ", subjects),
                 grounds == 1 ? "one workload" : grounds + " workloads and faults",
                 Durations.label(budget)));
     console.say(
@@ -179,13 +185,10 @@ final class HuntPrinter {
     long trials = rows.stream().mapToLong(FlawResult::trials).sum();
     List<FlawResult> flaws = rows.stream().filter(row -> !row.flaw().equals(Hunt.NONE)).toList();
     List<FlawResult> missed = flaws.stream().filter(row -> row.caught() == 0).toList();
+    String caughtFlaws =
+        "%d of %d flaws caught; ".formatted(flaws.size() - missed.size(), flaws.size());
     console.say(
-        "%d of %d flaws caught; %s in %s"
-            .formatted(
-                flaws.size() - missed.size(),
-                flaws.size(),
-                runs(trials),
-                Durations.readable(nanos)));
+        (flaws.isEmpty() ? "" : caughtFlaws) + runs(trials) + " in " + Durations.readable(nanos));
     missed.forEach(row -> console.say(missed(row, tested.flaws().getOrDefault(row.flaw(), ""))));
     if (rows.stream().anyMatch(row -> row.trials() == 0)) {
       console.say("flaws without a run were not tested: allow more --budget, or hunt fewer flaws");

@@ -23,6 +23,14 @@ class HuntChoiceTest {
     assertFalse(minos("hunt --budget 1ms --flaw RD01").contains(LEFT_OUT));
   }
 
+  @Test
+  void counts_no_flaws_if_only_the_store_without_one_is_tested() {
+    String text = minos("hunt --budget 1ms --flaw none");
+
+    assertTrue(text.startsWith("testing the store without a flaw, "), text);
+    assertFalse(text.contains("0 flaws"), text);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"surge=0", "pipeline=many"})
   void refuses_a_setting_that_is_no_count(String setting) {
