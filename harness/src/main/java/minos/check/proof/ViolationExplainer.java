@@ -83,8 +83,9 @@ public final class ViolationExplainer {
     ExhaustiveOrderSearch.Outcome outcome = tried.get();
     List<String> lines = new ArrayList<>();
     lines.add(
-        "No legal order of these %d operations agrees with real time (%d configurations tried)."
-            .formatted(some.size(), outcome.configurations()));
+        "No legal order of these %d operations agrees with real time (%d configuration%s tried)."
+            .formatted(
+                some.size(), outcome.configurations(), outcome.configurations() == 1 ? "" : "s"));
     for (ExhaustiveOrderSearch.Prefix prefix : outcome.longest()) {
       if (!prefix.order().isEmpty()) {
         lines.add(longest(prefix, some, lines.size() == 1));
