@@ -31,7 +31,7 @@ public record RecordedRun(
     }
     try {
       return new RecordedRun(
-          folder, info, JsonLines.read(folder.history()).history(), faults(folder, info.test()));
+          folder, info, JsonLines.read(folder.history()).history(), faults(folder, info));
     } catch (IOException e) {
       throw FileAccessException.reading(folder.history(), e);
     } catch (MalformedHistoryException e) {
@@ -39,10 +39,18 @@ public record RecordedRun(
     }
   }
 
-  private static List<FaultScript.Entry> faults(RunFolder folder, Test test)
+  private static List<FaultScript.Entry> faults(RunFolder folder, RunInfo info)
       throws FileAccessException {
-    return test.faults().script().isPresent()
-        ? test.faults().script().get().entries()
-        : FaultsJson.applied(folder.faults(), test.nodeNames());
+    Test test = info.test();
+    if (test.faults().script().isPresent()) {
+      return test.faults().script().get().entries();
+    }
+    if (!Files.exists(folder.faults())) {
+      throw new FileAccessException(
+          folder.path()
+              + " is unfinished: the run has not ended yet, or was aborted; wait for it, or run "
+              + info.repeatCommand(folder.path().toString()));
+    }
+    return FaultsJson.applied(folder.faults(), test.nodeNames());
   }
 }

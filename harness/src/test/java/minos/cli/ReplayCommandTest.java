@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("minos replay, shrink and trace")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -131,6 +132,18 @@ class ReplayCommandTest {
     assertEquals(code, result.code());
     assertTrue(result.err().contains(line), result.err());
     assertEquals(1, result.err().lines().count(), result.err());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"shrink", "trace"})
+  void say_that_a_run_is_unfinished(String command) throws Exception {
+    Files.delete(run.resolve("faults.json"));
+    Files.delete(run.resolve("verdict.json"));
+
+    TestCommandLine.Result result = shell(command, run.toString());
+
+    assertTrue(result.err().contains(run + " is unfinished: the run has not ended"), result.err());
+    assertTrue(result.err().contains(" --seed 7"), result.err());
   }
 
   private TestCommandLine.Result shell(String... words) {
