@@ -78,6 +78,7 @@ final class RequestsAwaitingLeader {
         reject(request);
       }
     } else if (rules.waitsForLeader()
+        && expectsLeader()
         && request.untilNanos() > server.nowNanos()
         && held.size() < REQUESTS_MAX
         && heldBytes + request.bytes() <= BYTES_MAX) {
@@ -86,6 +87,14 @@ final class RequestsAwaitingLeader {
     } else {
       reject(request);
     }
+  }
+
+  /**
+   * No leader contacts a server that is not a member. A client that waited at two of those would
+   * run out of time before it tries the others.
+   */
+  private boolean expectsLeader() {
+    return server.leaderState().isPresent() || server.membership().all().contains(server.self());
   }
 
   private void reject(Held request) {

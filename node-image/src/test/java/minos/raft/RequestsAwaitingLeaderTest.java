@@ -70,6 +70,19 @@ class RequestsAwaitingLeaderTest {
   }
 
   @Test
+  void rejects_them_at_once_if_it_was_removed_from_the_cluster() {
+    SingleServer server = new SingleServer(RecoveredState.EMPTY);
+    Payload others = MembershipCodec.encode(Membership.of(List.of(ANNA, BERT)));
+    Entry removal = new Entry(new EntryId(1, 1), Entry.Kind.MEMBERSHIP, others);
+    server.receives(ANNA, append(1, EntryId.NONE, 0, removal));
+    server.timesOut();
+
+    server.steps(new Event.Proposed(7, COMMAND));
+
+    assertEquals(List.of(new Effect.Reject(7, Optional.empty())), server.of(Effect.Reject.class));
+  }
+
+  @Test
   void says_when_the_next_of_them_must_be_given_up() {
     SingleServer server = new SingleServer(RecoveredState.EMPTY);
     server.timesOut();
