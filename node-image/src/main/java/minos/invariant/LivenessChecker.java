@@ -78,12 +78,15 @@ public final class LivenessChecker {
   }
 
   /**
-   * Called when a server has rejected a request at once. If it knows no leader it must hold
+   * Called when a server has rejected a request at once. A member that knows no leader must hold
    * requests instead, or all clients would retry all the time during an election.
    */
   public void onRefused(RaftCore.Status before, int open) {
     PropertyViolationError.unless(
-        before.role() == Role.LEADER || before.leader().isPresent() || open >= QUESTIONS_MIN,
+        before.role() == Role.LEADER
+            || before.leader().isPresent()
+            || !before.membership().all().contains(before.self())
+            || open >= QUESTIONS_MIN,
         "Requests must wait while there is no leader",
         before);
   }

@@ -78,6 +78,20 @@ class HuntTest {
     assertEquals(0, correct.unknown(), correct::toString);
   }
 
+  /** Only drawn runs have membership changes, wiped disks and the like. */
+  @Test
+  void raises_no_alarm_in_drawn_runs_without_a_flaw() throws Exception {
+    List<TrialConditions> drawn = List.of(new TrialConditions("counter", TrialConditions.SWARM));
+    Set<BugDetector> judges = EnumSet.allOf(BugDetector.class);
+    FlawResult correct =
+        hunt(new Hunt.Settings(List.of(Hunt.NONE), drawn, 1, 50, PLENTY, judges))
+            .run(1, row -> {})
+            .getFirst();
+
+    assertEquals(50, correct.trials());
+    assertEquals(List.of(), correct.examples());
+  }
+
   @Test
   void sees_the_same_trials_however_many_flaws_are_hunted_at_once() throws Exception {
     List<String> flaws = List.of("CL01", "RD01");
