@@ -1,6 +1,8 @@
 package minos.systems.driver;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -13,8 +15,8 @@ import minos.systems.driver.ServerSession.Answer;
 import minos.time.Time;
 
 /**
- * A client with a blocking connection, and a thread for each open operation. It stays with one
- * server until that refuses an operation or breaks the connection.
+ * A client with a blocking connection to each server that it has used, and a thread for each open
+ * operation.
  */
 final class BlockingClient implements Client {
   private static final int REDIRECTS_MAX = 2;
@@ -27,10 +29,11 @@ final class BlockingClient implements Client {
   /** Platform threads: many database drivers would block all virtual threads before JDK 24. */
   private final ExecutorService threads;
 
-  /** The position of the current server; like the session, it changes only on the event loop. */
-  private int current;
+  /** The position of the server for operations that name none. */
+  private final int first;
 
-  private ServerSession session;
+  /** By the position of the server; used only on the event loop. */
+  private final Map<Integer, ServerSession> sessions = new HashMap<>();
 
   /**
    * @param process decides with which server it begins
@@ -40,8 +43,7 @@ final class BlockingClient implements Client {
     this.servers = servers;
     this.nodes = servers.stream().map(DriverSettings.Server::node).toList();
     this.opener = opener;
-    this.current = process % servers.size();
-    this.session = new ServerSession(servers.get(current), opener);
+    this.first = process % servers.size();
     this.time = time;
     this.threads =
         Executors.newCachedThreadPool(
@@ -56,30 +58,27 @@ final class BlockingClient implements Client {
 
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
-    continueAt(Client.position(invocation, nodes, current));
-    perform(invocation, REDIRECTS_MAX, done);
+    perform(Client.position(invocation, nodes, first), invocation, REDIRECTS_MAX, done);
   }
 
   /**
    * Performs an operation and follows redirects, which are no retries because the first server did
    * nothing.
    */
-  private void perform(Op op, int redirects, Consumer<Completion> done) {
-    ServerSession used = session;
+  private void perform(int server, Op op, int redirects, Consumer<Completion> done) {
+    ServerSession used =
+        sessions.computeIfAbsent(server, any -> new ServerSession(servers.get(server), opener));
     offload(
         used,
         op,
         answer -> {
+          if (answer.shouldLeave() && sessions.remove(server, used)) {
+            threads.execute(used::release);
+          }
           Optional<Integer> next = answer.redirect().flatMap(this::serverAt);
-          if (threads.isShutdown()) {
-            done.accept(answer.completion());
-          } else if (next.isPresent() && redirects > 0) {
-            continueAt(next.get());
-            perform(op, redirects - 1, done);
+          if (next.isPresent() && redirects > 0 && !threads.isShutdown()) {
+            perform(next.get(), op, redirects - 1, done);
           } else {
-            if (answer.shouldLeave() && used.equals(session)) {
-              reconnect((current + 1) % servers.size());
-            }
             done.accept(answer.completion());
           }
         });
@@ -123,21 +122,10 @@ final class BlockingClient implements Client {
         .toList();
   }
 
-  private void continueAt(int server) {
-    if (server != current) {
-      reconnect(server);
-    }
-  }
-
-  private void reconnect(int server) {
-    threads.execute(session::release);
-    current = server;
-    session = new ServerSession(servers.get(server), opener);
-  }
-
   @Override
   public void close() {
-    threads.execute(session::release);
+    sessions.values().forEach(session -> threads.execute(session::release));
+    sessions.clear();
     threads.shutdown();
   }
 }

@@ -1,19 +1,8 @@
 package minos.systems.driver;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.net.ConnectException;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import minos.cluster.Client;
 import minos.history.Op;
@@ -24,75 +13,51 @@ import org.jspecify.annotations.Nullable;
  * A client of etcd that sends one request for each operation.
  *
  * <p>It never retries: the history would not show the retry, and a correct store would look wrong.
- * After an operation that did not succeed, it continues with the next node.
  */
 final class EtcdClient implements Client {
-  private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
-
-  private final HttpClient http;
+  private final EtcdGateway gateway;
   private final List<DriverSettings.Server> servers;
   private final List<String> nodes;
+  private final int first;
   private final Time time;
-  private int current;
 
   /**
-   * @param first index of the server to begin with
+   * @param first index of the server for operations that name none
    */
-  EtcdClient(HttpClient http, List<DriverSettings.Server> servers, int first, Time time) {
-    this.http = http;
+  EtcdClient(EtcdGateway gateway, List<DriverSettings.Server> servers, int first, Time time) {
+    this.gateway = gateway;
     this.servers = servers;
     this.nodes = servers.stream().map(DriverSettings.Server::node).toList();
-    this.current = first % servers.size();
+    this.first = first % servers.size();
     this.time = time;
   }
 
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
     EtcdOperationTranslator call = EtcdOperationTranslator.of(invocation);
-    current = Client.position(invocation, nodes, current);
-    DriverSettings.Server server = servers.get(current);
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create(server.address() + call.path()))
-            .timeout(CALL_LIMIT)
-            .header("Content-Type", "application/json") // Some stores with this protocol need it.
-            .POST(BodyPublishers.ofString(call.body()))
-            .build();
+    DriverSettings.Server server = servers.get(Client.position(invocation, nodes, first));
     // Read on the event loop, so that an exception there ends the run instead of being lost.
     var unused =
-        http.sendAsync(request, BodyHandlers.ofString())
-            .whenComplete((response, failure) ->
-                time.after(0, () -> end(completion(call, server.node(), response, failure), done)));
-  }
-
-  private void end(Completion completion, Consumer<Completion> done) {
-    if (completion.extra().containsKey("error")) {
-      current = (current + 1) % servers.size();
-    }
-    done.accept(completion);
+        gateway
+            .send(server, call.path(), call.body())
+            .whenComplete((answer, failure) ->
+                time.after(0, () -> done.accept(completion(call, server.node(), answer, failure))));
   }
 
   private static Completion completion(
       EtcdOperationTranslator call,
       String node,
-      @Nullable HttpResponse<String> response,
+      EtcdGateway.@Nullable Answer answer,
       @Nullable Throwable failure) {
-    if (response != null) {
-      try {
-        JsonNode body = JSON.readTree(response.body());
-        return call.completion(response.statusCode(), body, node);
-      } catch (JsonProcessingException e) {
-        return call.doubtful("HTTP " + response.statusCode() + ", not JSON", node);
-      }
+    if (answer != null) {
+      return call.completion(answer.status(), answer.body(), node);
     }
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
-    String why = String.valueOf(cause);
-    return cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException
-        ? call.unsent(why, node)
-        : call.doubtful(why, node);
+    return switch (EtcdGateway.cause(failure)) {
+      case EtcdGateway.LoginFailure login -> call.unsent(String.valueOf(login.getMessage()), node);
+      case ConnectException refused -> call.unsent(refused.toString(), node);
+      case HttpConnectTimeoutException silent -> call.unsent(silent.toString(), node);
+      case Throwable other -> call.doubtful(other.toString(), node);
+    };
   }
 
   /** Does nothing, because all clients of the cluster share the connections. */

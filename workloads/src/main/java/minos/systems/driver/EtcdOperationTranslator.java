@@ -141,12 +141,23 @@ record EtcdOperationTranslator(
    */
   Completion completion(int status, JsonNode body, String node) {
     if (status != OK) {
-      return doubtful("HTTP " + status + ": " + body.path("error").asText("no reason"), node);
+      return doubtful(error(status, body), node);
+    }
+    if (!body.isObject() || body.has("error")) {
+      return doubtful(body.isObject() ? error(status, body) : "HTTP 200, but no JSON object", node);
     }
     Answer answer = read.apply(body);
     return answer.error().isEmpty()
         ? new Completion(answer.type(), answer.value(), Map.of("node", node))
         : ended(answer.type(), answer.error(), node);
+  }
+
+  /** Version 3.6 gives the reason only as {@code message}. */
+  static String error(int status, JsonNode body) {
+    return "HTTP "
+        + status
+        + ": "
+        + body.path("error").asText(body.path("message").asText("no reason"));
   }
 
   /**

@@ -39,6 +39,9 @@ final class RedisConnection implements StoreConnection {
           "TRYAGAIN",
           "WRONGPASS");
 
+  /** Puts all keys of transactions into one slot of a cluster, as MULTI demands. */
+  private static final String HASH_TAG = "{minos}";
+
   private final RespConnection stream;
 
   private RedisConnection(RespConnection stream) {
@@ -50,7 +53,7 @@ final class RedisConnection implements StoreConnection {
     RespConnection stream = new RespConnection(address(server.address()), CONNECT_TIMEOUT, TIMEOUT);
     RedisConnection connection = new RedisConnection(stream);
     try {
-      if (!password.isEmpty()) {
+      if (!password.isEmpty() || !user.isEmpty()) {
         connection.call(
             user.isEmpty() ? List.of("AUTH", password) : List.of("AUTH", user, password));
       }
@@ -63,15 +66,31 @@ final class RedisConnection implements StoreConnection {
   }
 
   /**
-   * Fails if this server is a replica, since replicas answer reads with old values. Other stores
-   * may not know ROLE.
+   * Fails unless this server is a master, since replicas answer reads with old values. Users may be
+   * denied ROLE, but HELLO has the role, too. A store that knows neither has no replicas.
    */
   private void requireMaster() throws IOException, DefiniteFailureException {
-    if (stream.send(List.of(List.of("ROLE"))).getFirst() instanceof List<?> role
-        && !role.isEmpty()
-        && "slave".equals(role.getFirst())) {
-      throw DefiniteFailureException.here("this server is a replica");
+    Object reply = stream.send(List.of(List.of("ROLE"))).getFirst();
+    Object role =
+        reply instanceof List<?> parts && !parts.isEmpty() ? parts.getFirst() : roleInHello();
+    if (role == null
+        && reply instanceof RespConnection.ErrorReply error
+        && REFUSALS.contains(error.code())) {
+      throw DefiniteFailureException.here(
+          "cannot tell whether this server is a master: " + error.message());
     }
+    if (role != null && !role.equals("master")) {
+      throw DefiniteFailureException.here(
+          "this server is a " + (role.equals("slave") ? "replica" : role));
+    }
+  }
+
+  private @Nullable Object roleInHello() throws IOException {
+    return stream.send(List.of(List.of("HELLO", "2"))).getFirst() instanceof List<?> fields
+            && fields.contains("role")
+            && fields.indexOf("role") + 1 < fields.size()
+        ? fields.get(fields.indexOf("role") + 1)
+        : null;
   }
 
   /**
@@ -86,8 +105,17 @@ final class RedisConnection implements StoreConnection {
         text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
   }
 
+  /** A master that was demoted refuses changes, but keeps its connections and answers reads. */
   @Override
   public @Nullable Object perform(Op op) throws IOException, DefiniteFailureException {
+    Object result = send(op);
+    if (ServerSession.onlyReads(op)) {
+      requireMaster();
+    }
+    return result;
+  }
+
+  private @Nullable Object send(Op op) throws IOException, DefiniteFailureException {
     if (op.f().equals("txn")) {
       return alone(() -> transaction(op));
     }
@@ -164,7 +192,7 @@ final class RedisConnection implements StoreConnection {
     List<TransactionStep> steps = TransactionStep.of(op);
     List<List<String>> commands = new ArrayList<>();
     for (TransactionStep step : steps) {
-      String key = (lists ? "list:" : "register:") + step.key();
+      String key = HASH_TAG + (lists ? "list:" : "register:") + step.key();
       commands.add(
           switch (step.f()) {
             case TransactionStep.READ ->
@@ -220,6 +248,10 @@ final class RedisConnection implements StoreConnection {
     List<@Nullable Object> replies = stream.send(commands);
     for (Object reply : replies) {
       if (reply instanceof RespConnection.ErrorReply error) {
+        if (replies.getLast() instanceof List<?>) {
+          throw new IOException(
+              "a transaction was executed without one of its commands: " + error.message());
+        }
         if (error.code().equals("MOVED")) {
           throw DefiniteFailureException.movedTo(
               error.message().substring(error.message().lastIndexOf(' ') + 1), error.message());
@@ -238,10 +270,12 @@ final class RedisConnection implements StoreConnection {
     return reply instanceof String text && text.matches("-?\\d{1,18}") ? Long.valueOf(text) : reply;
   }
 
-  private static List<@Nullable Object> values(@Nullable Object reply) {
+  private static List<@Nullable Object> values(@Nullable Object reply) throws IOException {
     List<@Nullable Object> values = new ArrayList<>();
     if (reply instanceof List<?> elements) {
       elements.forEach(element -> values.add(value(element)));
+    } else if (reply != null) {
+      throw new IOException("not a list: " + reply);
     }
     return values;
   }

@@ -24,7 +24,7 @@ final class ServerSession {
   /**
    * The outcome of an operation at this server.
    *
-   * @param shouldLeave whether the client should continue at another server
+   * @param shouldLeave whether the connection is of no further use
    * @param redirect the address of the server that has the object, if this one named it
    */
   record Answer(Completion completion, boolean shouldLeave, Optional<String> redirect) {}
@@ -72,7 +72,7 @@ final class ServerSession {
     }
   }
 
-  private static boolean onlyReads(Op op) {
+  static boolean onlyReads(Op op) {
     return switch (op.f()) {
       case "read", "get" -> true;
       case "txn" -> TransactionStep.of(op).stream().allMatch(TransactionStep::reads);

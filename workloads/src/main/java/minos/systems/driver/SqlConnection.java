@@ -4,8 +4,10 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.sql.SQLWarning;
 import java.time.Duration;
 import java.util.Properties;
+import java.util.Set;
 import minos.check.anomaly.Isolation;
 import minos.history.Op;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Performs operations in an SQL database, each as a transaction.
  *
- * <p>Until the commit is sent, any error means that the transaction has no effect.
+ * <p>An error before the commit is a failure only if nothing was written, or if the server has
+ * confirmed a real rollback: some tables, such as those of MyISAM, apply each statement at once.
  */
 final class SqlConnection implements StoreConnection {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -30,8 +33,17 @@ final class SqlConnection implements StoreConnection {
   /** The class of the SQLSTATE codes that report a violated constraint. */
   private static final String CONSTRAINT = "23";
 
+  /** The SQLSTATE codes of statements that were interrupted, possibly after they had written. */
+  private static final Set<String> INTERRUPTED = Set.of(UNKNOWN, "57014", "70100");
+
+  /** The warning of MySQL and MariaDB that a rollback has left changes behind. */
+  private static final int INCOMPLETE_ROLLBACK = 1196;
+
   private final Connection connection;
   private final SqlStatements objects;
+
+  /** Whether the server has warned that the latest rollback was incomplete. */
+  private boolean hasLeftChanges;
 
   private SqlConnection(Connection connection) {
     this.connection = connection;
@@ -43,6 +55,8 @@ final class SqlConnection implements StoreConnection {
     Properties login = new Properties();
     if (!settings.user().isEmpty()) {
       login.setProperty("user", settings.user());
+    }
+    if (!settings.user().isEmpty() || !settings.password().isEmpty()) {
       login.setProperty("password", settings.password());
     }
     DriverManager.setLoginTimeout((int) TIMEOUT.toSeconds());
@@ -50,12 +64,24 @@ final class SqlConnection implements StoreConnection {
     try {
       limitReplies(connection);
       tables.create(connection, server.node());
-      connection.setTransactionIsolation(level(settings.isolation()));
+      isolate(connection, settings.isolation());
       connection.setAutoCommit(false);
       return new SqlConnection(connection);
     } catch (SQLException e) {
       connection.close();
       throw e;
+    }
+  }
+
+  private static void isolate(Connection connection, Isolation isolation) throws SQLException {
+    try {
+      connection.setTransactionIsolation(level(isolation));
+    } catch (SQLException e) {
+      throw new SQLException(
+          "cannot set the isolation level %s (name another one in 'promises: {txn: ...}'): %s"
+              .formatted(isolation.name(), e.getMessage()),
+          e.getSQLState(),
+          e);
     }
   }
 
@@ -85,8 +111,11 @@ final class SqlConnection implements StoreConnection {
     try {
       result = objects.perform(op);
     } catch (SQLException e) {
-      boolean usable = rollBack() && rolledBack(e);
-      throw usable
+      boolean isAnswered = rollBack() && connection.isValid((int) TIMEOUT.toSeconds());
+      if (objects.hasSentWrite() && !(isAnswered && isUndone(e))) {
+        throw e;
+      }
+      throw isAnswered && rolledBack(e)
           ? DefiniteFailureException.because(describe(e))
           : DefiniteFailureException.here(describe(e));
     } catch (DefiniteFailureException e) {
@@ -106,6 +135,13 @@ final class SqlConnection implements StoreConnection {
     return result;
   }
 
+  /** Whether the rollback after this error has undone all writes. */
+  private boolean isUndone(SQLException e) throws SQLException {
+    return !INTERRUPTED.contains(String.valueOf(e.getSQLState()))
+        && connection.getMetaData().supportsTransactions()
+        && !hasLeftChanges;
+  }
+
   static boolean rolledBack(SQLException e) {
     String state = String.valueOf(e.getSQLState());
     return !state.equals(UNKNOWN) && (state.startsWith(ROLLBACK) || state.startsWith(CONSTRAINT));
@@ -122,6 +158,10 @@ final class SqlConnection implements StoreConnection {
   private boolean rollBack() {
     try {
       connection.rollback();
+      hasLeftChanges = false;
+      for (SQLWarning each = connection.getWarnings(); each != null; each = each.getNextWarning()) {
+        hasLeftChanges |= each.getErrorCode() == INCOMPLETE_ROLLBACK;
+      }
       return true;
     } catch (SQLException e) {
       return false;

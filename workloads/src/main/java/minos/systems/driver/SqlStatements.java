@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SqlStatements {
   private final Connection connection;
+  private boolean hasSentWrite;
 
   SqlStatements(Connection connection) {
     this.connection = connection;
@@ -30,6 +31,7 @@ final class SqlStatements {
    * @throws DefiniteFailureException if the state of the object does not allow the operation
    */
   @Nullable Object perform(Op op) throws SQLException, DefiniteFailureException {
+    hasSentWrite = false;
     if (op.f().equals("txn")) {
       return transaction(op);
     }
@@ -62,6 +64,11 @@ final class SqlStatements {
           throw new IllegalArgumentException(
               "the jdbc client does not support %s on a %s".formatted(op.f(), object));
     };
+  }
+
+  /** Whether the latest operation has sent a statement that writes. */
+  boolean hasSentWrite() {
+    return hasSentWrite;
   }
 
   private Object transaction(Op op) throws SQLException {
@@ -144,6 +151,7 @@ final class SqlStatements {
 
   private int update(String sql, @Nullable Object... values) throws SQLException {
     try (PreparedStatement statement = prepared(sql, values)) {
+      hasSentWrite = true;
       return statement.executeUpdate();
     }
   }

@@ -36,8 +36,10 @@ final class SqlTables {
       return;
     }
     try (Statement statement = connection.createStatement()) {
+      boolean isSqlServer =
+          connection.getMetaData().getDatabaseProductName().contains("SQL Server");
       for (String sql : STATEMENTS) {
-        boolean ignored = statement.execute(sql);
+        boolean ignored = statement.execute(isSqlServer ? forSqlServer(sql) : sql);
       }
       created = true;
     } catch (SQLException e) {
@@ -46,5 +48,13 @@ final class SqlTables {
       }
     }
     attempted.add(server);
+  }
+
+  /** SQL Server has no {@code IF NOT EXISTS}, and no texts of a stated length above 8,000. */
+  static String forSqlServer(String statement) {
+    return statement
+        .replaceFirst(
+            "CREATE TABLE IF NOT EXISTS (\\w+)", "IF OBJECT_ID('$1') IS NULL CREATE TABLE $1")
+        .replace("VARCHAR(10000)", "VARCHAR(MAX)");
   }
 }

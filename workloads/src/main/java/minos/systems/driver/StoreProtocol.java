@@ -102,7 +102,7 @@ public enum StoreProtocol {
         yield new BlockingDriver(
             settings, server -> SqlConnection.open(server, settings, tables), time);
       }
-      case ETCD -> new EtcdDriver(settings.servers(), time);
+      case ETCD -> new EtcdDriver(settings, time);
     };
   }
 }

@@ -1,10 +1,10 @@
 package minos.systems.driver;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import minos.check.anomaly.Isolation;
 import minos.cluster.Client;
 import minos.cluster.Client.Completion;
@@ -19,13 +19,18 @@ final class DriverRun implements AutoCloseable {
   private final Client client;
 
   DriverRun(StoreProtocol protocol, String... addresses) {
-    List<DriverSettings.Server> servers = new ArrayList<>();
-    for (String address : addresses) {
-      servers.add(new DriverSettings.Server("n" + (servers.size() + 1), address));
-    }
-    driver =
-        protocol.driver(new DriverSettings(servers, "", "", Isolation.STRICT_SERIALIZABLE), time);
+    this(protocol, new DriverSettings(servers(addresses), "", "", Isolation.STRICT_SERIALIZABLE));
+  }
+
+  DriverRun(StoreProtocol protocol, DriverSettings settings) {
+    driver = protocol.driver(settings, time);
     client = driver.open(0);
+  }
+
+  private static List<DriverSettings.Server> servers(String... addresses) {
+    return IntStream.range(0, addresses.length)
+        .mapToObj(at -> new DriverSettings.Server("n" + (at + 1), addresses[at]))
+        .toList();
   }
 
   Completion perform(String object, String f, @Nullable Object value) {

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import minos.cluster.Client;
 import minos.cluster.Client.Completion;
 import minos.history.Op;
 import org.junit.jupiter.api.DisplayName;
@@ -12,6 +14,7 @@ import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The client for the protocol of Redis")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -62,16 +65,15 @@ class RedisClientTest {
   }
 
   @Test
-  void continues_with_another_server_if_one_refuses() throws Exception {
+  void sends_an_operation_to_the_node_that_it_names() throws Exception {
     try (ScriptedRedisServer replica = new ScriptedRedisServer("-READONLY replica");
         ScriptedRedisServer primary = new ScriptedRedisServer("+OK");
         DriverRun run = new DriverRun(StoreProtocol.REDIS, replica.address(), primary.address())) {
-      assertEquals("n1", run.perform("register", "write", 5L).extra().get("node"));
+      Op write = new Op(0, 0, 0, Op.Type.INVOKE, "write", 1L, 6L, Map.of(Client.CONTINUE_AT, "n2"));
 
-      Completion second = run.perform("register", "write", 6L);
-
-      assertEquals(Op.Type.OK, second.type());
-      assertEquals("n2", second.extra().get("node"));
+      assertEquals(
+          new Completion(Op.Type.OK, 6L, Map.of("node", "n2")),
+          run.together(List.of(write)).getFirst());
     }
   }
 
@@ -90,10 +92,38 @@ class RedisClientTest {
   @Test
   void never_reads_from_a_replica() throws Exception {
     try (ScriptedRedisServer replica = ScriptedRedisServer.replica();
-        ScriptedRedisServer master = new ScriptedRedisServer("$1\r\n7");
-        DriverRun run = new DriverRun(StoreProtocol.REDIS, replica.address(), master.address())) {
+        DriverRun run = new DriverRun(StoreProtocol.REDIS, replica.address())) {
       assertEquals("fail: this server is a replica", run.outcome("register", "read", null));
+    }
+  }
+
+  @ParameterizedTest(name = "ROLE denied: {0}")
+  @ValueSource(booleans = {false, true})
+  void notices_that_its_master_was_demoted(boolean deniesRole) throws Exception {
+    try (ScriptedRedisServer server = new ScriptedRedisServer(":7", ":7");
+        DriverRun run = new DriverRun(StoreProtocol.REDIS, server.address())) {
+      if (deniesRole) {
+        server.denyRole();
+      }
       assertEquals("ok 7", run.outcome("register", "read", null));
+
+      server.demote();
+
+      assertEquals("fail: this server is a replica", run.outcome("register", "read", null));
+    }
+  }
+
+  @Test
+  void keeps_the_keys_of_a_transaction_in_one_slot() throws Exception {
+    try (ScriptedRedisServer server = server("+OK", "+QUEUED", "+QUEUED", "*2/:1/:1");
+        DriverRun run = new DriverRun(StoreProtocol.REDIS, server.address())) {
+      assertEquals(
+          Op.Type.OK,
+          run.perform("list", "txn", List.of(List.of("append", 1L, 5L), List.of("append", 2L, 6L)))
+              .type());
+      assertEquals(
+          List.of("MULTI", "RPUSH {minos}list:1 5", "RPUSH {minos}list:2 6", "EXEC"),
+          server.commands());
     }
   }
 

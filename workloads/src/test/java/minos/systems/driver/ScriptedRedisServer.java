@@ -12,12 +12,13 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Tells its role, gives one prepared reply after the other, each to one command, and closes the
- * connection.
+ * Tells its role whenever it is asked, gives one prepared reply after the other, each to one
+ * command, and closes the connection.
  */
 final class ScriptedRedisServer implements AutoCloseable {
   private final ServerSocket socket;
-  private final String role;
+  private volatile String role;
+  private volatile boolean deniesRole;
   private final List<String> commands = Collections.synchronizedList(new ArrayList<>());
 
   /**
@@ -37,6 +38,15 @@ final class ScriptedRedisServer implements AutoCloseable {
     return new ScriptedRedisServer("slave", List.of());
   }
 
+  void demote() {
+    role = "slave";
+  }
+
+  /** Refuses ROLE, as for a user without dangerous commands. */
+  void denyRole() {
+    deniesRole = true;
+  }
+
   String address() {
     return "127.0.0.1:" + socket.getLocalPort();
   }
@@ -51,18 +61,30 @@ final class ScriptedRedisServer implements AutoCloseable {
         BufferedReader in =
             new BufferedReader(
                 new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8))) {
-      String ignored = command(in);
-      write(client, "*1\r\n$%d\r\n%s".formatted(role.length(), role));
+
       for (String reply : replies) {
-        commands.add(command(in));
+        commands.add(afterRoles(client, in));
         if (!reply.isEmpty()) {
           write(client, reply);
         }
       }
-      commands.add(command(in));
+      commands.add(afterRoles(client, in));
     } catch (IOException e) {
       // The client is gone.
     }
+  }
+
+  private String afterRoles(Socket client, BufferedReader in) throws IOException {
+    String command = command(in);
+    while (command.equals("ROLE") || command.startsWith("HELLO")) {
+      write(
+          client,
+          !command.equals("ROLE")
+              ? "*2\r\n+role\r\n+" + role.replace("slave", "replica")
+              : deniesRole ? "-NOPERM role" : "*1\r\n+" + role);
+      command = command(in);
+    }
+    return command;
   }
 
   private static void write(Socket client, String reply) throws IOException {
