@@ -3,10 +3,12 @@ package minos.cli;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.function.Supplier;
 import minos.cli.bench.BenchCommand;
@@ -40,7 +42,15 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] args) {
-    System.exit(execute(Console.standard(System.getenv()), InstalledExtensions.installed(), args));
+    StandardOutput output = StandardOutput.install();
+    Console console = Console.standard(System.getenv());
+    int code = ExitCode.FAILED;
+    try {
+      code = output.exitCode(execute(console, InstalledExtensions.installed(), args), console);
+    } finally {
+      // An error that left this method would end Java with 1, which means a violation.
+      System.exit(code);
+    }
   }
 
   /** Runs one command, and returns its {@link ExitCode}. */
@@ -51,8 +61,12 @@ public final class Main {
       console.complain(oneLine(e));
       return ExitCode.BAD_ARGUMENTS;
     } catch (NoClassDefFoundError e) {
-      console.complain(MissingLibraryMessage.explain(e).orElseThrow(() -> e));
-      return ExitCode.FAILED;
+      Optional<String> missing = MissingLibraryMessage.explain(e);
+      missing.ifPresent(console::complain);
+      return missing.isPresent() ? ExitCode.FAILED : failed(console, e);
+    } catch (RuntimeException | Error e) {
+      reportNoVerdict(console, List.of(args), e.toString());
+      return failed(console, e);
     }
   }
 
@@ -118,6 +132,7 @@ public final class Main {
     line.setColorScheme(CommandLine.Help.defaultColorScheme(console.colour() ? Ansi.ON : Ansi.OFF));
     line.setUsageHelpAutoWidth(false);
     describe(line);
+    line.setExitCodeExceptionMapper(any -> ExitCode.FAILED);
     line.setParameterExceptionHandler(
         (wrong, arguments) -> badArguments(console, wrong, arguments));
     line.setExecutionExceptionHandler((cause, command, result) -> {
@@ -186,7 +201,7 @@ public final class Main {
     }
   }
 
-  private static int failed(Console console, Exception cause) {
+  private static int failed(Console console, Throwable cause) {
     return switch (cause) {
       case BadArguments e -> {
         String.valueOf(e.getMessage()).lines().forEach(console::complain);
@@ -200,6 +215,16 @@ public final class Main {
         console.complain(oneLine(e));
         yield ExitCode.FAILED;
       }
+      case OutOfMemoryError e -> {
+        console.complain(
+            "out of memory (%s); test less, or allow more, such as JAVA_TOOL_OPTIONS=-Xmx8g"
+                .formatted(e.getMessage()));
+        yield ExitCode.FAILED;
+      }
+      case InvalidPathException e -> {
+        console.complain(unusablePath(e));
+        yield ExitCode.BAD_ARGUMENTS;
+      }
       default -> {
         console.complain(
             "internal error, a bug in Minos: " + cause + "; " + writeStackTrace(cause));
@@ -208,11 +233,18 @@ public final class Main {
     };
   }
 
+  private static String unusablePath(InvalidPathException e) {
+    return e.getInput().chars().anyMatch(each -> each > Byte.MAX_VALUE)
+        ? "%s: Java cannot use this file name in the present locale; set LC_ALL=C.UTF-8"
+            .formatted(e.getInput())
+        : "%s: not a file name: %s".formatted(e.getInput(), e.getReason());
+  }
+
   private static String oneLine(Throwable cause) {
     return String.valueOf(cause.getMessage()).replace('\n', ' ');
   }
 
-  private static String writeStackTrace(Exception cause) {
+  private static String writeStackTrace(Throwable cause) {
     try {
       Path file = Files.createTempFile("minos-bug-", ".log");
       try (PrintWriter writer = new PrintWriter(Files.newBufferedWriter(file))) {

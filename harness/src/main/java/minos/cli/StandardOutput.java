@@ -1,0 +1,54 @@
+package minos.cli;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/** Standard output that remembers why a write failed; {@link PrintStream} would not tell. */
+final class StandardOutput extends FilterOutputStream {
+  private volatile Optional<IOException> failure = Optional.empty();
+
+  StandardOutput(OutputStream target) {
+    super(target);
+  }
+
+  /** Replaces {@link System#out}. */
+  static StandardOutput install() {
+    StandardOutput output = new StandardOutput(new FileOutputStream(FileDescriptor.out));
+    System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));
+    return output;
+  }
+
+  @Override
+  public void write(int single) throws IOException {
+    write(new byte[] {(byte) single}, 0, 1);
+  }
+
+  @Override
+  public void write(byte[] bytes, int from, int length) throws IOException {
+    try {
+      out.write(bytes, from, length);
+    } catch (IOException e) {
+      failure = Optional.of(e);
+      throw e;
+    }
+  }
+
+  /**
+   * The exit code of a command that has ended with this one. A violation outranks lost output, and
+   * a reader that has had enough, as in {@code minos list | head}, is no failure.
+   */
+  int exitCode(int code, Console console) {
+    Optional<String> why =
+        failure
+            .map(e -> String.valueOf(e.getMessage()))
+            .filter(message -> !message.contains("Broken pipe"));
+    why.ifPresent(message -> console.complain("cannot write to standard output: " + message));
+    return why.isEmpty() || code == ExitCode.INVALID ? code : ExitCode.FAILED;
+  }
+}
