@@ -43,6 +43,9 @@
     -->
     <excludedGroups>docker,load,long</excludedGroups>
 
+    <!-- For each test; raise it for longer searches, such as -Dhistories=1000000 -Dtest.timeout=5h. -->
+    <test.timeout>10m</test.timeout>
+
     <archunit.version>1.5.0</archunit.version>
     <asm.version>9.10.1</asm.version>
     <clojure.version>1.12.6</clojure.version>
@@ -311,6 +314,12 @@
           <forkCount>2</forkCount>
           <!-- Without the second compiler and parallel garbage collection, these tests need 40 % less processor time. -->
           <argLine>${test.exports} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+          <properties>
+            <!-- A test that hangs fails with its name, instead of blocking the build. -->
+            <configurationParameters>
+              junit.jupiter.execution.timeout.default = ${test.timeout}
+            </configurationParameters>
+          </properties>
           <statelessTestsetReporter implementation="org.apache.maven.plugin.surefire.extensions.junit5.JUnit5Xml30StatelessReporter">
             <usePhrasedTestCaseMethodName>true</usePhrasedTestCaseMethodName>
           </statelessTestsetReporter>

@@ -198,7 +198,13 @@ class PipelineTest {
     }
 
     assertThrows(IllegalStateException.class, () -> ask(5_000));
-    assertThrows(IllegalStateException.class, () -> ask(7), "nor one number twice");
+  }
+
+  @Test
+  void accepts_no_number_that_is_in_use() {
+    ask(7);
+
+    assertThrows(IllegalStateException.class, () -> ask(7));
   }
 
   private static InSession put(long sequence, long acknowledged, long call) {
