@@ -14,6 +14,7 @@ import minos.report.VerdictLine;
 import minos.results.FileAccessException;
 import minos.results.RunExecution;
 import minos.results.RunListener;
+import minos.run.RunChecker;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.time.Durations;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     showDefaultValues = false,
     exitCodeList = {
-      "0:linearizable, and every fault took effect and was healed",
+      "0:linearizable, and the faults took effect, were observed and were healed",
       "1:not linearizable, or not recovered within --recovery",
       "2:unknown: something could not be checked or verified",
       "254:bad arguments",
@@ -253,7 +254,7 @@ final class RunCommand implements Callable<Integer> {
     RunListener listener = simulated ? status.warningsOnly() : status;
     RepeatedRuns batch = new RepeatedRuns(first, runs, threads, listener, strategy);
     ConsoleTestRun.onInterrupt(status, "no further run starts", batch::stop, batch::abandon);
-    String checker = first.workload().checker(RunExecution.options(first.test())).name();
+    String checker = RunChecker.of(first.workload(), RunExecution.options(first.test())).name();
     RepeatedRunsPrinter text =
         new RepeatedRunsPrinter(console, VerdictLine.property(checker), first.test().partSeeds());
     long begun = clock.nanos();

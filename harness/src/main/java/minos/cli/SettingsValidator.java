@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import minos.check.Checker;
 import minos.generate.Generator;
 import minos.run.ClientPlan;
+import minos.run.RunChecker;
 import minos.run.Workload;
 import minos.run.WorkloadSettings;
 
@@ -16,7 +17,9 @@ final class SettingsValidator {
   static void validate(ClientPlan clients, Workload chosen) throws BadArguments {
     for (String name : clients.settings().values().keySet().stream().sorted().toList()) {
       BadArguments.unless(
-          name.equals(WorkloadSettings.AVAILABILITY) || chosen.settings().containsKey(name),
+          name.equals(WorkloadSettings.AVAILABILITY)
+              || name.equals(RunChecker.SETTING)
+              || chosen.settings().containsKey(name),
           "--set %s: workload %s has only the settings %s"
               .formatted(name, chosen.name(), names(chosen)));
     }
@@ -29,6 +32,11 @@ final class SettingsValidator {
       Checker unusedChecker = chosen.checker(options);
     } catch (IllegalArgumentException e) {
       throw new BadArguments("--set: " + e.getMessage());
+    }
+    try {
+      Checker unused = RunChecker.of(chosen, options);
+    } catch (IllegalArgumentException e) {
+      throw new BadArguments("--checks: " + e.getMessage());
     }
   }
 

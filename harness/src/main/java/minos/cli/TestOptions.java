@@ -1,5 +1,6 @@
 package minos.cli;
 
+import java.io.File;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -18,6 +19,7 @@ import minos.results.RunOptionDefaults;
 import minos.run.ClientPlan;
 import minos.run.FaultPlan;
 import minos.run.PartSeeds;
+import minos.run.RunChecker;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.run.WorkloadSettings;
@@ -133,6 +135,15 @@ public final class TestOptions {
               + " must succeed). See: minos list.")
   private Map<String, String> settings = new TreeMap<>();
 
+  @Option(
+      names = "--checks",
+      paramLabel = "NAME,...",
+      completionCandidates = CompletionCandidates.Checks.class,
+      description =
+          "Aggregate checks to run instead of the workload's checker, for a store that promises less, such as"
+              + " at-least-once (see: minos list).")
+  private @Nullable String checks;
+
   @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: new each run).")
   @Nullable Long seed;
 
@@ -210,17 +221,25 @@ public final class TestOptions {
 
   /** Rejects settings that the workload does not have. */
   public void validateSettings(Workload chosen) throws BadArguments {
+
     SettingsValidator.validate(
-        new ClientPlan(chosen.name(), concurrency, rate, keys).with(new WorkloadSettings(settings)),
-        chosen);
+        new ClientPlan(chosen.name(), concurrency, rate, keys).with(settings()), chosen);
   }
 
-  /** Adds the settings that the system has by default, if the workload has them. */
+  /** Adds the checks that the system promises, unless the user chose others. */
   public void addDefaultSettings(SystemUnderTest tested, Workload chosen) {
-    if (tested.clientsSwitchNodes()
-        && chosen.settings().containsKey(WorkloadSettings.READS_PER_NODE)) {
-      settings.put(WorkloadSettings.USUAL_READS_PER_NODE, RunOptionDefaults.READS_PER_NODE);
+    tested
+        .promisedChecks(chosen.name())
+        .ifPresent(
+            promised -> settings.putIfAbsent(RunChecker.SETTING, RunChecker.setting(promised)));
+  }
+
+  private WorkloadSettings settings() {
+    Map<String, String> all = new TreeMap<>(settings);
+    if (checks != null) {
+      all.put(RunChecker.SETTING, RunChecker.setting(checks));
     }
+    return new WorkloadSettings(all);
   }
 
   private void requireSizes(int nodes) throws BadArguments {
@@ -268,7 +287,7 @@ public final class TestOptions {
         new ClientPlan(workload(tested), concurrency, rate, keys)
             .promising(
                 tested.isolation().flatMap(Isolation::named).orElse(Isolation.STRICT_SERIALIZABLE))
-            .with(new WorkloadSettings(settings)),
+            .with(settings()),
         plan,
         time == null ? usualTime(plan) : time,
         chosenSeed,
@@ -345,8 +364,11 @@ public final class TestOptions {
     return seed == null ? other.getAsLong() : seed;
   }
 
-  /** Splits the value of {@code --program}. */
+  /** Splits the value of {@code --program}, unless all of it is the name of a file. */
   public static List<String> words(String program) throws BadArguments {
+    if (new File(program).isFile()) {
+      return List.of(program);
+    }
     try {
       return CommandSplitter.of(program);
     } catch (IllegalArgumentException e) {

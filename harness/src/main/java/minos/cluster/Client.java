@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Client extends AutoCloseable {
   /**
-   * The field of an invocation that names the node at which the client is to continue; most
-   * invocations lack it. Clients that cannot choose their node ignore it.
+   * The field of an invocation that names the node at which the client is to continue; all
+   * invocations have it if {@link SystemUnderTest#clientsSwitchNodes()}. Clients that cannot choose
+   * their node ignore it.
    */
   String CONTINUE_AT = "continue-at";
 

@@ -1,5 +1,7 @@
 package minos.cluster;
 
+import java.util.Optional;
+
 /** One server of a cluster, with the faults that it supports. */
 public interface Node {
   String name();
@@ -59,6 +61,22 @@ public interface Node {
   }
 
   /**
+   * What the server has written to its faulty disk, and lost if it is down after a power loss;
+   * empty if disk faults are injected inside the process, where they cannot miss its data.
+   */
+  default Optional<DiskUse> diskUse() throws FaultNotInjected {
+    return Optional.empty();
+  }
+
+  /**
+   * Whether kills and pauses are known to hit the process that clients talk to. Not so for a
+   * program with unknown ports, which may be anything.
+   */
+  default boolean isKnownToServe() {
+    return true;
+  }
+
+  /**
    * Sets whether an active fault may end the process; otherwise its end is reported as an
    * unexplained exit.
    */
@@ -68,6 +86,13 @@ public interface Node {
    * The program that the node runs, according to its operating system; empty if that is unknown.
    */
   default String program() throws FaultNotInjected {
+    return "";
+  }
+
+  /**
+   * The end of what its process has written to standard output and error since its latest start.
+   */
+  default String output() {
     return "";
   }
 

@@ -23,4 +23,10 @@ public record ServerLogFormat(List<Pattern> lines, Map<String, String> fields, P
 
   /** All names. */
   public static final List<String> NAMES = List.of(NODE, TERM, ROLE, COMMIT);
+
+  /** Whether lines state the role of a server, so that they show who leads. */
+  public boolean hasRoles() {
+    return fields.containsKey(ROLE)
+        || lines.stream().anyMatch(line -> line.namedGroups().containsKey(ROLE));
+  }
 }

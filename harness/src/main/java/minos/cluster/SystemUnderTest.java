@@ -137,11 +137,24 @@ public interface SystemUnderTest {
   }
 
   /**
-   * Whether clients continue at another node now and then, unless the user decides otherwise: for
-   * stores that answer reads at every node.
+   * Whether the run chooses the node of each operation, and names it in {@link Client#CONTINUE_AT}.
+   * If not, clients find their nodes themselves.
    */
   default boolean clientsSwitchNodes() {
     return false;
+  }
+
+  /**
+   * The checks that replace those of a workload because the store promises less, as {@code
+   * --checks} takes them; usually none.
+   */
+  default Optional<String> promisedChecks(String workload) {
+    return Optional.empty();
+  }
+
+  /** The passwords and tokens of the store, which are masked in everything that a run writes. */
+  default Secrets secrets() {
+    return Secrets.NONE;
   }
 
   /** Whether Minos can find out the leader, so that faults can target it. */

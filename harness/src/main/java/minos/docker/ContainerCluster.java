@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import minos.cluster.BrokenOff;
 import minos.cluster.Capability;
@@ -23,7 +22,6 @@ import minos.cluster.Node;
 import minos.cluster.NodeVersions;
 import minos.cluster.StartProgress;
 import minos.text.MinosCommandName;
-import minos.time.Polling;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
@@ -102,6 +100,11 @@ public final class ContainerCluster implements Cluster {
     /** What to add to {@link Cluster#description()}. */
     default Map<String, String> description() {
       return Map.of();
+    }
+
+    /** See {@link Cluster#remarks()}. */
+    default List<String> remarks() {
+      return List.of();
     }
 
     /** See {@link Cluster#customFaults()}. */
@@ -216,7 +219,8 @@ public final class ContainerCluster implements Cluster {
       containers = Containers.start(engine, spec.apply(image), time, progress);
       talking = service.apply(containers);
       progress.at("waiting for a leader", "");
-      awaitLeader(containers, talking);
+      ClusterReadiness.await(containers, talking);
+      containers.beginCountingWrites();
       talking.proveReady();
       return new ContainerCluster(engine, containers, talking);
     } catch (FaultNotInjected e) {
@@ -249,58 +253,6 @@ public final class ContainerCluster implements Cluster {
     return image;
   }
 
-  /** Fails at once if a node has exited, with its last output, instead of waiting for a leader. */
-  private static void requireAlive(Containers containers) throws ClusterFailed {
-    try {
-      Optional<String> fallen = containers.fallen();
-      if (fallen.isPresent()) {
-        throw new ClusterFailed("a node exited during the start: " + fallen.get());
-      }
-    } catch (FaultNotInjected e) {
-      throw new ClusterFailed(String.valueOf(e.getMessage()), e);
-    }
-  }
-
-  private static void awaitLeader(Containers containers, Service service) throws ClusterFailed {
-    Duration limit = service.startLimit();
-    if (isReady(containers, service, limit)) {
-      return;
-    }
-    Optional<MachineLoad> load = containers.load().filter(MachineLoad::isHeavy);
-    Duration more = load.map(MachineLoad::delay).orElse(Duration.ZERO);
-    if (isReady(containers, service, more)) {
-      return;
-    }
-    throw new ClusterFailed(
-        "%s, %d s after the start%s; last output of n1: %s"
-            .formatted(
-                service.whyNotReady(),
-                limit.plus(more).toSeconds(),
-                load.map(it -> " (the machine is overloaded: " + it + ")").orElse(""),
-                containers.nodes().getFirst().lastWords()));
-  }
-
-  /** Whether it is ready within the limit; fails at once if a node exits. */
-  private static boolean isReady(Containers containers, Service service, Duration limit)
-      throws ClusterFailed {
-    AtomicBoolean ready = new AtomicBoolean();
-    try {
-      boolean unused =
-          Polling.untilAnswered(
-              limit,
-              () -> {
-                ready.set(service.isReady());
-                return ready.get() || containers.fallen().isPresent();
-              });
-    } catch (FaultNotInjected e) {
-      throw new ClusterFailed(String.valueOf(e.getMessage()), e);
-    }
-    if (!ready.get()) {
-      requireAlive(containers);
-    }
-    return ready.get();
-  }
-
   @Override
   public List<Node> nodes() {
     return containers.nodes();
@@ -309,6 +261,11 @@ public final class ContainerCluster implements Cluster {
   @Override
   public List<String> deaths() {
     return containers.deaths();
+  }
+
+  @Override
+  public List<String> remarks() {
+    return service.remarks();
   }
 
   @Override

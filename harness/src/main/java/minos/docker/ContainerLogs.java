@@ -1,6 +1,7 @@
 package minos.docker;
 
 import com.github.dockerjava.api.async.ResultCallback;
+import com.github.dockerjava.api.command.LogContainerCmd;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
@@ -26,12 +27,29 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 final class ContainerLogs {
   private static final int LAST_CHARACTERS = 1 << 14;
 
+  private static final int LAST_LINES = 500;
+
   private ContainerLogs() {}
 
   /** Output and errors of a container; empty if the engine has removed it, or is about to. */
   static String text(Engine engine, String container) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     copy(engine, container, false, frame -> write(text, frame));
+    return text.toString(StandardCharsets.UTF_8);
+  }
+
+  /** The last lines that a container has written since its latest start. */
+  static String sinceStart(Engine engine, String container) {
+    String started =
+        engine.client().inspectContainerCmd(container).exec().getState().getStartedAt();
+    ByteArrayOutputStream text = new ByteArrayOutputStream();
+    copy(
+        engine
+            .client()
+            .logContainerCmd(container)
+            .withTail(LAST_LINES)
+            .withSince((int) Instant.parse(String.valueOf(started)).getEpochSecond()),
+        frame -> write(text, frame));
     return text.toString(StandardCharsets.UTF_8);
   }
 
@@ -107,14 +125,13 @@ final class ContainerLogs {
    */
   private static void copy(
       Engine engine, String container, boolean withTimes, Consumer<byte[]> to) {
+    copy(engine.client().logContainerCmd(container).withTimestamps(withTimes).withTailAll(), to);
+  }
+
+  private static void copy(LogContainerCmd logs, Consumer<byte[]> to) {
     try {
-      engine
-          .client()
-          .logContainerCmd(container)
-          .withStdOut(true)
+      logs.withStdOut(true)
           .withStdErr(true)
-          .withTimestamps(withTimes)
-          .withTailAll()
           .exec(
               new ResultCallback.Adapter<Frame>() {
                 @Override

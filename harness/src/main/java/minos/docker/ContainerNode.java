@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import minos.cluster.DiskUse;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.Resources;
@@ -189,7 +190,7 @@ final class ContainerNode implements Node {
     if (ownDisk.isPresent()) {
       noteDeath();
       started = false; // it may exit as soon as its writes fail
-      ownDisk.get().shutDown();
+      ownDisk.get().losePower();
       kill();
       return;
     }
@@ -234,28 +235,26 @@ final class ContainerNode implements Node {
     if (state() != State.GONE) {
       throw new FaultNotInjected(name() + " is running, so its files cannot be changed");
     }
-    return stored();
+    return HostDataFolders.files(engine, this);
   }
 
   @Override
   public boolean hasFile(StoredFiles.Kind kind) throws FaultNotInjected {
-    return !stored().list(kind).isEmpty();
+    return !HostDataFolders.files(engine, this).list(kind).isEmpty();
   }
 
-  private StoredFiles stored() throws FaultNotInjected {
-    try {
-      return ownDisk.isPresent()
-          ? new LoopDiskFiles(ownDisk.get().disk(), spec.layout())
-          : new VolumeFiles(HostDataFolder.of(engine, this), spec.layout());
-    } catch (RuntimeException e) {
-      throw new FaultNotInjected(name() + ": its volume: " + Engine.reason(e), e);
-    }
+  @Override
+  public Optional<DiskUse> diskUse() throws FaultNotInjected {
+    return ownDisk.isPresent() ? Optional.of(ownDisk.get().use()) : Optional.empty();
+  }
+
+  Optional<LoopDiskSaboteur> ownDisk() {
+    return ownDisk;
   }
 
   /** Enables disk faults, if the container was created with a disk of its own. */
   void takeOwnDisk() throws FaultNotInjected {
-    LoopDisk own = new LoopDisk(HostDataFolder.of(engine, this));
-    LoopDiskSaboteur outside = new LoopDiskSaboteur(this, own);
+    LoopDiskSaboteur outside = new LoopDiskSaboteur(this, HostDataFolders.of(engine, this));
     ownDisk = Optional.of(outside);
     saboteur = Optional.of(outside);
   }
@@ -374,6 +373,11 @@ final class ContainerNode implements Node {
           "%s is still %s, not %s, after %d s"
               .formatted(name(), state(), wanted, LIMIT.toSeconds()));
     }
+  }
+
+  @Override
+  public String output() {
+    return ContainerLogs.sinceStart(engine, id);
   }
 
   @Override

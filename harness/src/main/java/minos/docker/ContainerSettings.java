@@ -15,6 +15,7 @@ import java.util.Map;
  * @param user that runs the server; empty for that of the image
  * @param workingFolder of the server; empty for that of the image
  * @param image image of its own; empty for that of the cluster
+ * @param moreData further folders that are treated like its data folder
  */
 public record ContainerSettings(
     boolean settableClocks,
@@ -22,16 +23,35 @@ public record ContainerSettings(
     Map<String, String> readOnly,
     String user,
     String workingFolder,
-    String image) {
+    String image,
+    List<String> moreData) {
   public static final ContainerSettings NONE =
       new ContainerSettings(false, List.of(), Map.of(), "", "", "");
 
+  /** Creates the settings of a container with one data folder. */
+  public ContainerSettings(
+      boolean settableClocks,
+      List<String> hostNames,
+      Map<String, String> readOnly,
+      String user,
+      String workingFolder,
+      String image) {
+    this(settableClocks, hostNames, readOnly, user, workingFolder, image, List.of());
+  }
+
+  /** A copy with further data folders. */
+  public ContainerSettings withMoreData(List<String> folders) {
+    return new ContainerSettings(
+        settableClocks, hostNames, readOnly, user, workingFolder, image, folders);
+  }
+
   public ContainerSettings withClocks() {
-    return new ContainerSettings(true, hostNames, readOnly, user, workingFolder, image);
+    return new ContainerSettings(true, hostNames, readOnly, user, workingFolder, image, moreData);
   }
 
   /** A copy with another image. */
   public ContainerSettings withImage(String other) {
-    return new ContainerSettings(settableClocks, hostNames, readOnly, user, workingFolder, other);
+    return new ContainerSettings(
+        settableClocks, hostNames, readOnly, user, workingFolder, other, moreData);
   }
 }

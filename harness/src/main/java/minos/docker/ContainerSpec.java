@@ -2,6 +2,7 @@ package minos.docker;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import minos.cluster.StoredFiles;
 
 /**
@@ -82,6 +83,13 @@ public record ContainerSpec(
     public NodeSpec onOwnDisk(int megabytes) {
       return new NodeSpec(
           name, command, environment, ports, dataPath, files, layout, megabytes, settings);
+    }
+
+    /** The folders in the container that are kept on volumes. */
+    List<String> dataPaths() {
+      return Stream.concat(Stream.of(dataPath), settings.moreData().stream())
+          .filter(path -> !path.isEmpty())
+          .toList();
     }
 
     /** A copy with other settings. */

@@ -216,6 +216,11 @@ public final class Containers implements AutoCloseable {
     ParallelTasks.each(nodes, FaultNotInjected.class, node -> node.clock().selfTest());
   }
 
+  /** Takes the present content of the nodes' own disks for what their servers have not written. */
+  void beginCountingWrites() {
+    nodes.forEach(node -> node.ownDisk().ifPresent(LoopDiskSaboteur::beginCounting));
+  }
+
   /** Finds out what a kill leaves on the disk of every node. */
   public void learnDisks() throws FaultNotInjected {
     ParallelTasks.each(nodes, FaultNotInjected.class, ContainerNode::learnDisk);

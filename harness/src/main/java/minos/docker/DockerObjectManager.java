@@ -118,9 +118,10 @@ final class DockerObjectManager {
         own.put(DockerLabels.NETWORK, network.id());
         host = HostConfig.newHostConfig().withNetworkMode("container:" + network.id());
       }
-      if (!node.dataPath().isEmpty()) {
-        volume(node, name, own);
-        binds.add(new Bind(name, new Volume(node.dataPath())));
+      for (int at = 0; at < node.dataPaths().size(); at++) {
+        String volume = at == 0 ? name : name + "-data" + (at + 1);
+        volume(node, volume, own);
+        binds.add(new Bind(volume, new Volume(node.dataPaths().get(at))));
       }
       node.settings()
           .readOnly()

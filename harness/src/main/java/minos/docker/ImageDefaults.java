@@ -11,23 +11,23 @@ import org.jspecify.annotations.Nullable;
  *
  * @param entrypoint first words of the command
  * @param arguments further words of the command
- * @param data folder whose files outlive a container: the first volume that the image declares
+ * @param volumes folders whose files outlive a container; may be empty
  */
-public record ImageDefaults(List<String> entrypoint, List<String> arguments, String data) {
-  private static final String DATA = "/data";
+public record ImageDefaults(List<String> entrypoint, List<String> arguments, List<String> volumes) {
+
   private static final List<String> SHELLS = List.of("bash", "sh", "/bin/bash", "/bin/sh");
 
   /** Reads the defaults of an image, which the engine must have. */
   public static ImageDefaults of(Engine engine, String image) {
     ContainerConfig config = engine.client().inspectImageCmd(image).exec().getConfig();
     if (config == null) {
-      return new ImageDefaults(List.of(), List.of(), DATA);
+      return new ImageDefaults(List.of(), List.of(), List.of());
     }
     Map<String, ?> volumes = config.getVolumes();
     return new ImageDefaults(
         words(config.getEntrypoint()),
         words(config.getCmd()),
-        volumes == null || volumes.isEmpty() ? DATA : volumes.keySet().iterator().next());
+        volumes == null ? List.of() : List.copyOf(volumes.keySet()));
   }
 
   /** The entry point and the arguments of a container. */
@@ -43,7 +43,7 @@ public record ImageDefaults(List<String> entrypoint, List<String> arguments, Str
     if (further.isEmpty() || !startsServer()) {
       return this;
     }
-    return new ImageDefaults(entrypoint.isEmpty() ? arguments : entrypoint, further, data);
+    return new ImageDefaults(entrypoint.isEmpty() ? arguments : entrypoint, further, volumes);
   }
 
   /** Whether a container of this image starts a server, not just a shell. */

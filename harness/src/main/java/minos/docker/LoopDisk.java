@@ -65,6 +65,11 @@ record LoopDisk(Path folder) {
     return ran("losetup", "--find", "--show", image).strip();
   }
 
+  /** Whether Minos has put this file on a disk. */
+  static boolean isOwnFile(Path file) {
+    return file.endsWith(FILLER) || file.endsWith(PROBE);
+  }
+
   /** Releases the loop device of the file in a folder, if there is one. */
   static void release(Path folder) throws ClusterFailed {
     for (String device : devices(folder)) {

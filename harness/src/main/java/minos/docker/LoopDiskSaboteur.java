@@ -1,24 +1,40 @@
 package minos.docker;
 
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import minos.cluster.DiskUse;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.Saboteur;
 
-/** Injects disk faults into a node from outside, through its {@link LoopDisk}. */
+/**
+ * Injects disk faults into a node from outside, through the {@link LoopDisk}s of all its data
+ * folders.
+ */
 final class LoopDiskSaboteur implements Saboteur {
   private static final String SLOW = "slow ";
 
   private final ContainerNode node;
-  private final LoopDisk disk;
+  private final String folders;
+  private final List<LoopDisk> disks;
+  private final List<DiskWriteCounter> counters;
+  private final List<SlowDisk> slow = new ArrayList<>();
   private boolean full;
   private long failed;
   private long slowed;
-  private Optional<SlowDisk> slow = Optional.empty();
 
-  LoopDiskSaboteur(ContainerNode node, LoopDisk disk) {
+  /**
+   * @param folders on the Docker host, by their paths in the container
+   */
+  LoopDiskSaboteur(ContainerNode node, Map<String, Path> folders) {
     this.node = node;
-    this.disk = disk;
+    this.folders = String.join(" and ", folders.keySet());
+    this.disks = folders.values().stream().map(LoopDisk::new).toList();
+    this.counters = disks.stream().map(DiskWriteCounter::new).toList();
   }
 
   @Override
@@ -26,36 +42,65 @@ final class LoopDiskSaboteur implements Saboteur {
     switch (order) {
       case "report" -> {}
       case "full" -> {
-        disk.fill();
+        for (LoopDisk disk : disks) {
+          disk.fill();
+        }
         full = true;
         failed++;
       }
-      case "fail" -> {
-        shutDown();
-        expect(disk.objection());
-      }
+      case "fail" -> fail();
       case "none" -> heal();
       default -> slowDown(order);
     }
-    if (slow.isPresent() && node.state() == Node.State.RUNNING && slow.get().hasEffect()) {
+    if (!slow.isEmpty() && node.state() == Node.State.RUNNING && slow.getFirst().hasEffect()) {
       slowed++;
     }
-    return new Report("real", "", slow.map(SlowDisk::millis).orElse(0L), full, slowed, failed);
+    return new Report(
+        "real", "", slow.isEmpty() ? 0 : slow.getFirst().millis(), full, slowed, failed);
   }
 
-  LoopDisk disk() {
-    return disk;
+  synchronized void beginCounting() {
+    counters.forEach(DiskWriteCounter::begin);
+  }
+
+  /** See {@link Node#diskUse()}. */
+  synchronized DiskUse use() throws FaultNotInjected {
+    OptionalLong lost = OptionalLong.empty();
+    if (node.state().isGone()) {
+      for (DiskWriteCounter counter : counters) {
+        lost = OptionalLong.of(lost.orElse(0) + counter.lost());
+      }
+    } else {
+      counters.forEach(DiskWriteCounter::count);
+    }
+    return new DiskUse(folders, counters.stream().mapToLong(DiskWriteCounter::written).sum(), lost);
+  }
+
+  /** Counts what the disks have, and shuts them down. */
+  synchronized void losePower() throws FaultNotInjected {
+    counters.forEach(DiskWriteCounter::count);
+    shutDown();
   }
 
   /**
-   * Shuts the file system down. What slows it down ends, too: as long as a process has it open, the
-   * node would be started with the same broken file system again.
+   * Shuts the file systems down. What slows them down ends, too: as long as a process has one open,
+   * the node would be started with the same broken file system again.
    */
-  synchronized void shutDown() throws FaultNotInjected {
-    disk.shutDown();
-    if (slow.isPresent()) {
-      slow.get().end();
+  private void shutDown() throws FaultNotInjected {
+    for (LoopDisk disk : disks) {
+      disk.shutDown();
     }
+    for (SlowDisk each : slow) {
+      each.end();
+    }
+  }
+
+  private void fail() throws FaultNotInjected {
+    shutDown();
+    if (objection().isEmpty()) {
+      throw new FaultNotInjected(node.name() + ": its disk still works");
+    }
+    failed++;
   }
 
   private void slowDown(String order) throws FaultNotInjected {
@@ -64,14 +109,16 @@ final class LoopDiskSaboteur implements Saboteur {
           node.name() + " does not support '" + order + "', only disk faults");
     }
     endSlowness();
-    slow = Optional.of(disk.slowDown(Long.parseLong(order.substring(SLOW.length()))));
+    for (LoopDisk disk : disks) {
+      slow.add(disk.slowDown(Long.parseLong(order.substring(SLOW.length()))));
+    }
   }
 
   private void endSlowness() throws FaultNotInjected {
-    if (slow.isPresent()) {
-      slow.get().close();
+    while (!slow.isEmpty()) {
+      slow.getLast().close();
+      slow.removeLast();
     }
-    slow = Optional.empty();
   }
 
   @Override
@@ -79,33 +126,41 @@ final class LoopDiskSaboteur implements Saboteur {
     return true;
   }
 
-  private void expect(Optional<String> objection) throws FaultNotInjected {
-    if (objection.isEmpty()) {
-      throw new FaultNotInjected(node.name() + ": its disk still works");
+  /** The first error of a small write to each disk. */
+  private Optional<String> objection() throws FaultNotInjected {
+    for (LoopDisk disk : disks) {
+      Optional<String> error = disk.objection();
+      if (error.isPresent()) {
+        return error;
+      }
     }
-    failed++;
+    return Optional.empty();
   }
 
   /**
-   * Ends all disk faults; restarts the node if its disk was shut down, because only that mounts the
-   * disk again.
+   * Ends all disk faults; restarts the node if its disks were shut down, because only that mounts
+   * them again.
    */
   private void heal() throws FaultNotInjected {
     endSlowness();
     full = false;
     if (node.state() == Node.State.GONE) {
-      disk.whileDown(folder -> {
-        disk.free();
-        return folder;
-      });
+      for (LoopDisk disk : disks) {
+        disk.whileDown(folder -> {
+          disk.free();
+          return folder;
+        });
+      }
       return;
     }
-    disk.free();
-    if (disk.objection().isPresent()) {
+    for (LoopDisk disk : disks) {
+      disk.free();
+    }
+    if (objection().isPresent()) {
       node.kill();
       node.start();
     }
-    Optional<String> still = disk.objection();
+    Optional<String> still = objection();
     if (still.isPresent()) {
       throw new FaultNotInjected(node.name() + ": its disk is still faulty: " + still.get());
     }

@@ -14,8 +14,16 @@ import minos.fault.Fault.Family;
 /**
  * The faults that are active now; they determine the state of nodes and network when another fault
  * begins or ends.
+ *
+ * @param leaders the nodes that claim to lead, the newest first; empty unless the fault that begins
+ *     needs them
  */
-record ActiveFaults(List<Fault.Resolved> all) {
+record ActiveFaults(List<Fault.Resolved> all, List<String> leaders) {
+
+  ActiveFaults(List<Fault.Resolved> all) {
+    this(all, List.of());
+  }
+
   /** The nodes that faults of a family have hit. */
   Set<String> nodes(Family family) {
     return nodes(fault -> fault.family() == family);

@@ -1,10 +1,12 @@
 package minos.fault;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import minos.cluster.Cluster;
+import minos.cluster.DiskUse;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.Node.State;
@@ -29,6 +31,10 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
     if (FileCorruptor.isRot(how)) {
       return rotten.inject(node, how);
     }
+    Optional<DiskUse> use = node.diskUse();
+    if (use.isPresent() && use.get().written() == 0) {
+      throw new FaultNotApplicableException(use.get().describe(node.name()));
+    }
     Saboteur saboteur = node.saboteur();
     Report before = saboteur.report();
     node.mayEnd(true); // a server whose disk fails may exit
@@ -40,7 +46,10 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
           "%s: '%s' affected no disk operation within %d s"
               .formatted(node.name(), how, EFFECT_LIMIT.toSeconds()));
     }
-    return new Injected(how, List.of(node.name() + ": '" + how + "': " + seen(node, before)));
+    List<String> evidence =
+        new ArrayList<>(List.of(node.name() + ": '" + how + "': " + seen(node, before)));
+    use.ifPresent(it -> evidence.add(it.describe(node.name())));
+    return new Injected(how, evidence);
   }
 
   private static boolean hasEffect(Node node, Report before) {

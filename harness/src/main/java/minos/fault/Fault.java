@@ -183,6 +183,32 @@ public sealed interface Fault {
     return this instanceof Resolved(Fault original, Object value) ? original : this;
   }
 
+  /**
+   * The fault that this one is if no leader is known, so that its nodes are chosen at random:
+   * {@code kill-one} for {@code kill-leader}.
+   */
+  default Fault withoutLeader() {
+    if (!needsLeader()) {
+      return this;
+    }
+    return switch (this) {
+      case Partition(FaultType type, PartitionShape shape) ->
+          new Partition(
+              type,
+              shape == NamedPartitionShape.FOLLOWERS
+                  ? NamedPartitionShape.HALVES
+                  : NamedPartitionShape.ONE);
+      case OnNodes(FaultType type, TargetNodes nodes) ->
+          new OnNodes(type, AutomaticTargetNodes.ONE);
+      case Resolved chosen -> chosen;
+    };
+  }
+
+  /** Whether its nodes can only be chosen when the leader is known. */
+  default boolean needsLeader() {
+    return !(this instanceof Resolved) && scope().needsLeader();
+  }
+
   /** The capability that a system needs for this fault. */
   default Capability needs() {
     return type().needs();

@@ -78,7 +78,8 @@ final class FaultLog {
                 && entry.okBefore > 0 // else the store has not served anything yet
                 && outcome.value() != null
                 && !outcome.value().equals(List.of()) // hit no node
-                && entry.fault.leavesMajority(outcome.value(), nodes));
+                && entry.fault.leavesMajority(outcome.value(), nodes),
+            outcome.exposure());
   }
 
   /** Faults that are healed together, by their index. */
@@ -202,7 +203,8 @@ final class FaultLog {
                       .toList(),
                   was.appliedNanos() == null ? 0 : witness.begun() - entry.endedBefore,
                   was.appliedNanos() == null ? 0 : witness.ok() - entry.okBefore,
-                  was.leavesMajority());
+                  was.leavesMajority(),
+                  was.exposure());
         });
   }
 

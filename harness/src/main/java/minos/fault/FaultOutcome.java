@@ -16,7 +16,16 @@ import org.jspecify.annotations.Nullable;
  * @param evidence what was observed, also if only a part succeeded
  * @param errors what failed
  */
-record FaultOutcome(@Nullable Object value, List<String> evidence, List<String> errors) {
+record FaultOutcome(
+    @Nullable Object value, List<String> evidence, List<String> errors, FaultExposure exposure) {
+
+  FaultOutcome(@Nullable Object value, List<String> evidence, List<String> errors) {
+    this(value, evidence, errors, FaultExposure.FULL);
+  }
+
+  FaultOutcome with(FaultExposure other) {
+    return new FaultOutcome(value, evidence, errors, other);
+  }
 
   static FaultOutcome failed(Exception cause) {
     String message = cause.getMessage();
@@ -39,7 +48,7 @@ record FaultOutcome(@Nullable Object value, List<String> evidence, List<String> 
   FaultOutcome withNotes(List<String> notes) {
     List<String> all = new ArrayList<>(notes);
     all.addAll(evidence);
-    return new FaultOutcome(value, all, errors);
+    return new FaultOutcome(value, all, errors, exposure);
   }
 
   /** Adds the evidence and the errors of another outcome. */
@@ -47,7 +56,8 @@ record FaultOutcome(@Nullable Object value, List<String> evidence, List<String> 
     return new FaultOutcome(
         value,
         Stream.concat(evidence.stream(), other.evidence.stream()).toList(),
-        Stream.concat(errors.stream(), other.errors.stream()).toList());
+        Stream.concat(errors.stream(), other.errors.stream()).toList(),
+        exposure);
   }
 
   /**

@@ -1,8 +1,15 @@
 package minos.fault;
 
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import minos.cluster.Grudge;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param ok client operations that succeeded while it was active; 0 until it is healed
  * @param leavesMajority whether it left an undisturbed majority of a store that had already served
  *     clients
+ * @param exposure whether it hit what it was aimed at, and whether clients could have noticed
  */
 public record FaultRecord(
     Fault fault,
@@ -31,7 +39,106 @@ public record FaultRecord(
     List<String> errors,
     long operations,
     long ok,
-    boolean leavesMajority) {
+    boolean leavesMajority,
+    FaultExposure exposure) {
+
+  /** Creates the record of a fault that nothing kept from testing the store. */
+  public FaultRecord(
+      Fault fault,
+      @Nullable Object value,
+      long askedNanos,
+      @Nullable Long appliedNanos,
+      List<String> evidence,
+      @Nullable Long healedNanos,
+      List<String> healEvidence,
+      List<String> errors,
+      long operations,
+      long ok,
+      boolean leavesMajority) {
+    this(
+        fault,
+        value,
+        askedNanos,
+        appliedNanos,
+        evidence,
+        healedNanos,
+        healEvidence,
+        errors,
+        operations,
+        ok,
+        leavesMajority,
+        FaultExposure.FULL);
+  }
+
+  /** The name of what really happened: {@code kill-one} if {@code kill-leader} found no leader. */
+  public String label() {
+    return (exposure.missedLeader() ? fault.withoutLeader() : fault).label();
+  }
+
+  /** Whether it hit what it was aimed at: the leader, or a disk that the server wrote to. */
+  public boolean effective() {
+    return proven() && exposure.missed().isEmpty();
+  }
+
+  /** Whether clients could have seen its harm. */
+  public boolean observed() {
+    return proven() && exposure.unobserved().isEmpty();
+  }
+
+  /** A copy of a fault whose harm clients could not have seen. */
+  public FaultRecord unobserved(String why) {
+    return new FaultRecord(
+        fault,
+        value,
+        askedNanos,
+        appliedNanos,
+        evidence,
+        healedNanos,
+        healEvidence,
+        errors,
+        operations,
+        ok,
+        leavesMajority,
+        new FaultExposure(exposure.missedLeader(), exposure.missed(), Optional.of(why)));
+  }
+
+  /** A copy of a fault that turned out not to have taken effect. */
+  public FaultRecord disproven(String why) {
+    List<String> all = Stream.concat(errors.stream(), Stream.of(why)).toList();
+    return new FaultRecord(
+        fault,
+        value,
+        askedNanos,
+        null,
+        evidence,
+        healedNanos,
+        healEvidence,
+        all,
+        operations,
+        ok,
+        leavesMajority,
+        exposure);
+  }
+
+  /**
+   * The groups of nodes that the fault treats alike: the parts of a partition, or else the nodes
+   * that it hit and the others.
+   */
+  public Collection<List<String>> sides(List<String> all) {
+    Object hit = value;
+    Function<String, Object> side = nodes()::contains;
+    if (fault.family() == Fault.Family.PARTITION && hit != null && !nodes().isEmpty()) {
+      Grudge grudge = FaultValueParser.grudge(hit);
+      side =
+          node ->
+              Stream.concat(all.stream(), Stream.of(Grudge.CLIENTS))
+                  .filter(other -> grudge.cuts(node, other) || grudge.cuts(other, node))
+                  .toList();
+    }
+    return all.stream()
+        .collect(Collectors.groupingBy(side, LinkedHashMap::new, Collectors.toList()))
+        .values();
+  }
 
   /** Whether the fault hit no node, for example because all possible targets were already down. */
   public boolean hitNobody() {

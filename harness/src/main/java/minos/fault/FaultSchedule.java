@@ -31,11 +31,14 @@ public interface FaultSchedule {
      * Begins an action now.
      *
      * @param awaited whether the next action waits until this one has completed
+     * @param mayWait whether it may be put off until clients have seen what happened before; not in
+     *     the middle of a round, whose times are what it tests
      * @param rest the schedule after it
      */
-    record Begin(FaultAction action, boolean awaited, FaultSchedule rest) implements Next {
+    record Begin(FaultAction action, boolean awaited, boolean mayWait, FaultSchedule rest)
+        implements Next {
       Begin(FaultAction action, FaultSchedule rest) {
-        this(action, true, rest);
+        this(action, true, true, rest);
       }
     }
 
@@ -62,8 +65,8 @@ public interface FaultSchedule {
       return new Step(nanos + byNanos, action, awaited);
     }
 
-    Next.Begin begin(FaultSchedule rest) {
-      return new Next.Begin(action, awaited, rest);
+    Next.Begin begin(boolean mayWait, FaultSchedule rest) {
+      return new Next.Begin(action, awaited, mayWait, rest);
     }
   }
 
@@ -76,6 +79,6 @@ public interface FaultSchedule {
         : nanos ->
             nanos < steps.getFirst().nanos()
                 ? new Next.Wait(steps.getFirst().nanos(), of(steps))
-                : steps.getFirst().begin(of(steps.subList(1, steps.size())));
+                : steps.getFirst().begin(false, of(steps.subList(1, steps.size())));
   }
 }

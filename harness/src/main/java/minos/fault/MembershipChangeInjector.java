@@ -34,7 +34,7 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
 
   @Override
   public FaultOutcome inject(FaultType type, TargetNodes targets, ActiveFaults active, Seed seed) {
-    TargetNodes.Choice choice = new TargetChooser(cluster).choose(targets, seed);
+    TargetNodes.Choice choice = new TargetChooser(cluster, active.leaders()).choose(targets, seed);
     Map<String, String> value = new TreeMap<>();
     String verb = type.label().substring("members-".length());
     List<String> nodes =

@@ -35,7 +35,7 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
   public FaultOutcome inject(FaultType type, TargetNodes targets, ActiveFaults active, Seed seed) {
     try {
       TargetNodes.Choice choice =
-          new TargetChooser(cluster)
+          new TargetChooser(cluster, active.leaders())
               .choose(targets, seed, type.requiredState(), active.nodes(type.family()));
       return choice.nodes().isEmpty()
           ? FaultOutcome.notApplicable(choice.notes())

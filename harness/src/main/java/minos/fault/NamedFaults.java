@@ -137,6 +137,19 @@ public record NamedFaults(String name, List<Fault> faults) {
     return faults.size() == 1 ? faults.getFirst() : seed.pick(lots);
   }
 
+  /** The faults that these are for a store that does not tell who leads. */
+  public NamedFaults withoutLeader() {
+    List<Fault> others = faults.stream().map(Fault::withoutLeader).distinct().toList();
+    return new NamedFaults(isAimedByLeader() ? others.getFirst().label() : name, others);
+  }
+
+  /** Whether the name asks for the leader or a follower, as {@code kill-leader} does. */
+  public boolean isAimedByLeader() {
+    return faults.size() == 1
+        && faults.getFirst().needsLeader()
+        && faults.getFirst().label().equals(name);
+  }
+
   /** The family of all selected faults. */
   Fault.Family family() {
     return faults.getFirst().family();

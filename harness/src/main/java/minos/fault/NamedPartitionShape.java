@@ -106,7 +106,7 @@ public enum NamedPartitionShape implements PartitionShape {
       case LEADER -> {
         List<String> first =
             primaries.isEmpty() ? shuffled : startingWith(primaries.getFirst(), shuffled);
-        int few = 1 + seed.child("company").below((nodes.size() - 1) / 2);
+        int few = primaries.isEmpty() ? 1 : 1 + seed.child("company").below((nodes.size() - 1) / 2);
         yield PartitionShape.islands(first.subList(0, few), first.subList(few, nodes.size()));
       }
       case ALL -> alone(nodes, nodes);

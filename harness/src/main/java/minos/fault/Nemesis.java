@@ -31,6 +31,7 @@ public final class Nemesis {
   private static final long PATIENCE_NANOS = Duration.ofSeconds(15).toNanos();
   private static final long PAUSE_NANOS = Duration.ofMillis(100).toNanos();
 
+  private final Cluster cluster;
   private final FaultInjector injector;
   private final List<String> nodes;
   private final Time time;
@@ -59,6 +60,7 @@ public final class Nemesis {
    */
   public Nemesis(
       Cluster cluster, Time time, Witness witness, ActiveFaultJournal journal, Seed seed) {
+    this.cluster = cluster;
     this.injector = FaultInjector.of(cluster);
     this.nodes = cluster.nodes().stream().map(Node::name).toList();
     this.time = time;
@@ -178,12 +180,34 @@ public final class Nemesis {
     boolean tooEarly = isTooEarly(fault);
     ActiveFaults open = log.activeExcept(number);
     time.offload(
-        () -> tooEarly ? TOO_EARLY : injector.inject(fault, open, chance),
+        () -> tooEarly ? TOO_EARLY : inject(fault, open, chance),
         attempt -> {
           FaultOutcome outcome = outcome(attempt);
           log.applied(number, outcome, witness, nodes);
           done.accept(outcome.asCompletion());
         });
+  }
+
+  private FaultOutcome inject(Fault fault, ActiveFaults open, Seed chance) {
+    if (!fault.needsLeader()) {
+      return injector.inject(fault, open, chance);
+    }
+    List<String> leaders = cluster.primaries();
+    FaultOutcome outcome = injector.inject(fault, new ActiveFaults(open.all(), leaders), chance);
+    Object hit = outcome.value();
+    if (hit == null || hit.equals(List.of()) || !outcome.isWhole()) {
+      return outcome;
+    }
+    if (leaders.isEmpty()) {
+      return outcome.with(FaultExposure.missingLeader("no leader was known"));
+    }
+    boolean isSpared =
+        fault.scope() == AutomaticTargetNodes.LEADER
+            && !fault.named(hit).contains(leaders.getFirst());
+    return isSpared
+        ? outcome.with(
+            FaultExposure.missingLeader("the leader " + leaders.getFirst() + " could not be hit"))
+        : outcome;
   }
 
   private void end(Family family, OptionalLong number, Consumer<Completion> done) {

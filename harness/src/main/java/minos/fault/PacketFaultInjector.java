@@ -17,7 +17,8 @@ record PacketFaultInjector(Cluster cluster) implements TargetedFaultInjector {
   public FaultOutcome inject(FaultType type, TargetNodes targets, ActiveFaults active, Seed seed) {
     try {
       TargetNodes.Choice choice =
-          new TargetChooser(cluster).choose(targets, seed, type.requiredState(), Set.of());
+          new TargetChooser(cluster, active.leaders())
+              .choose(targets, seed, type.requiredState(), Set.of());
       return choice.nodes().isEmpty()
           ? FaultOutcome.notApplicable(choice.notes())
           : disturb(disturbance(type, choice.nodes(), seed), active).withNotes(choice.notes());

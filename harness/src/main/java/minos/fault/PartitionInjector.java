@@ -14,7 +14,8 @@ import minos.generate.Seed;
 /** Partitions the network and heals it. */
 record PartitionInjector(Cluster cluster) implements TargetedFaultInjector {
   FaultOutcome inject(FaultType type, PartitionShape shape, ActiveFaults active, Seed seed) {
-    return drop(new TargetChooser(cluster).choose(shape, seed).in(type.manner()), active);
+    return drop(
+        new TargetChooser(cluster, active.leaders()).choose(shape, seed).in(type.manner()), active);
   }
 
   /**
@@ -23,7 +24,7 @@ record PartitionInjector(Cluster cluster) implements TargetedFaultInjector {
    */
   @Override
   public FaultOutcome inject(FaultType type, TargetNodes targets, ActiveFaults active, Seed seed) {
-    TargetNodes.Choice choice = new TargetChooser(cluster).choose(targets, seed);
+    TargetNodes.Choice choice = new TargetChooser(cluster, active.leaders()).choose(targets, seed);
     Map<String, Set<String>> drops = new TreeMap<>();
     if (type == BuiltInFaultType.PARTITION_CLIENT_REPLIES) {
       drops.put(Grudge.CLIENTS, Set.copyOf(choice.nodes()));

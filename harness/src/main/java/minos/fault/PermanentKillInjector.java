@@ -13,7 +13,7 @@ record PermanentKillInjector(Cluster cluster) implements TargetedFaultInjector {
   public FaultOutcome inject(FaultType type, TargetNodes targets, ActiveFaults active, Seed seed) {
     try {
       TargetNodes.Choice choice =
-          new TargetChooser(cluster)
+          new TargetChooser(cluster, active.leaders())
               .choose(targets, seed, type.requiredState(), active.nodes(type.family()));
       int left = living() - choice.nodes().size();
       if (2 * left <= cluster.nodes().size()) {

@@ -1,9 +1,12 @@
 package minos.fault;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import minos.cluster.Cluster;
+import minos.cluster.DiskUse;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.Node.State;
@@ -22,7 +25,7 @@ record ProcessFaultInjector(Cluster cluster, State broken, NodeAction undo)
   public FaultOutcome inject(FaultType type, TargetNodes targets, ActiveFaults active, Seed seed) {
     try {
       TargetNodes.Choice choice =
-          new TargetChooser(cluster)
+          new TargetChooser(cluster, active.leaders())
               .choose(targets, seed, type.requiredState(), active.nodes(type.family()));
       return choice.nodes().isEmpty()
           ? FaultOutcome.notApplicable(choice.notes())
@@ -45,7 +48,29 @@ record ProcessFaultInjector(Cluster cluster, State broken, NodeAction undo)
         changes.change(node, type.action(), broken);
       }
     }
-    return changes.outcome();
+    FaultOutcome outcome = changes.outcome();
+    boolean losesPower =
+        type == BuiltInFaultType.POWER_LOSS || type == BuiltInFaultType.POWER_LOSS_TORN;
+    return losesPower && outcome.isWhole() ? withLostBytes(outcome, names) : outcome;
+  }
+
+  /** Counts after all nodes have lost their power, so that they lose it at almost the same time. */
+  private FaultOutcome withLostBytes(FaultOutcome outcome, List<String> names) {
+    List<String> evidence = new ArrayList<>();
+    boolean hasHitData = false;
+    for (Node node : cluster.nodes()) {
+      try {
+        Optional<DiskUse> use = names.contains(node.name()) ? node.diskUse() : Optional.empty();
+        use.ifPresent(it -> evidence.add(it.describe(node.name())));
+        hasHitData |= use.filter(it -> it.written() > 0).isPresent();
+      } catch (FaultNotInjected e) {
+        return outcome.and(FaultOutcome.failed(e));
+      }
+    }
+    FaultOutcome counted = outcome.and(new FaultOutcome(null, evidence, List.of()));
+    return hasHitData || evidence.isEmpty()
+        ? counted
+        : counted.with(FaultExposure.harmless(evidence.getFirst()));
   }
 
   /**

@@ -14,6 +14,7 @@ import minos.generate.Seed;
  * @param needed number of rounds until each selected fault has had its turn
  * @param number of the next round, from 0
  * @param left steps of the current round, with times since the run began
+ * @param isFresh whether no step of the current round has begun
  * @param over when the current round is over
  * @param asking when the last step began, until it has completed; empty if it is not awaited
  */
@@ -24,6 +25,7 @@ record RoundSchedule(
     int needed,
     int number,
     List<Step> left,
+    boolean isFresh,
     long over,
     OptionalLong asking)
     implements FaultSchedule {
@@ -45,7 +47,7 @@ record RoundSchedule(
 
   static FaultSchedule of(Draw draw, Pace pace, Seed seed, int needed) {
     return new RoundSchedule(
-        draw, pace, seed, needed, 0, List.of(), pace.first(), OptionalLong.empty());
+        draw, pace, seed, needed, 0, List.of(), false, pace.first(), OptionalLong.empty());
   }
 
   @Override
@@ -64,12 +66,13 @@ record RoundSchedule(
     Step step = left.getFirst();
     return nanos < step.nanos()
         ? new Next.Wait(step.nanos(), this)
-        : step.begin(after(step.awaited() ? OptionalLong.of(nanos) : OptionalLong.empty()));
+        : step.begin(
+            isFresh, after(step.awaited() ? OptionalLong.of(nanos) : OptionalLong.empty()));
   }
 
   private RoundSchedule after(OptionalLong asking) {
     return new RoundSchedule(
-        draw, pace, seed, needed, number, left.subList(1, left.size()), over, asking);
+        draw, pace, seed, needed, number, left.subList(1, left.size()), false, over, asking);
   }
 
   /**
@@ -79,7 +82,7 @@ record RoundSchedule(
   private RoundSchedule later(long nanos) {
     List<Step> rest = left.stream().map(step -> step.later(nanos)).toList();
     return new RoundSchedule(
-        draw, pace, seed, needed, number, rest, over + nanos, OptionalLong.empty());
+        draw, pace, seed, needed, number, rest, isFresh, over + nanos, OptionalLong.empty());
   }
 
   private RoundSchedule nextRound() {
@@ -92,6 +95,7 @@ record RoundSchedule(
         needed,
         number + 1,
         steps,
+        true,
         over + round.nanos(),
         OptionalLong.empty());
   }

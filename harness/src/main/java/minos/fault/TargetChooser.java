@@ -11,9 +11,9 @@ import minos.cluster.Node.State;
 import minos.generate.Seed;
 
 /** Chooses the nodes that a fault hits from those that are in the required state. */
-record TargetChooser(Cluster cluster) {
+record TargetChooser(Cluster cluster, List<String> leaders) {
   TargetNodes.Choice choose(TargetNodes targets, Seed seed) {
-    return targets.choose(names(), targets.needsLeader() ? cluster.primaries() : List.of(), seed);
+    return targets.choose(names(), leaders, seed);
   }
 
   /**
@@ -40,7 +40,7 @@ record TargetChooser(Cluster cluster) {
       return chosen;
     }
     if (targets == AutomaticTargetNodes.FOLLOWER) {
-      cluster.primaries().stream().findFirst().ifPresent(spare::remove);
+      leaders.stream().findFirst().ifPresent(spare::remove);
     }
     List<String> instead =
         targets instanceof ExplicitTargetNodes
@@ -81,7 +81,7 @@ record TargetChooser(Cluster cluster) {
   }
 
   Grudge choose(PartitionShape cut, Seed seed) {
-    return cut.grudge(names(), cut.needsLeader() ? cluster.primaries() : List.of(), seed);
+    return cut.grudge(names(), leaders, seed);
   }
 
   private List<String> names() {

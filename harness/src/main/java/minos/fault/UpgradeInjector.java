@@ -33,7 +33,7 @@ final class UpgradeInjector implements TargetedFaultInjector {
   public FaultOutcome inject(FaultType type, TargetNodes targets, ActiveFaults active, Seed seed) {
     try {
       TargetNodes.Choice choice =
-          new TargetChooser(cluster)
+          new TargetChooser(cluster, active.leaders())
               .choose(targets, seed, type.requiredState(), active.nodes(type.family()));
       Map<String, String> upgrades = upgrades(choice.nodes());
       return upgrades.isEmpty()

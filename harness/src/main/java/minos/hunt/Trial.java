@@ -24,6 +24,7 @@ import minos.fault.FaultSupport;
 import minos.history.History;
 import minos.history.Op;
 import minos.run.RunAbortedException;
+import minos.run.RunChecker;
 import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.run.RunTrustCheck;
@@ -141,7 +142,8 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
       coverage.ifPresent(it -> it.watch(cluster));
       Runner runner =
           new Runner(
-              RunPlan.of(test, workload, FaultSupport.of(system, test.deployment())),
+              RunPlan.of(test, workload, FaultSupport.of(system, test.deployment()))
+                  .adaptedTo(system, test),
               cluster,
               time,
               history::add,
@@ -195,7 +197,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
 
   private Validity check(List<Op> history) {
     RealTime clock = new RealTime();
-    Checker checker = workload.checker(options());
+    Checker checker = RunChecker.of(workload, options());
     Budget budget = new Budget(Limits.DEFAULT, clock::nanos);
     return ComposedChecker.guarded(
             checker.name(), () -> checker.check(new History(history), budget))

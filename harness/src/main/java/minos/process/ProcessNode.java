@@ -3,10 +3,13 @@ package minos.process;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.time.Polling;
@@ -30,6 +33,7 @@ final class ProcessNode implements Node {
   private final ProtocolViolations violations = new ProtocolViolations();
 
   private @Nullable RunningProgram life;
+  private volatile Map<String, Long> sizesAtStart = Map.of();
   private boolean mayEnd = true;
   private int crashes;
   private volatile boolean lost;
@@ -71,6 +75,7 @@ final class ProcessNode implements Node {
   /** Starts the program without waiting until it is ready. */
   synchronized RunningProgram begin() throws FaultNotInjected {
     try {
+      sizesAtStart = writings.sizes(name);
       RunningProgram begun = launcher.launch(name, violations);
       life = begun;
       mayEnd = false;
@@ -103,6 +108,22 @@ final class ProcessNode implements Node {
 
   @Override
   public synchronized void kill() throws FaultNotInjected {
+    end();
+    requireSilent();
+  }
+
+  private synchronized void requireSilent() throws FaultNotInjected {
+    if (life != null) {
+      life.requireSilent();
+    }
+  }
+
+  @Override
+  public synchronized boolean isKnownToServe() {
+    return life == null || life.isKnownToServe();
+  }
+
+  private synchronized void end() throws FaultNotInjected {
     mayEnd = true;
     if (life != null) {
       life.program().kill();
@@ -131,12 +152,14 @@ final class ProcessNode implements Node {
         throw new FaultNotInjected(name + ": " + e.getMessage(), e);
       }
       stopping.end();
+      stopping.requireSilent();
     }
   }
 
   @Override
   public void pause() throws FaultNotInjected {
     signal("STOP", State.PAUSED);
+    requireSilent();
   }
 
   @Override
@@ -176,6 +199,16 @@ final class ProcessNode implements Node {
   @Override
   public synchronized String program() {
     return life == null ? "" : life.program().commandLine();
+  }
+
+  @Override
+  public String output() {
+    Map<String, Long> now = writings.sizes(name);
+    return new TreeMap<>(sizesAtStart)
+        .entrySet().stream()
+            .filter(stream -> now.getOrDefault(stream.getKey(), 0L) > stream.getValue())
+            .map(stream -> writings.end(name, stream.getKey(), stream.getValue()))
+            .collect(Collectors.joining("\n"));
   }
 
   /** The last output of the program, with its exit code if it has ended. */
@@ -244,7 +277,7 @@ final class ProcessNode implements Node {
   /** Kills the program, even if it is paused. */
   void close() {
     try {
-      kill();
+      end();
     } catch (FaultNotInjected e) {
       violations.add("could not be killed: " + e.getMessage());
     }

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import minos.cluster.LogArrivalTimes;
 import minos.text.CrashReasonFinder;
 
@@ -32,15 +33,26 @@ record ProgramOutput(Path folder) {
 
   /** Finds out from the end of its output why a program ended; see {@link CrashReasonFinder}. */
   String lastWords(String node) {
-    try (RandomAccessFile errors =
-        new RandomAccessFile(file(node, lastStream(node)).toFile(), "r")) {
-      byte[] last = new byte[(int) Math.min(LAST_BYTES, errors.length())];
-      errors.seek(errors.length() - last.length);
-      errors.readFully(last);
-      return CrashReasonFinder.in(new String(last, StandardCharsets.UTF_8));
+    return CrashReasonFinder.in(end(node, lastStream(node), 0));
+  }
+
+  /** The end of a stream, but nothing before this position. */
+  String end(String node, String stream, long from) {
+    try (RandomAccessFile file = new RandomAccessFile(file(node, stream).toFile(), "r")) {
+      long length = file.length();
+      byte[] last = new byte[(int) Math.min(LAST_BYTES, length - from)];
+      file.seek(length - last.length);
+      file.readFully(last);
+      return new String(last, StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** The size of each stream of a node. */
+  Map<String, Long> sizes(String node) {
+    return Map.of(
+        ERRORS, file(node, ERRORS).toFile().length(), OUTPUT, file(node, OUTPUT).toFile().length());
   }
 
   /** Standard error, or standard output if the program wrote only there. */

@@ -164,6 +164,7 @@ public final class RelayedServerCluster implements Cluster {
     try {
       cluster.openLinks();
       cluster.programs.start();
+      cluster.served.started(cluster.nodes());
       cluster.awaitService();
       return cluster;
     } catch (RuntimeException e) {

@@ -3,6 +3,7 @@ package minos.process;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import minos.cluster.FaultNotInjected;
 
 /** The program of a node, from its start to its end. */
 interface RunningProgram {
@@ -15,6 +16,18 @@ interface RunningProgram {
 
   /** What the program still has to do until it is ready, in words. */
   String waitsFor();
+
+  /**
+   * Verifies that a kill or a pause of the program has silenced the node.
+   *
+   * @throws FaultNotInjected if some other process serves its clients
+   */
+  default void requireSilent() throws FaultNotInjected {}
+
+  /** See {@link minos.cluster.Node#isKnownToServe()}. */
+  default boolean isKnownToServe() {
+    return true;
+  }
 
   /** Releases the resources of the program after it has ended. */
   void end();

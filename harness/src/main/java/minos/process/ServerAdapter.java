@@ -9,6 +9,7 @@ import java.util.Optional;
 import minos.cluster.Client;
 import minos.cluster.CustomFaults;
 import minos.cluster.Members;
+import minos.cluster.Node;
 import minos.cluster.NodeVersions;
 
 /** Describes how to start and use the servers of a store that was not written for Minos. */
@@ -31,6 +32,9 @@ public interface ServerAdapter extends AutoCloseable {
   default boolean restarts() {
     return false;
   }
+
+  /** Called once when all servers have been started. */
+  default void started(List<Node> nodes) {}
 
   Client open(int process);
 

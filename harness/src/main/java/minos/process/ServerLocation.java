@@ -86,6 +86,32 @@ public record ServerLocation(
         .toList();
   }
 
+  /**
+   * The names of the required ports that accept connections.
+   *
+   * @param atOwnAddress ports for which 127.0.0.1 does not count, since the server listens at its
+   *     own address, and something else may have the same port there
+   */
+  List<String> openPorts(Set<String> atOwnAddress) {
+    return ports.entrySet().stream()
+        .filter(port -> !optional.contains(port.getKey()))
+        .filter(port ->
+            atOwnAddress.contains(port.getKey())
+                ? isOpenAtOwnAddress(port.getValue())
+                : isOpen(port.getValue()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private boolean isOpenAtOwnAddress(int port) {
+    try {
+      connect(address, port).close();
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   private boolean isOpen(int port) {
     try {
       connect(port).close();

@@ -14,19 +14,21 @@ import minos.cluster.Trouble;
 import minos.fault.ExplicitTargetNodes;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
+import minos.fault.FaultExposure;
 import minos.fault.FaultRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The period of a run during which a fault was active.
  *
- * @param kind as requested: {@code partition-halves}
+ * @param kind what it really was: {@code partition-halves}
  * @param label kind and target in a few words: {@code partition-halves n1 | n2 n3}
  * @param from when it was proven or else requested, in nanoseconds since the run began
  * @param to when it was healed; the end of the run if it never was
  * @param proven whether there is evidence that it took effect
  * @param healed whether there is evidence that it was undone
  * @param evidence what was observed, one line each
+ * @param exposure what kept it from testing the store
  */
 public record FaultPeriod(
     String kind,
@@ -35,7 +37,8 @@ public record FaultPeriod(
     long to,
     boolean proven,
     boolean healed,
-    List<String> evidence) {
+    List<String> evidence,
+    FaultExposure exposure) {
 
   private static final String POWER_LOSS = "power-loss";
 
@@ -46,14 +49,27 @@ public record FaultPeriod(
     List<String> evidence = new ArrayList<>(fault.evidence());
     fault.healEvidence().forEach(line -> evidence.add("healed: " + line));
     fault.errors().forEach(line -> evidence.add("error: " + line));
+    fault.exposure().missed().ifPresent(why -> evidence.addFirst("not effective: " + why));
+    fault.exposure().unobserved().ifPresent(why -> evidence.addFirst("not observed: " + why));
     return new FaultPeriod(
-        fault.fault().label(),
-        (fault.fault().label() + " " + target(fault)).strip(),
+        fault.label(),
+        (fault.label() + " " + target(fault)).strip(),
         Objects.requireNonNullElse(fault.appliedNanos(), fault.askedNanos()),
         Objects.requireNonNullElse(fault.healedNanos(), Math.max(end, fault.askedNanos())),
         fault.proven(),
         fault.healed(),
-        evidence);
+        evidence,
+        fault.exposure());
+  }
+
+  /** Whether it hit what it was aimed at. */
+  public boolean effective() {
+    return proven && exposure.missed().isEmpty();
+  }
+
+  /** Whether clients could have seen its harm. */
+  public boolean observed() {
+    return proven && exposure.unobserved().isEmpty();
   }
 
   /**

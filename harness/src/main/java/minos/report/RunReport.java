@@ -13,6 +13,7 @@ import minos.fault.FaultRecord;
 import minos.history.History;
 import minos.results.RunExecution;
 import minos.results.RunInfo;
+import minos.run.Coverage;
 import minos.run.Test;
 
 /**
@@ -25,6 +26,8 @@ import minos.run.Test;
  * @param availability of the system to clients, over time
  * @param nodeActivity states and log lines of the nodes
  * @param earlierOccurrences earlier runs with the same anomaly
+ * @param coverage what clients have tested
+ * @param advice what they have left untested, one sentence each
  * @param checkNanos duration of the check
  * @param files of the run, relative to its folder
  */
@@ -41,6 +44,8 @@ public record RunReport(
     Availability availability,
     NodeActivity nodeActivity,
     EarlierOccurrences earlierOccurrences,
+    Coverage coverage,
+    List<String> advice,
     long checkNanos,
     List<String> files) {
   /** The name of the file that describes the contradiction of a run. */
@@ -52,6 +57,7 @@ public record RunReport(
       History history,
       Verdict verdict,
       List<FaultRecord> faults,
+      Coverage coverage,
       long checkNanos,
       List<String> files) {
     List<OperationSpan> spans = OperationSpan.of(history);
@@ -71,6 +77,8 @@ public record RunReport(
         Availability.of(spans, periods),
         NodeActivity.NONE,
         EarlierOccurrences.NONE,
+        coverage,
+        coverage.advice(faults),
         checkNanos,
         files);
   }
@@ -90,6 +98,8 @@ public record RunReport(
         availability,
         nodeActivity,
         earlierOccurrences,
+        coverage,
+        advice,
         checkNanos,
         linked);
   }
@@ -109,6 +119,8 @@ public record RunReport(
         availability,
         activity,
         seen,
+        coverage,
+        advice,
         checkNanos,
         files);
   }

@@ -64,6 +64,7 @@ public final class RunReportWriter {
         outcome.history(),
         outcome.verdict(),
         outcome.faults(),
+        outcome.coverage(),
         outcome.checkNanos(),
         List.of());
   }

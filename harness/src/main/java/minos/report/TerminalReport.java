@@ -46,6 +46,7 @@ public final class TerminalReport {
         .lines()
         .forEach((label, line) -> lines.addAll(labelled(label, List.of(line), columns)));
     lines.addAll(labelled("faults", StatisticsText.faults(run), columns));
+    lines.addAll(labelled("tested", CoverageText.of(run), columns));
     lines.addAll(folderAndCommands(run));
     return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
   }

@@ -1,11 +1,13 @@
 package minos.report;
 
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
 import minos.check.StoreFailure;
 import minos.check.Validity;
 import minos.check.anomaly.Isolation;
 import minos.cluster.Deployment;
+import minos.fault.Fault;
 import minos.run.Test;
 
 /**
@@ -64,7 +66,12 @@ public final class VerdictLine {
             ? ""
             : " (flaw " + String.join(", ", test.deployment().flaws()) + ")";
     String faults =
-        test.faults().kinds().isEmpty() ? "no faults" : String.join(",", test.faults().kinds());
+        test.faults().kinds().isEmpty()
+            ? "no faults"
+            : test.faults().kinds().stream()
+                .map(name -> realName(name, run))
+                .distinct()
+                .collect(Collectors.joining(","));
     return " · "
         + test.clients().workload()
         + key
@@ -79,6 +86,18 @@ public final class VerdictLine {
         + test.seed()
         + " · "
         + counts(run.statistics());
+  }
+
+  /** The name of a selected fault; {@code kill-one} if {@code kill-leader} never found a leader. */
+  private static String realName(String selected, RunReport run) {
+    Set<String> happened =
+        run.faultPeriods().stream().map(FaultPeriod::kind).collect(Collectors.toSet());
+    return happened.contains(selected) || !selected.contains("-")
+        ? selected
+        : Fault.recorded(selected)
+            .map(fault -> fault.withoutLeader().label())
+            .filter(happened::contains)
+            .orElse(selected);
   }
 
   /**

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import minos.fault.Fault;
+import minos.fault.FaultExposure;
 import minos.fault.FaultRecord;
 import minos.fault.FaultScript;
 import minos.schema.StoredJsonFormat;
@@ -105,7 +106,11 @@ public final class FaultsJson {
         texts(node.path("errors")),
         node.path("operations").asLong(),
         node.path("ok").asLong(),
-        node.path("leavesMajority").asBoolean());
+        node.path("leavesMajority").asBoolean(),
+        new FaultExposure(
+            false,
+            Optional.ofNullable(node.path("missed").textValue()),
+            Optional.ofNullable(node.path("unobserved").textValue())));
   }
 
   private static @Nullable Long nanos(JsonNode node, String field) {
@@ -132,7 +137,7 @@ public final class FaultsJson {
   }
 
   private static void fill(ObjectNode node, FaultRecord fault) {
-    node.put("fault", fault.fault().label())
+    node.put("fault", fault.label())
         .put("proven", fault.proven())
         .put("healed", fault.healed())
         .put("askedNanos", fault.askedNanos());
@@ -142,9 +147,16 @@ public final class FaultsJson {
     node.put("operations", fault.operations())
         .put("ok", fault.ok())
         .put("leavesMajority", fault.leavesMajority());
+    fillExposure(node, fault);
     fault.evidence().forEach(node.putArray("evidence")::add);
     fault.healEvidence().forEach(node.putArray("healEvidence")::add);
     fault.errors().forEach(node.putArray("errors")::add);
+  }
+
+  static void fillExposure(ObjectNode node, FaultRecord fault) {
+    node.put("effective", fault.effective()).put("observed", fault.observed());
+    fault.exposure().missed().ifPresent(why -> node.put("missed", why));
+    fault.exposure().unobserved().ifPresent(why -> node.put("unobserved", why));
   }
 
   private static void put(ObjectNode node, String field, @Nullable Long nanos) {

@@ -23,9 +23,12 @@ import minos.cluster.World;
 import minos.fault.ActiveFaultJournal;
 import minos.fault.FaultRecord;
 import minos.fault.FaultSupport;
+import minos.fault.NamedFaults;
 import minos.history.Op;
 import minos.run.AvailabilityCheck;
+import minos.run.Coverage;
 import minos.run.FinalRequestCheck;
+import minos.run.RunChecker;
 import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.run.RunTrustCheck;
@@ -50,6 +53,7 @@ final class LoadPhase {
 
   private final RunExecution.Request request;
   private final RunListener listener;
+  private final SecretMasker secrets;
   private final AtomicReference<Optional<Runner>> runner = new AtomicReference<>(Optional.empty());
   private volatile boolean stopAsked;
 
@@ -60,11 +64,16 @@ final class LoadPhase {
    * @param faults empty if the run was aborted
    */
   record Result(
-      RunInfo info, Verdict runVerdict, List<FaultRecord> faults, Optional<LiveChecker> live) {}
+      RunInfo info,
+      Verdict runVerdict,
+      List<FaultRecord> faults,
+      Coverage coverage,
+      Optional<LiveChecker> live) {}
 
   LoadPhase(RunExecution.Request request, RunListener listener) {
     this.request = request;
     this.listener = listener;
+    this.secrets = new SecretMasker(request.system().secrets());
   }
 
   /** Ends the load soon, or as soon as it begins. Thread-safe. */
@@ -100,7 +109,9 @@ final class LoadPhase {
     try {
       FaultSupport support =
           FaultSupport.of(request.system(), request.test().deployment()).without(cluster.lacks());
-      RunPlan plan = RunPlan.of(request.test(), request.workload(), support);
+      RunPlan asked = RunPlan.of(request.test(), request.workload(), support);
+      warnOfUnknownLeader(asked.kinds());
+      RunPlan plan = asked.adaptedTo(request.system(), request.test());
       Runner active = runner(plan, cluster, time, sink, journal, live);
       RunInfo begun = withStartTime(info, active);
       runner.set(Optional.of(active));
@@ -108,29 +119,42 @@ final class LoadPhase {
         active.stop();
       }
       listener.phase("running");
+      RunResult loaded = active.run();
       RunResult result =
-          new FinalRequestCheck(cluster, time, plan, () -> stopAsked).complete(active.run());
+          new FinalRequestCheck(cluster, time, plan, () -> stopAsked)
+              .complete(loaded, active.unusedLoad());
       live.ifPresent(LiveChecker::close);
       Verdict runVerdict =
           request.checksInvariants() ? withInvariants(cluster, result) : RunTrustCheck.of(result);
       return new Result(
           begun.withMessages(cluster.messages()).withFlawDeviations(cluster.flawDeviations()),
-          stopped(withAvailability(runVerdict, result), live),
-          result.faults(),
+          secrets.mask(stopped(withAvailability(runVerdict, result), live)),
+          result.faults().stream().map(secrets::mask).toList(),
+          result.coverage(),
           live);
     } catch (UnexpectedReplyException e) {
       live.ifPresent(LiveChecker::close);
       Verdict wrong =
           Verdict.invalid(RunExecution.RUN, "A client received " + e.getMessage() + ".");
-      return new Result(info, wrong, List.of(), live);
+      return new Result(info, secrets.mask(wrong), List.of(), Coverage.NONE, live);
     } catch (RuntimeException e) {
       LOG.error("the run was aborted", e);
       live.ifPresent(LiveChecker::close);
       Verdict broken =
           Verdict.unknown(RunExecution.RUN, "The run was aborted: " + e.getMessage() + ".");
-      return new Result(info, broken, List.of(), live);
+      return new Result(info, secrets.mask(broken), List.of(), Coverage.NONE, live);
     } finally {
       runner.set(Optional.empty());
+    }
+  }
+
+  private void warnOfUnknownLeader(List<NamedFaults> kinds) {
+    for (NamedFaults kind : kinds) {
+      if (kind.isAimedByLeader() && !request.system().tellsWhoLeads()) {
+        listener.warning(
+            "%s does not tell who leads, so %s hits a random node and is reported as %s"
+                .formatted(request.system().storeName(), kind.name(), kind.withoutLeader().name()));
+      }
     }
   }
 
@@ -146,7 +170,7 @@ final class LoadPhase {
         plan,
         cluster,
         time,
-        taker,
+        op -> taker.accept(secrets.mask(op)),
         journal,
         status -> {
           live.ifPresent(checker -> listener.checked(checker.progress()));
@@ -168,7 +192,7 @@ final class LoadPhase {
 
   /** Empty if the workload is not checked for linearizability. */
   private Optional<LiveChecker> liveChecker() {
-    if (!(request.workload().checker(RunExecution.options(request.test()))
+    if (!(RunChecker.of(request.workload(), RunExecution.options(request.test()))
         instanceof Linearizability linear)) {
       if (request.failFast()) {
         listener.warning(

@@ -12,7 +12,9 @@ import minos.cluster.Deployment;
 import minos.cluster.Latency;
 import minos.fault.FaultTiming;
 import minos.fault.SchedulePattern;
+import minos.run.RunChecker;
 import minos.run.Test;
+import minos.run.WorkloadSettings;
 import minos.text.MinosCommandName;
 import minos.time.Durations;
 
@@ -125,7 +127,9 @@ public final class RepeatCommandBuilder {
         load(RunOptionDefaults.CONCURRENCY));
     add("rate", rate(test.clients().rate()), load(RunOptionDefaults.RATE));
     add("keys", Integer.toString(test.clients().keys()), load(RunOptionDefaults.KEYS));
-    add("set", test.clients().settings().label(), "");
+    WorkloadSettings settings = test.clients().settings();
+    add("set", RunChecker.otherSettings(settings).label(), "");
+    add("checks", RunChecker.option(settings), "");
     addNaming("seed", Long.toString(test.seed()), "");
     add("part-seed", test.partSeeds().label(), "");
   }

@@ -8,21 +8,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import minos.check.Checker;
 import minos.check.Limits;
 import minos.check.Verdict;
 import minos.check.knossos.Knossos;
-import minos.check.knossos.SecondOpinionChecker;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
-import minos.cluster.ServerLogFormat;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.fault.ActiveFaultJournal;
 import minos.fault.FaultRecord;
 import minos.generate.Seed;
 import minos.history.History;
-import minos.history.HistoryTooLongException;
+import minos.run.Coverage;
 import minos.run.PartSeeds;
 import minos.run.RunAbortedException;
 import minos.run.RunPlan;
@@ -47,11 +44,12 @@ public final class RunExecution {
   private final Request request;
   private final RunListener listener;
   private final LoadPhase load;
-  private final TimedCheck check;
+  private final CheckPhase check;
+  private final SecretMasker secrets;
   private final AtomicReference<Optional<Cluster>> running =
       new AtomicReference<>(Optional.empty());
   private final AtomicReference<Optional<Time>> loop = new AtomicReference<>(Optional.empty());
-  private volatile boolean checking;
+
   private volatile boolean cutOff;
 
   /**
@@ -136,6 +134,7 @@ public final class RunExecution {
       History history,
       Verdict verdict,
       List<FaultRecord> faults,
+      Coverage coverage,
       long checkNanos) {
 
     /**
@@ -145,7 +144,7 @@ public final class RunExecution {
     public Outcome shrunk(String how) throws FileAccessException {
       RunInfo smallest = info.shrunk(how);
       folder.write("run.json", smallest.toJson(folder.path().toString()));
-      return new Outcome(folder, smallest, history, verdict, faults, checkNanos);
+      return new Outcome(folder, smallest, history, verdict, faults, coverage, checkNanos);
     }
   }
 
@@ -153,7 +152,8 @@ public final class RunExecution {
     this.request = request;
     this.listener = listener;
     this.load = new LoadPhase(request, listener);
-    this.check = new TimedCheck(request.limits());
+    this.check = new CheckPhase(request, listener);
+    this.secrets = new SecretMasker(request.system().secrets());
   }
 
   /**
@@ -177,14 +177,18 @@ public final class RunExecution {
     try (RunLog log = new RunLog(folder)) {
       log.note(info.repeatCommand(folder.path().toString()));
       try (HistorySink sink = new HistorySink(folder)) {
-        return checkAndStore(folder, run(folder, info, sink));
+        LoadPhase.Result ended = run(folder, info, sink);
+        secrets.maskLogs(folder.nodes());
+        return check.checkAndStore(folder, ended);
       }
     } catch (ClusterFailed e) {
-      Verdict verdict = Verdict.unknown(RUN, "The cluster did not start: " + e.getMessage() + ".");
+      secrets.maskLogs(folder.nodes());
+      String why = secrets.mask(String.valueOf(e.getMessage()));
+      Verdict verdict = Verdict.unknown(RUN, "The cluster did not start: " + why + ".");
       folder.write("verdict.json", VerdictJson.of(verdict, 0));
-      throw e.isLogged()
-          ? new ClusterFailed(e.getMessage() + "; details are in " + folder.log(), e)
-          : e;
+      throw new ClusterFailed(e.isLogged() ? why + "; details are in " + folder.log() : why, e);
+    } finally {
+      secrets.maskLogs(folder.log());
     }
   }
 
@@ -194,9 +198,7 @@ public final class RunExecution {
    */
   public void stop() {
     load.stop();
-    if (checking) {
-      check.cancel();
-    }
+    check.stop();
   }
 
   /**
@@ -251,7 +253,9 @@ public final class RunExecution {
         Cluster cluster = started(folder, time)) {
       running.set(Optional.of(cluster));
       load.leaveOutFaults(cluster.lacks());
-      RunInfo full = info.withCluster(cluster.description()).ofStore(request.system().storeName());
+      RunInfo full =
+          info.withCluster(secrets.mask(cluster.description()))
+              .ofStore(request.system().storeName());
       folder.write("run.json", full.toJson(folder.path().toString()));
       LoadPhase.Result ended = load.run(cluster, time, full, sink, journal);
       if (request.keepsCluster()) {
@@ -324,56 +328,6 @@ public final class RunExecution {
       cluster.collectLogs(folder.nodes());
     } catch (IOException | RuntimeException e) {
       warn("could not collect the nodes' logs: " + e.getMessage());
-    }
-  }
-
-  private Outcome checkAndStore(RunFolder folder, LoadPhase.Result ended)
-      throws FileAccessException {
-    folder.write("faults.json", FaultsJson.of(ended.faults()));
-    listener.phase("checking the history");
-    checking = true;
-    TimedCheck.CheckedHistory checked = checkedHistory(folder, ended.live());
-    Verdict verdict = RunVerdicts.combine(checked.verdict(), ofRun(folder, ended, checked));
-    folder.write("verdict.json", VerdictJson.of(verdict, checked.nanos()));
-    LOG.info("{} {}", verdict.validity(), verdict.reasons());
-    RunInfo info = KnownBugRecorder.record(folder, ended, verdict, request);
-    return new Outcome(folder, info, checked.history(), verdict, ended.faults(), checked.nanos());
-  }
-
-  /** The verdict on the run itself, with that on the servers' logs if their format is known. */
-  private Verdict ofRun(RunFolder folder, LoadPhase.Result ended, TimedCheck.CheckedHistory checked)
-      throws FileAccessException {
-    Optional<ServerLogFormat> format = request.system().logFormat();
-    return format.isEmpty()
-        ? ended.runVerdict()
-        : ServerLogCheck.extend(
-            ended.runVerdict(),
-            format.get(),
-            folder,
-            ended.info(),
-            checked.history(),
-            ended.faults());
-  }
-
-  /**
-   * Checks the recorded history; if that does not fit in memory, uses the result of the live check.
-   */
-  private TimedCheck.CheckedHistory checkedHistory(RunFolder folder, Optional<LiveChecker> live)
-      throws FileAccessException {
-    Checker checker =
-        SecondOpinionChecker.of(
-            request.workload().checker(options(request.test())), request.knossos());
-    try {
-      TimedCheck.CheckedHistory recorded = check.check(folder, checker);
-      return live.map(one -> recorded.withVerdict(one.combinedWith(recorded.verdict())))
-          .orElse(recorded);
-    } catch (HistoryTooLongException e) {
-      String why = "No operations are shown: " + e.getMessage() + ".";
-      Verdict verdict =
-          live.map(one -> one.withoutRecheck(List.of(why)))
-              .orElseGet(
-                  () -> Verdict.unknown(checker.name(), "The history was not checked. " + why));
-      return new TimedCheck.CheckedHistory(new History(List.of()), verdict, 0, List.of());
     }
   }
 

@@ -11,8 +11,5 @@ public final class RunOptionDefaults {
   public static final String RATE = "100";
   public static final String KEYS = "5";
 
-  /** Only for systems whose clients switch nodes. */
-  public static final String READS_PER_NODE = "10";
-
   private RunOptionDefaults() {}
 }

@@ -1,14 +1,10 @@
 package minos.results;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import minos.check.StoreFailure;
 import minos.check.Verdict;
 import minos.cluster.ServerLogFormat;
@@ -62,7 +58,7 @@ final class ServerLogCheck {
                 folder,
                 info,
                 ClockOffsetCorrection.of(history),
-                line -> !check.state(line.text()).isEmpty())));
+                line -> !LogLineState.of(format, line.text()).isEmpty())));
   }
 
   /**
@@ -73,7 +69,7 @@ final class ServerLogCheck {
     for (List<NodeLogMerger.Line> log : logs) {
       commits.clear(); // another log of the same server may begin earlier
       for (NodeLogMerger.Line line : log) {
-        Map<String, String> state = state(line.text());
+        Map<String, String> state = LogLineState.of(format, line.text());
         isEmpty &= state.isEmpty();
         Optional<String> violation = twoLeaders(line, state).or(() -> decrease(line, state));
         if (violation.isPresent()) {
@@ -87,7 +83,7 @@ final class ServerLogCheck {
   }
 
   private Optional<String> twoLeaders(NodeLogMerger.Line line, Map<String, String> state) {
-    Optional<Long> term = number(state, ServerLogFormat.TERM);
+    Optional<Long> term = LogLineState.number(state, ServerLogFormat.TERM);
     String role = state.getOrDefault(ServerLogFormat.ROLE, "");
     if (term.isEmpty() || !format.leader().matcher(role).find()) {
       return Optional.empty();
@@ -102,7 +98,7 @@ final class ServerLogCheck {
   }
 
   private Optional<String> decrease(NodeLogMerger.Line line, Map<String, String> state) {
-    Optional<Long> index = number(state, ServerLogFormat.COMMIT);
+    Optional<Long> index = LogLineState.number(state, ServerLogFormat.COMMIT);
     if (index.isEmpty()) {
       return Optional.empty();
     }
@@ -139,52 +135,6 @@ final class ServerLogCheck {
       case PARTITION, PACKETS, PAUSE -> false;
       case KILL, CLOCK, DISK, CRASH, WIPE, MEMBERS, RESOURCES, UPGRADE, CUSTOM -> true;
     };
-  }
-
-  /** What a line says about a server, by the names of {@link ServerLogFormat}; often nothing. */
-  private Map<String, String> state(String line) {
-    Map<String, String> state = new HashMap<>();
-    for (Pattern pattern : format.lines()) {
-      Matcher found = pattern.matcher(line);
-      if (state.isEmpty() && found.find()) {
-        pattern
-            .namedGroups()
-            .keySet()
-            .forEach(name -> {
-              String value = found.group(name);
-              if (value != null) {
-                state.put(name, value);
-              }
-            });
-      }
-    }
-    int begin = line.indexOf('{');
-    if (!format.fields().isEmpty() && begin >= 0) {
-      addFields(line.substring(begin), state);
-    }
-    return state;
-  }
-
-  private void addFields(String json, Map<String, String> state) {
-    try {
-      JsonNode root = JsonTrees.parse(json);
-      format
-          .fields()
-          .forEach((name, path) -> {
-            JsonNode value = root.at(path.startsWith("/") ? path : "/" + path);
-            if (value.isValueNode() && !value.isNull()) {
-              state.put(name, value.asText());
-            }
-          });
-    } catch (JsonProcessingException e) {
-      // Other lines of the log, and the last one of a killed server, are no JSON.
-    }
-  }
-
-  private static Optional<Long> number(Map<String, String> state, String name) {
-    return Optional.ofNullable(state.get(name))
-        .filter(text -> text.matches("\\d{1,18}"))
-        .map(Long::valueOf);
   }
 
   private static String quoted(NodeLogMerger.Line line) {

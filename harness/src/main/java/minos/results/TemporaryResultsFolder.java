@@ -49,9 +49,17 @@ public final class TemporaryResultsFolder implements AutoCloseable {
     String log = to.log().getFileName().toString();
     to.write(log, to.read(log).replace(from.path().toString(), to.path().toString()));
     Verdict verdict = withoutEarlyEnd(outcome.verdict());
-    to.write("verdict.json", VerdictJson.of(verdict, outcome.checkNanos()));
+    to.write(
+        "verdict.json",
+        VerdictJson.of(verdict, outcome.checkNanos(), outcome.coverage(), outcome.faults()));
     return new RunExecution.Outcome(
-        to, info, outcome.history(), verdict, outcome.faults(), outcome.checkNanos());
+        to,
+        info,
+        outcome.history(),
+        verdict,
+        outcome.faults(),
+        outcome.coverage(),
+        outcome.checkNanos());
   }
 
   /**

@@ -15,9 +15,11 @@ import minos.check.StoreFailure;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.knossos.SecondOpinion;
+import minos.fault.FaultRecord;
 import minos.history.JepsenResults;
 import minos.history.MissingEventCounts;
 import minos.history.Operation;
+import minos.run.Coverage;
 import minos.schema.StoredJsonFormat;
 import minos.schema.UnreadableJsonException;
 
@@ -31,12 +33,30 @@ public final class VerdictJson {
   private VerdictJson() {}
 
   static String of(Verdict verdict, long checkNanos) {
+    return JsonTrees.text(tree(verdict, checkNanos));
+  }
+
+  /** The verdict of a run, with what the run has tested. */
+  static String of(Verdict verdict, long checkNanos, Coverage coverage, List<FaultRecord> faults) {
+    ObjectNode root = tree(verdict, checkNanos);
+    ObjectNode tested = root.putObject("tested");
+    fill(tested, coverage.total());
+    ObjectNode nodes = tested.putObject("nodes");
+    coverage.nodes().forEach((node, successes) -> fill(nodes.putObject(node), successes));
+    coverage.leaderChanges().ifPresent(changes -> tested.put("leaderChanges", changes));
+    var array = tested.putArray("faults");
+    faults.forEach(
+        fault -> FaultsJson.fillExposure(array.addObject().put("fault", fault.label()), fault));
+    coverage.advice(faults).forEach(tested.putArray("advice")::add);
+    return JsonTrees.text(root);
+  }
+
+  private static ObjectNode tree(Verdict verdict, long checkNanos) {
     ObjectNode root = StoredJsonFormat.VERDICT.newObject();
     StoreFailure.in(verdict).ifPresent(failure -> root.put(FAILURE, failure.label()));
     fill(root, verdict);
     fillSecondOpinion(root, verdict);
-    root.put("checkMillis", checkNanos / 1_000_000);
-    return JsonTrees.text(root);
+    return root.put("checkMillis", checkNanos / 1_000_000);
   }
 
   private static void fillSecondOpinion(ObjectNode root, Verdict verdict) {
@@ -159,6 +179,10 @@ public final class VerdictJson {
     } catch (IllegalArgumentException e) {
       throw new FileAccessException(file + " is invalid: " + e.getMessage());
     }
+  }
+
+  private static void fill(ObjectNode node, Coverage.Successes successes) {
+    node.put("reads", successes.reads()).put("changes", successes.changes());
   }
 
   private static void fill(ObjectNode node, Verdict verdict) {

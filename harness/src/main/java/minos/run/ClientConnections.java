@@ -34,11 +34,16 @@ final class ClientConnections {
     if (pipeline == 1) {
       return cluster.open(process);
     }
-    Connection known = latest.get(place / pipeline);
+    Connection known = latest.get(number(place));
     Connection used =
         known == null || known.isAbandoned ? new Connection(cluster.open(process)) : known;
-    latest.put(place / pipeline, used);
+    latest.put(number(place), used);
     return used.join();
+  }
+
+  /** The number of the connection that the process at this position uses, from 0. */
+  int number(int place) {
+    return place / pipeline;
   }
 
   /** A client that several processes use. */

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
+import minos.cluster.Client;
 import minos.cluster.Client.Completion;
 import minos.generate.Generator;
 import minos.generate.Generator.Context;
@@ -21,7 +21,12 @@ import org.jspecify.annotations.Nullable;
 final class FinalReadRunner {
   private static final long RETRY_NANOS = 200_000_000;
 
-  private final UnaryOperator<Invocation> nextAttempt;
+  /**
+   * How long a node that has just been restarted may refuse its final reads before others get them.
+   */
+  private static final long SAME_NODE_NANOS = 1_000_000_000;
+
+  private final RunPlan plan;
   private final LogicalProcesses processes;
   private final HistoryRecorder recorder;
   private final GeneratedOperationStarter feeder;
@@ -35,12 +40,12 @@ final class FinalReadRunner {
 
   FinalReadRunner(
       Generator reads,
-      UnaryOperator<Invocation> nextAttempt,
+      RunPlan plan,
       LogicalProcesses processes,
       Time time,
       HistoryRecorder recorder,
       long limitNanos) {
-    this.nextAttempt = nextAttempt;
+    this.plan = plan;
     this.processes = processes;
     this.recorder = recorder;
     this.feeder = new GeneratedOperationStarter(reads, processes, time, recorder, this::ended);
@@ -111,9 +116,19 @@ final class FinalReadRunner {
     if (isLate()) {
       missing.add(invocation);
     } else {
-      Generator again = Generators.once(nextAttempt.apply(invocation));
+      Generator again = Generators.once(nextAttempt(invocation));
       feeder.add(Generators.from(recorder.nanos() + RETRY_NANOS, again));
     }
+  }
+
+  private Invocation nextAttempt(Invocation failed) {
+    Invocation next = plan.nextAttempt().apply(failed);
+    return plan.routesClients()
+            && recorder.nanos() - begin < SAME_NODE_NANOS
+            && failed.extra().get(Client.CONTINUE_AT) instanceof String node
+            && recorder.successes().containsKey(node)
+        ? NodeSwitches.at(node, next)
+        : next;
   }
 
   private boolean isLate() {

@@ -1,7 +1,9 @@
 package minos.run;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -45,8 +47,11 @@ public record FinalRequestCheck(
   /**
    * Returns the result with the operations that were not answered. Only operations that succeeded
    * during the run are tried, and only if all final reads have succeeded.
+   *
+   * @param unused see {@link Runner#unusedLoad()}. Each attempt takes a new operation from it,
+   *     since a store may refuse to add the same element twice
    */
-  public RunResult complete(RunResult result) {
+  public RunResult complete(RunResult result, Generator unused) {
     RunResult.Recovery recovery = result.recovery();
     boolean isServed = recovery.reads() > 0 && recovery.missing().isEmpty();
     if (!isServed || plan.script().isPresent()) {
@@ -55,30 +60,27 @@ public record FinalRequestCheck(
     Map<String, String> unanswered = new TreeMap<>();
     // Stores may recognize repeated requests by it, so it must not be that of an earlier operation.
     long index = 2 * result.total().begun() + NEWCOMER;
-    for (Invocation request : requests(result).values()) {
-      String error = lastError(request, index, recovery.limitNanos());
+    for (List<Invocation> requests : requests(result, unused).values()) {
+      String error = lastError(requests, index, recovery.limitNanos());
       if (!error.isEmpty()) {
-        unanswered.put(request.f(), error);
+        unanswered.put(requests.getFirst().f(), error);
       }
-      index++;
+      index += STEPS_MAX;
     }
     return isStopped.getAsBoolean() ? result : result.withUnanswered(unanswered);
   }
 
-  /**
-   * Returns the first request of each operation that succeeded during the run and is not a final
-   * read.
-   */
-  private Map<String, Invocation> requests(RunResult result) {
+  /** Returns requests of each operation that succeeded during the run and is not a final read. */
+  private Map<String, List<Invocation>> requests(RunResult result, Generator unused) {
     Set<String> read = new HashSet<>();
     forEach(plan.finalReads(), (f, request) -> read.add(f));
-    Map<String, Invocation> requests = new TreeMap<>();
+    Map<String, List<Invocation>> requests = new TreeMap<>();
     forEach(
-        plan.load(),
+        unused,
         (f, request) -> {
           RunResult.Counts counts = result.counts().get(f);
           if (counts != null && counts.ok() > 0 && !read.contains(f)) {
-            requests.putIfAbsent(f, request);
+            requests.computeIfAbsent(f, any -> new ArrayList<>()).add(request);
           }
         });
     return requests;
@@ -106,12 +108,14 @@ public record FinalRequestCheck(
     }
   }
 
-  /** Repeats a request until a server answers it; returns the last error if none does. */
-  private String lastError(Invocation request, long index, long limitNanos) {
+  /** Sends requests until a server answers one; returns the last error if none does. */
+  private String lastError(List<Invocation> requests, long index, long limitNanos) {
     long end = time.nanos() + limitNanos;
     String error = "";
     for (int process = NEWCOMER; !isStopped.getAsBoolean(); process++) {
-      Optional<Completion> completion = send(request, index, process);
+      int attempt = (process - NEWCOMER) % requests.size();
+      Invocation request = requests.get(attempt);
+      Optional<Completion> completion = send(request, index + attempt, process);
       if (completion.filter(ended -> isAnswer(request, ended)).isPresent()) {
         return "";
       }

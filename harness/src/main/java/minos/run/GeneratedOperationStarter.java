@@ -64,6 +64,11 @@ final class GeneratedOperationStarter implements OperationStarter {
   }
 
   @Override
+  public Generator unused() {
+    return Generators.sequence(todo.toArray(Generator[]::new));
+  }
+
+  @Override
   public void surge(int factor) {
     if (!todo.isEmpty()) {
       todo.addFirst(todo.remove().surge(factor));

@@ -1,5 +1,6 @@
 package minos.run;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -23,11 +24,14 @@ final class HistoryRecorder implements Nemesis.Witness {
   private final Consumer<Op> sink;
   private final Map<String, Tally> tallies = new TreeMap<>();
   private final Tally total = new Tally();
+  private final FaultObserver observer;
+  private final Map<String, Coverage.Successes> successes = new HashMap<>();
   private long index;
   private @Nullable RuntimeException failure;
 
   /** Creates a recorder, and starts the clock of the run. */
-  HistoryRecorder(Time time, Consumer<Op> sink) {
+  HistoryRecorder(Time time, Consumer<Op> sink, FaultObserver observer) {
+    this.observer = observer;
     this.time = time;
     this.began = time.nanos();
     this.sink = sink;
@@ -53,7 +57,15 @@ final class HistoryRecorder implements Nemesis.Witness {
     return total.ok;
   }
 
-  Op invoked(int process, Invocation invocation) {
+  FaultObserver observer() {
+    return observer;
+  }
+
+  /**
+   * @param node to which the run has sent the operation; empty if its client chooses
+   */
+  Op invoked(int process, Invocation invocation, String node) {
+    observer.invoked(node);
     total.begun++;
     tally(invocation.f()).begun++;
     return record(
@@ -68,7 +80,7 @@ final class HistoryRecorder implements Nemesis.Witness {
             invocation.extra()));
   }
 
-  void completed(Op invocation, Completion completion) {
+  void completed(Op invocation, Completion completion, String node) {
     Op op =
         record(
             new Op(
@@ -83,7 +95,13 @@ final class HistoryRecorder implements Nemesis.Witness {
     total.count(op.type());
     tally(op.f()).count(op.type());
     tally(op.f()).note(completion.extra().get("error"));
+    observer.completed(invocation, node, op.type(), op.time());
     if (op.type() == Op.Type.OK) {
+      boolean changes = Access.of(invocation.f(), invocation.value()).changes();
+      successes.merge(
+          String.valueOf(completion.extra().getOrDefault("node", node)),
+          new Coverage.Successes(changes ? 0 : 1, changes ? 1 : 0),
+          Coverage.Successes::plus);
       tally(op.f()).latency.recordValue(op.time() - invocation.time());
     }
   }
@@ -104,6 +122,11 @@ final class HistoryRecorder implements Nemesis.Witness {
 
   RunResult.Counts counts() {
     return total.counts();
+  }
+
+  /** Successful operations by the node that answered; by the empty name if that is unknown. */
+  Map<String, Coverage.Successes> successes() {
+    return Map.copyOf(successes);
   }
 
   Map<String, RunResult.Counts> countsByF() {

@@ -3,6 +3,7 @@ package minos.run;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import minos.cluster.Client.Completion;
 import minos.cluster.Cluster;
 import minos.generate.Generator.Invocation;
@@ -25,6 +26,15 @@ final class LeaderRecorder {
   private final Time time;
   private final HistoryRecorder recorder;
   private boolean asking;
+
+  /**
+   * Whether the latest answer named a leader; in virtual time it is known before it is recorded.
+   */
+  private volatile boolean hasLeader;
+
+  private Optional<String> lastLeader = Optional.empty();
+  private int changes;
+
   private long pausesUntil;
   private List<String> leaders = List.of();
   private Optional<RunResult.LeaderChange> lastChange = Optional.empty();
@@ -43,6 +53,22 @@ final class LeaderRecorder {
   /** When the leaders last changed, as far as the nodes were asked; empty if none ever led. */
   Optional<RunResult.LeaderChange> lastChange() {
     return lastChange;
+  }
+
+  /** How often another node has become leader; empty if no leader was ever known. */
+  OptionalInt changes() {
+    return lastLeader.isPresent() ? OptionalInt.of(changes) : OptionalInt.empty();
+  }
+
+  /** Whether the store has leaders, and names them. */
+  boolean areExpected() {
+    return cluster.answersWhoLeads() || lastLeader.isPresent();
+  }
+
+  /** Whether the store has leaders, but none is known now. */
+  boolean isAwaited() {
+    read();
+    return areExpected() && !hasLeader;
   }
 
   /** Whether the last question has been answered. */
@@ -65,7 +91,11 @@ final class LeaderRecorder {
     asking = true;
     long asked = recorder.nanos();
     time.offload(
-        cluster::primaries,
+        () -> {
+          List<String> found = cluster.primaries();
+          hasLeader = !found.isEmpty();
+          return found;
+        },
         attempt -> {
           asking = false;
           long answered = recorder.nanos();
@@ -87,5 +117,9 @@ final class LeaderRecorder {
       lastChange = Optional.of(new RunResult.LeaderChange(recorder.nanos(), found));
     }
     leaders = found;
+    if (!found.isEmpty()) {
+      changes += lastLeader.isEmpty() || lastLeader.equals(current()) ? 0 : 1;
+      lastLeader = current();
+    }
   }
 }

@@ -5,6 +5,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import minos.cluster.Client;
 import minos.cluster.Client.Completion;
@@ -25,6 +27,7 @@ final class LogicalProcesses implements AutoCloseable {
   private static final String READ = "read";
 
   private final ClientConnections connections;
+  private final Optional<ClientRouter> router;
   private final Time time;
   private final HistoryRecorder recorder;
   private final long timeoutNanos;
@@ -36,14 +39,17 @@ final class LogicalProcesses implements AutoCloseable {
   /**
    * @param clients of the first processes
    * @param connections opens those of later ones
+   * @param router empty if clients choose their nodes themselves
    */
   LogicalProcesses(
       ClientConnections connections,
       List<Client> clients,
+      Optional<ClientRouter> router,
       Time time,
       HistoryRecorder recorder,
       Duration timeout) {
     this.connections = connections;
+    this.router = router;
     this.time = time;
     this.recorder = recorder;
     this.timeoutNanos = timeout.toNanos();
@@ -128,12 +134,14 @@ final class LogicalProcesses implements AutoCloseable {
   private static final class Pending {
     private final Op op;
     private final Consumer<Completion> ended;
+    private final Optional<ClientRouter.Trip> trip;
     private boolean answered;
     private boolean givenUp;
 
-    Pending(Op op, Consumer<Completion> ended) {
+    Pending(Op op, Consumer<Completion> ended, Optional<ClientRouter.Trip> trip) {
       this.op = op;
       this.ended = ended;
+      this.trip = trip;
     }
   }
 
@@ -144,13 +152,19 @@ final class LogicalProcesses implements AutoCloseable {
     private @Nullable Pending pending;
     private boolean watched;
 
+    /** The node of the latest operation; empty if the client chooses. */
+    private String node = "";
+
     Place(int process, Client client) {
       this.process = process;
       this.client = client;
     }
 
     void begin(Invocation invocation, Consumer<Completion> ended) {
-      Pending begun = new Pending(recorder.invoked(process, invocation), ended);
+      int connection = connections.number(process % places.size());
+      Optional<ClientRouter.Trip> trip = router.map(it -> it.begin(connection, invocation));
+      Invocation sent = trip.map(it -> moveTo(it.node(), invocation)).orElse(invocation);
+      Pending begun = new Pending(recorder.invoked(process, sent, node), ended, trip);
       pending = begun;
       watch(timeoutNanos);
       try {
@@ -173,6 +187,18 @@ final class LogicalProcesses implements AutoCloseable {
       }
     }
 
+    /**
+     * A transaction at another node gets a new process: stores promise the order of a session only
+     * for one connection, and the checker takes each process for a session.
+     */
+    private Invocation moveTo(String next, Invocation invocation) {
+      if (invocation.f().equals("txn") && !node.isEmpty() && !node.equals(next)) {
+        process += places.size();
+      }
+      node = next;
+      return NodeSwitches.at(next, invocation);
+    }
+
     private void answer(Pending asked, Completion completion) {
       if (closed) {
         return;
@@ -192,11 +218,14 @@ final class LogicalProcesses implements AutoCloseable {
     private void giveUp(Pending asked, String why) {
       asked.givenUp = true;
       Op.Type type = asked.op.f().equals(READ) ? Op.Type.FAIL : Op.Type.INFO;
-      end(asked, new Completion(type, asked.op.value(), Map.of("error", why)), true);
+      Map<String, Object> extra = new TreeMap<>(Map.of("error", why));
+      asked.trip.ifPresent(trip -> extra.put("node", trip.node()));
+      end(asked, new Completion(type, asked.op.value(), extra), true);
     }
 
     private void end(Pending asked, Completion completion, boolean inDoubt) {
-      recorder.completed(asked.op, completion);
+      recorder.completed(asked.op, completion, node);
+      asked.trip.ifPresent(trip -> trip.end(completion.type()));
       pending = null;
       if (inDoubt) {
         client.close();

@@ -26,7 +26,9 @@ final class NemesisProcess {
   private final HistoryRecorder recorder;
   private final LoadSurges surges;
   private final long callLimitNanos;
-  private FaultSchedule schedule;
+  private final FaultPacer schedule;
+  private final FaultObserver observer;
+  private final Runnable onChange;
   private Time.@Nullable Timer timer;
 
   /** Calls that have not completed, with their footprints. */
@@ -35,15 +37,21 @@ final class NemesisProcess {
   private boolean healing;
   private boolean stopped;
 
+  /**
+   * @param onChange runs whenever a fault has begun or ended
+   */
   NemesisProcess(
       Nemesis nemesis,
-      FaultSchedule schedule,
+      FaultPacer schedule,
+      Runnable onChange,
       Time time,
       HistoryRecorder recorder,
       LoadSurges surges,
       RunTimeouts limits) {
     this.nemesis = nemesis;
     this.schedule = schedule;
+    this.observer = recorder.observer();
+    this.onChange = onChange;
     this.time = time;
     this.recorder = recorder;
     this.surges = surges;
@@ -59,12 +67,13 @@ final class NemesisProcess {
       timer.cancel();
     }
     long now = recorder.nanos();
-    switch (schedule.next(now)) {
-      case Next.Begin(FaultAction action, boolean awaited, FaultSchedule rest) -> {
+    Next next = schedule.next(now);
+    switch (next) {
+      case Next.Begin(FaultAction action, boolean awaited, boolean mayWait, FaultSchedule rest) -> {
         if (mustWait(action)) {
           return; // the completion of a running call calls this again
         }
-        schedule = rest;
+        schedule.take(next, now);
         if (!awaited) {
           // In simulated time, a call returns only after it has completed.
           Time.Timer ignored = time.after(1, this::startBesides);
@@ -72,7 +81,7 @@ final class NemesisProcess {
         call(action, this::advance);
       }
       case Next.Wait(long until, FaultSchedule rest) -> {
-        schedule = rest;
+        schedule.take(next, now);
         surges.expectChangeIn(until - now);
         timer = time.after(Math.max(1, until - now), this::advance);
       }
@@ -108,9 +117,9 @@ final class NemesisProcess {
     return stopped && !isBusy();
   }
 
-  /** Whether a selected fault has not had its turn yet. */
-  boolean hasFaultsToCome() {
-    return !stopped && schedule.hasFaultsToCome();
+  /** How much longer than planned the load must last for the faults to have their turns. */
+  long extraNanos(long plannedNanos) {
+    return schedule.delayNanos() + (!stopped && schedule.hasFaultsToCome() ? plannedNanos / 2 : 0);
   }
 
   boolean isBusy() {
@@ -141,9 +150,10 @@ final class NemesisProcess {
   private void call(FaultAction action, Runnable then) {
     Invocation asked = action.operation();
     surges.changeBegan();
+    observer.nemesisBegan();
     recorder.nemesis(asked, new Completion(Op.Type.INFO, asked.value(), asked.extra()));
     long limitNanos = callLimitNanos * nemesis.turns(action);
-    Call call = new Call(asked, limitNanos, then);
+    Call call = new Call(action, limitNanos, then);
     underWay.put(call, nemesis.footprint(action));
     call.watchdog = time.after(limitNanos, call::giveUp);
     nemesis.perform(action, call::end);
@@ -151,14 +161,16 @@ final class NemesisProcess {
 
   /** A running call to the nemesis. */
   private final class Call {
+    private final FaultAction action;
     private final Invocation asked;
     private final long limitNanos;
     private final Runnable then;
     private Time.@Nullable Timer watchdog;
     private boolean over;
 
-    Call(Invocation asked, long limitNanos, Runnable then) {
-      this.asked = asked;
+    Call(FaultAction action, long limitNanos, Runnable then) {
+      this.action = action;
+      this.asked = action.operation();
       this.limitNanos = limitNanos;
       this.then = then;
     }
@@ -178,6 +190,10 @@ final class NemesisProcess {
       }
       recorder.nemesis(asked, completion);
       underWay.remove(this);
+      if (underWay.isEmpty() && action instanceof FaultAction.Inject) {
+        observer.faultBegan(nemesis.records(), recorder.nanos());
+      }
+      onChange.run();
       surges.changeCompleted();
       then.run();
     }

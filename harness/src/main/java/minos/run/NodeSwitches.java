@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.IntStream;
 import minos.cluster.Client;
 import minos.generate.Generator;
@@ -24,7 +23,6 @@ import minos.generate.Seed;
  */
 record NodeSwitches(Seed seed, int reads, List<String> nodes, Generator operations)
     implements Generator {
-  private static final Set<String> READS = Set.of("read", "get");
 
   @Override
   public Next next(Context context) {
@@ -75,11 +73,14 @@ record NodeSwitches(Seed seed, int reads, List<String> nodes, Generator operatio
     return new Invocation(invocation.f(), invocation.key(), invocation.value(), extra);
   }
 
+  /** Whether an operation reads at one node, and changes nothing. */
   private static boolean isRead(Invocation invocation) {
-    return READS.contains(invocation.f());
+    return !Access.of(invocation.f(), invocation.value()).changes()
+        && !invocation.f().endsWith("-all");
   }
 
-  private static Invocation at(String node, Invocation invocation) {
+  /** A copy that the client sends to this node. */
+  static Invocation at(String node, Invocation invocation) {
     Map<String, Object> extra = new HashMap<>(invocation.extra());
     extra.put(Client.CONTINUE_AT, node);
     return new Invocation(invocation.f(), invocation.key(), invocation.value(), extra);
@@ -99,7 +100,7 @@ record NodeSwitches(Seed seed, int reads, List<String> nodes, Generator operatio
       return switch (reads.next(context)) {
         case Next.Invoke(Invocation invocation, Generator rest) -> {
           List<Invocation> copies = new ArrayList<>();
-          if (isRead(invocation)) {
+          if (isRead(invocation) && !invocation.extra().containsKey(Client.CONTINUE_AT)) {
             nodes.forEach(node -> copies.add(at(node, invocation)));
           } else {
             copies.add(invocation);

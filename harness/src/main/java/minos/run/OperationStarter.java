@@ -1,6 +1,7 @@
 package minos.run;
 
 import minos.generate.Generator;
+import minos.generate.Generators;
 
 /** Starts client operations during the load phase. */
 interface OperationStarter {
@@ -19,6 +20,11 @@ interface OperationStarter {
    * @return final reads in addition to those of the workload
    */
   Generator stop();
+
+  /** The operations that would come next; none if they have fixed times. */
+  default Generator unused() {
+    return Generators.nothing();
+  }
 
   /** Whether all operations have started. */
   boolean isEmpty();

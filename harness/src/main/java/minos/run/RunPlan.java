@@ -37,6 +37,8 @@ import minos.run.PartSeeds.Part;
  * @param surge how many times as high the rate is around faults; 1 for a steady load
  * @param time duration of the load
  * @param seed for the targets of faults
+ * @param routesClients whether the run chooses the node of each operation
+ * @param tellsWhoLeads whether faults can be aimed at the leader
  */
 public record RunPlan(
     Generator load,
@@ -51,7 +53,10 @@ public record RunPlan(
     int surge,
     Duration time,
     Seed seed,
-    RunTimeouts limits) {
+    RunTimeouts limits,
+    boolean routesClients,
+    boolean tellsWhoLeads) {
+
   private static final double NANOS_PER_SECOND = 1e9;
 
   /** Creates a plan that replays neither operations nor faults. */
@@ -77,7 +82,9 @@ public record RunPlan(
         1,
         time,
         seed,
-        limits);
+        limits,
+        false,
+        true);
   }
 
   /**
@@ -115,7 +122,38 @@ public record RunPlan(
         test.clients().settings().surge(),
         test.time(),
         faults.child("nemesis"),
-        test.faults().recovery().map(RunTimeouts.DEFAULT::promising).orElse(RunTimeouts.DEFAULT));
+        test.faults().recovery().map(RunTimeouts.DEFAULT::promising).orElse(RunTimeouts.DEFAULT),
+        false,
+        true);
+  }
+
+  /**
+   * A copy for what the clients of a system can do, and for what it tells about its leader.
+   *
+   * @param test the one of this plan
+   */
+  public RunPlan adaptedTo(SystemUnderTest system, Test test) {
+    boolean routes = system.clientsSwitchNodes();
+    return new RunPlan(
+        load,
+        script,
+        routes && script.isEmpty()
+            ? NodeSwitches.atEachNode(test.nodeNames(), finalReads)
+            : finalReads,
+        nextAttempt,
+        system.tellsWhoLeads()
+            ? kinds
+            : kinds.stream().map(NamedFaults::withoutLeader).distinct().toList(),
+        faults,
+        faultScript,
+        concurrency,
+        pipeline,
+        surge,
+        time,
+        seed,
+        limits,
+        routes,
+        system.tellsWhoLeads());
   }
 
   private static Generator load(Test test, Workload workload, Workload.Options options, Seed seed) {

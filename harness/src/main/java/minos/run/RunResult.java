@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param phases in order
  * @param takeoverNanos see {@link minos.cluster.Cluster#takeover()}
  * @param stopped whether the user stopped the run early
+ * @param hasLeaders whether the store names its leaders, so that faults must not miss them
  */
 public record RunResult(
     Map<String, Counts> counts,
@@ -38,7 +39,9 @@ public record RunResult(
     List<Span> phases,
     Recovery recovery,
     long takeoverNanos,
-    boolean stopped) {
+    boolean stopped,
+    Coverage coverage,
+    boolean hasLeaders) {
 
   /** Numbers of operations by outcome. */
   public record Counts(long begun, long ok, long fail, long info) {
@@ -149,7 +152,9 @@ public record RunResult(
         phases,
         recovery.withUnanswered(operations),
         takeoverNanos,
-        stopped);
+        stopped,
+        coverage,
+        hasLeaders);
   }
 
   /** The sum of all client operations. */

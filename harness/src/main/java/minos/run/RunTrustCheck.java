@@ -1,6 +1,5 @@
 package minos.run;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -9,8 +8,6 @@ import java.util.stream.Stream;
 import minos.check.StoreFailure;
 import minos.check.Validity;
 import minos.check.Verdict;
-import minos.fault.FaultRecord;
-import minos.fault.NamedFaults;
 
 /**
  * Decides whether a run can be trusted: if a requested fault is missing or not proven, or if the
@@ -33,9 +30,10 @@ public final class RunTrustCheck {
    * the user promised that it would.
    */
   public static Verdict of(RunResult result) {
+    FaultTrustCheck faults = new FaultTrustCheck(result);
     List<Verdict> parts =
         List.of(
-            verdict(FAULTS, faults(result)),
+            verdict(FAULTS, faults.doubts()),
             nodes(result),
             verdict(PROGRESS, progress(result)),
             ClientRecoveryCheck.of(result));
@@ -44,10 +42,15 @@ public final class RunTrustCheck {
             .sorted(Comparator.comparing(part -> StoreFailure.in(part).isEmpty()))
             .flatMap(part -> part.reasons().stream())
             .toList();
+    boolean isExplained =
+        result.stopped()
+            || !result.deaths().isEmpty()
+            || faults.hasMissed()
+            || neverSucceeded(result).findAny().isPresent();
     return new Verdict(
         parts.stream().map(Verdict::validity).reduce(Validity.VALID, Validity::and),
         "run",
-        reasons.isEmpty() ? reasons : withLoad(reasons, result.overload()),
+        reasons.isEmpty() || isExplained ? reasons : withLoad(reasons, result.overload()),
         parts);
   }
 
@@ -62,8 +65,8 @@ public final class RunTrustCheck {
   }
 
   /**
-   * Adds to the reasons that the machine was overloaded, which may explain them; overload alone is
-   * no reason.
+   * Adds to the reasons that the machine was overloaded, which may explain them if nothing else
+   * does; overload alone is no reason.
    */
   private static List<String> withLoad(List<String> reasons, Optional<String> overload) {
     return Stream.concat(
@@ -76,39 +79,6 @@ public final class RunTrustCheck {
     return reasons.isEmpty()
         ? Verdict.valid(name)
         : new Verdict(Validity.UNKNOWN, name, reasons, List.of());
-  }
-
-  private static List<String> faults(RunResult result) {
-    Stream<String> doubtful =
-        result.faults().stream().flatMap(fault -> doubts(result, fault).stream());
-    Stream<String> absent =
-        result
-            .faultScript()
-            .map(script -> FaultScriptDeviations.of(script, result).stream())
-            .orElseGet(() -> absent(result));
-    return Stream.concat(doubtful, absent).toList();
-  }
-
-  /** Describes each selected kind of fault that was never injected. */
-  private static Stream<String> absent(RunResult result) {
-    return result.kinds().stream()
-        .filter(kind ->
-            result.faults().stream().noneMatch(fault -> isOf(kind, fault) && !fault.hitNobody()))
-        .map(kind ->
-            "Fault "
-                + kind.name()
-                + " was requested but "
-                + missing(result, kind)
-                + (result.stopped() ? ": the run was stopped." : ": use a longer --time."));
-  }
-
-  /** Describes why a selected fault is missing: it never started, or it hit no node. */
-  private static String missing(RunResult result, NamedFaults kind) {
-    return result.faults().stream()
-        .filter(fault -> isOf(kind, fault))
-        .reduce((before, last) -> last)
-        .map(last -> "hit no node (" + String.join("; ", last.evidence()) + ")")
-        .orElse("never started");
   }
 
   private static Verdict nodes(RunResult result) {
@@ -124,52 +94,23 @@ public final class RunTrustCheck {
         : StoreFailure.SERVER_FAILED.verdict(Validity.UNKNOWN, NODES, deaths);
   }
 
-  private static boolean isOf(NamedFaults kind, FaultRecord fault) {
-    return kind.covers(fault.fault());
-  }
-
-  private static List<String> doubts(RunResult result, FaultRecord fault) {
-    List<String> doubts = new ArrayList<>();
-    if (fault.hitNobody()) {
-      return doubts;
-    }
-    String because =
-        fault.errors().isEmpty() ? "." : ": " + String.join("; ", fault.errors()) + ".";
-    if (!fault.proven()) {
-      doubts.add(named(fault) + " may not have taken effect" + because);
-    }
-    if (!fault.healed()) {
-      doubts.add(named(fault) + " may not have been healed" + because);
-    }
-    if (fault.proven() && fault.healed() && !wasMet(result, fault)) {
-      doubts.add(named(fault) + " was active only while no client had an open operation.");
-    }
-    return doubts;
-  }
-
-  /**
-   * Whether clients had open operations during this fault, or at least during another one of its
-   * kind, since the last fault may begin only when the load ends.
-   */
-  private static boolean wasMet(RunResult result, FaultRecord fault) {
-    return fault.operations() > 0
-        || result.kinds().stream()
-            .filter(kind -> isOf(kind, fault))
-            .anyMatch(kind ->
-                result.faults().stream()
-                    .anyMatch(it -> isOf(kind, it) && it.proven() && it.operations() > 0));
-  }
-
-  private static String named(FaultRecord fault) {
-    return "Fault " + fault.fault().label() + " at " + seconds(fault.askedNanos());
-  }
-
   private static List<String> progress(RunResult result) {
-    SuccessRate successes = new SuccessRate(result.counts(), result.errors());
-    return successes
-        .tooFew(result.recovery().reads(), " under load")
-        .map(List::of)
-        .orElseGet(() -> Stream.concat(successes.neverSucceeded(), stalls(result)).toList());
+    List<String> reasons =
+        new SuccessRate(result.counts(), result.errors())
+            .tooFew(result.recovery().reads(), " under load")
+            .map(List::of)
+            .orElseGet(() -> Stream.concat(neverSucceeded(result), stalls(result)).toList());
+    if (!result.stopped()) {
+      return reasons;
+    }
+    String stopped =
+        "The run was stopped after %s, before it was complete."
+            .formatted(seconds(result.phases().getFirst().endNanos()));
+    return Stream.concat(reasons.stream(), Stream.of(stopped)).toList();
+  }
+
+  private static Stream<String> neverSucceeded(RunResult result) {
+    return new SuccessRate(result.counts(), result.errors()).neverSucceeded();
   }
 
   /**
@@ -185,10 +126,13 @@ public final class RunTrustCheck {
             result.faults().stream().noneMatch(it -> !it.equals(fault) && it.overlaps(fault)))
         .map(fault ->
             "%s left a majority intact for %s, but none of %d operations succeeded in that time."
-                .formatted(named(fault), seconds(fault.inForceNanos()), fault.operations()));
+                .formatted(
+                    FaultTrustCheck.named(fault),
+                    seconds(fault.inForceNanos()),
+                    fault.operations()));
   }
 
-  private static String seconds(long nanos) {
+  static String seconds(long nanos) {
     return String.format(Locale.ROOT, "%.1f s", nanos / NANOS_PER_SECOND);
   }
 }

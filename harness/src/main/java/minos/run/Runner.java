@@ -34,6 +34,7 @@ public final class Runner {
   private final Cluster cluster;
   private final Consumer<RunStatus> listener;
   private final HistoryRecorder recorder;
+  private final List<String> nodes;
   private final Nemesis nemesis;
   private final LogicalProcesses processes;
   private final OperationStarter load;
@@ -42,6 +43,7 @@ public final class Runner {
   private final LeaderRecorder leaders;
   private final List<RunResult.Span> phases = new ArrayList<>();
   private Generator lastReads = Generators.nothing();
+  private Generator unusedLoad = Generators.nothing();
   private Optional<FinalReadRunner> finalReads = Optional.empty();
   private Phase phase = Phase.LOAD;
   private long phaseBegan;
@@ -76,9 +78,13 @@ public final class Runner {
     this.listener = listener;
     ClientConnections connections = new ClientConnections(cluster, plan.pipeline());
     List<Client> clients = PreparedClients.open(connections, plan, time);
-    this.recorder = new HistoryRecorder(time, sink);
+    this.nodes = cluster.nodes().stream().map(Node::name).toList();
+    this.recorder = new HistoryRecorder(time, sink, new FaultObserver(cluster));
+    Optional<ClientRouter> router =
+        plan.routesClients() ? Optional.of(new ClientRouter(nodes, time::nanos)) : Optional.empty();
     this.nemesis = new Nemesis(cluster, time, recorder, journal, plan.seed());
-    this.processes = new LogicalProcesses(connections, clients, time, recorder, plan.limits().op());
+    this.processes =
+        new LogicalProcesses(connections, clients, router, time, recorder, plan.limits().op());
     this.load =
         plan.script()
             .<OperationStarter>map(
@@ -89,7 +95,10 @@ public final class Runner {
     this.clocks = new ClockOffsetRecorder(cluster, time, nemesis, recorder);
     this.leaders = new LeaderRecorder(cluster, time, recorder);
     LoadSurges surges = new LoadSurges(load, plan.surge(), time);
-    this.faults = new NemesisProcess(nemesis, plan.faults(), time, recorder, surges, plan.limits());
+    FaultPacer pacer = new FaultPacer(plan, cluster, nemesis, recorder.observer(), leaders);
+    Runnable visitAll = () -> router.ifPresent(ClientRouter::visitAll);
+    this.faults =
+        new NemesisProcess(nemesis, pacer, visitAll, time, recorder, surges, plan.limits());
   }
 
   /**
@@ -119,6 +128,11 @@ public final class Runner {
     return result();
   }
 
+  /** The operations that the load would have continued with; no client has used their values. */
+  public Generator unusedLoad() {
+    return unusedLoad;
+  }
+
   /** Nanoseconds since the run began. */
   public long nanos() {
     return recorder.nanos();
@@ -138,6 +152,7 @@ public final class Runner {
     switch (phase) {
       case LOAD -> {
         if (stopAsked || isLoadOver()) {
+          unusedLoad = load.unused();
           lastReads = load.stop();
           faults.stop();
           enter(Phase.DRAIN);
@@ -169,18 +184,16 @@ public final class Runner {
   private boolean isLoadOver() {
     boolean scripted = plan.script().isPresent() || plan.faultScript().isPresent();
     boolean faultsToCome = scripted && !faults.isOver();
-    long end = plan.time().toNanos();
-    if (faults.hasFaultsToCome()) {
-      end += Math.min(end / 2, EXTRA_NANOS_MAX);
-    }
+    long planned = plan.time().toNanos();
+    long end = planned + Math.min(faults.extraNanos(planned), EXTRA_NANOS_MAX);
     return recorder.nanos() >= end || (load.isEmpty() && processes.open() == 0 && !faultsToCome);
   }
 
   private void beginFinalReads() {
     long limit = plan.limits().recovery(cluster.takeover()).toNanos();
-    Generator all = Generators.sequence(plan.finalReads(), lastReads);
-    FinalReadRunner reads =
-        new FinalReadRunner(all, plan.nextAttempt(), processes, time, recorder, limit);
+    Generator last = plan.routesClients() ? NodeSwitches.atEachNode(nodes, lastReads) : lastReads;
+    Generator all = Generators.sequence(plan.finalReads(), last);
+    FinalReadRunner reads = new FinalReadRunner(all, plan, processes, time, recorder, limit);
     finalReads = Optional.of(reads);
     reads.start();
   }
@@ -232,13 +245,17 @@ public final class Runner {
         recorder.latenciesByF(),
         plan.kinds(),
         plan.faultScript(),
-        nemesis.records(),
+        plan.script().isPresent()
+            ? nemesis.records()
+            : recorder.observer().judged(nemesis.records()),
         cluster.deaths(),
         cluster.overload(),
         List.copyOf(phases),
         recovery(finalReads.orElseThrow()),
         cluster.takeover().toNanos(),
-        stopAsked);
+        stopAsked,
+        Coverage.of(nodes, recorder.successes(), leaders.changes(), plan.routesClients()),
+        leaders.areExpected());
   }
 
   private RunResult.Recovery recovery(FinalReadRunner reads) {

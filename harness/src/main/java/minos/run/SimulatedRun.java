@@ -29,14 +29,32 @@ public record SimulatedRun(List<Op> history, RunResult result) {
   public static SimulatedRun of(
       Test test, Workload workload, SystemUnderTest system, Consumer<Traced> viewer)
       throws ClusterFailed {
+    List<Op> history = new ArrayList<>();
+    RunResult result = perform(test, workload, system, history::add, viewer);
+    return new SimulatedRun(history, result);
+  }
+
+  /**
+   * Performs a run without keeping its history.
+   *
+   * @param sink receives each line of the history; may end the run with a {@link
+   *     RunAbortedException}
+   */
+  public static RunResult perform(
+      Test test,
+      Workload workload,
+      SystemUnderTest system,
+      Consumer<Op> sink,
+      Consumer<Traced> viewer)
+      throws ClusterFailed {
     VirtualTime time = new VirtualTime();
     SystemUnderTest.Setup setup = RunPlan.setup(test, system, test.name(), false, false);
-    List<Op> history = new ArrayList<>();
     try (Cluster cluster = system.start(setup, time)) {
       cluster.trace(viewer);
-      RunPlan plan = RunPlan.of(test, workload, FaultSupport.of(system, test.deployment()));
-      return new SimulatedRun(
-          history, new Runner(plan, cluster, time, history::add, status -> {}).run());
+      RunPlan plan =
+          RunPlan.of(test, workload, FaultSupport.of(system, test.deployment()))
+              .adaptedTo(system, test);
+      return new Runner(plan, cluster, time, sink, status -> {}).run();
     }
   }
 

@@ -28,8 +28,8 @@ public record WorkloadSettings(Map<String, String> values) {
   public static final String READS_PER_NODE = "reads-per-node";
 
   /**
-   * The field for {@link #READS_PER_NODE} if the user did not set it. Reports leave it out, since
-   * the system sets it again when a run is repeated.
+   * The field in which runs of version 0.2 stored the default of {@link #READS_PER_NODE}. Reports
+   * leave it out.
    */
   public static final String USUAL_READS_PER_NODE = "usual-reads-per-node";
 

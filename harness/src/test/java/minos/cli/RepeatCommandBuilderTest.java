@@ -80,6 +80,7 @@ class RepeatCommandBuilderTest {
           Map.entry("--rate", List.of("--in", "sim", "--rate", "0.25")),
           Map.entry("--keys", List.of("--in", "sim", "--keys", "2")),
           Map.entry("--set", List.of("--in", "sim", "--set", "b=2,a=1.5", "--set", "c=total")),
+          Map.entry("--checks", List.of("--in", "sim", "--checks", "set,stats")),
           Map.entry("--seed", List.of("--in", "sim", "--seed", "-9")),
           Map.entry("--part-seed", List.of("--in", "sim", "--part-seed", "network=3,faults=-1")),
           Map.entry("--flaw", List.of("--in", "sim", "--flaw", "RD01", "--flaw", "CL01")),

@@ -15,14 +15,15 @@ class ImageDefaultsTest {
 
   @Test
   void replace_those_after_its_entry_point() {
-    ImageDefaults image = new ImageDefaults(List.of("/kv"), List.of("--help"), "/data");
+    ImageDefaults image = new ImageDefaults(List.of("/kv"), List.of("--help"), List.of("/data"));
 
     assertEquals(List.of("/kv", "--peers", "n2"), image.withArguments(PEERS).command());
   }
 
   @Test
   void follow_its_command_if_it_has_no_entry_point() {
-    ImageDefaults image = new ImageDefaults(List.of(), List.of("python3", "kv.py"), "/data");
+    ImageDefaults image =
+        new ImageDefaults(List.of(), List.of("python3", "kv.py"), List.of("/data"));
 
     assertEquals(
         List.of("python3", "kv.py", "--peers", "n2"), image.withArguments(PEERS).command());
@@ -30,7 +31,7 @@ class ImageDefaultsTest {
 
   @Test
   void are_not_for_a_shell() {
-    ImageDefaults image = new ImageDefaults(List.of(), List.of("bash"), "/data");
+    ImageDefaults image = new ImageDefaults(List.of(), List.of("bash"), List.of("/data"));
 
     assertEquals(List.of("bash"), image.withArguments(PEERS).command());
   }

@@ -127,7 +127,8 @@ class LoopDiskTest {
   void is_measured_even_if_the_process_that_slowed_it_down_has_ended() throws Exception {
     losesPowerWhileSlow(1000);
 
-    try (SlowDisk other = new LoopDisk(HostDataFolder.of(engine, node)).slowDown(1000)) {
+    try (SlowDisk other =
+        new LoopDisk(HostDataFolders.of(engine, node).firstEntry().getValue()).slowDown(1000)) {
       assertTrue(Polling.until(Duration.ofSeconds(10), this::isSlow), other::toString);
     }
   }

@@ -136,7 +136,11 @@ class SchedulePatternTest {
           now = until;
           schedule = rest;
         }
-        case Next.Begin(FaultAction action, boolean awaited, FaultSchedule rest) -> {
+        case Next.Begin(
+                FaultAction action,
+                boolean awaited,
+                boolean mayWait,
+                FaultSchedule rest) -> {
           if (action instanceof FaultAction.Heal) {
             heals++;
             assertTrue(now - broken >= 500_000_000L, "healed after " + (now - broken));

@@ -24,7 +24,11 @@ record ScheduledAction(long nanos, FaultAction action) {
     long now = 0;
     while (now < endNanos) {
       switch (rest.next(now)) {
-        case Next.Begin(FaultAction action, boolean awaited, FaultSchedule after) -> {
+        case Next.Begin(
+                FaultAction action,
+                boolean awaited,
+                boolean mayWait,
+                FaultSchedule after) -> {
           begun.add(new ScheduledAction(now, action));
           now += takesNanos;
           rest = after;

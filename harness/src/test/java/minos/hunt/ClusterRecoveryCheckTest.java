@@ -20,6 +20,7 @@ import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.history.Op;
+import minos.run.Coverage;
 import minos.run.RunResult;
 import minos.run.Workload;
 import org.junit.jupiter.api.DisplayName;
@@ -91,6 +92,8 @@ class ClusterRecoveryCheckTest {
             List.of(),
             RunResult.Recovery.complete(1, 1, 1),
             1,
+            false,
+            Coverage.NONE,
             false);
     return new ClusterRecoveryCheck(cluster, workload, OPTIONS).violation(calm);
   }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import minos.fault.FaultExposure;
 import minos.history.Op;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -97,6 +98,7 @@ class AvailabilityTest {
   }
 
   private static FaultPeriod fault(long from, long to) {
-    return new FaultPeriod("kill", "kill n1", from * MILLI, to * MILLI, true, true, List.of());
+    return new FaultPeriod(
+        "kill", "kill n1", from * MILLI, to * MILLI, true, true, List.of(), FaultExposure.FULL);
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import minos.fault.Fault;
+import minos.fault.FaultExposure;
 import minos.fault.FaultRecord;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -58,7 +59,7 @@ class FaultPeriodTest {
   }
 
   private static String family(String kind) {
-    return new FaultPeriod(kind, kind, 0, 1, true, true, List.of()).family();
+    return new FaultPeriod(kind, kind, 0, 1, true, true, List.of(), FaultExposure.FULL).family();
   }
 
   @Test

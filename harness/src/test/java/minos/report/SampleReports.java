@@ -29,6 +29,7 @@ import minos.results.RunExecution;
 import minos.results.RunInfo;
 import minos.results.SoftwareVersions;
 import minos.run.ClientPlan;
+import minos.run.Coverage;
 import minos.run.FaultPlan;
 import minos.run.Test;
 import org.jspecify.annotations.Nullable;
@@ -239,6 +240,7 @@ public final class SampleReports {
         history,
         verdict,
         faults,
+        Coverage.NONE,
         12 * MILLI,
         List.of("history.jsonl", "nodes/n1/node.log"));
   }

@@ -9,6 +9,7 @@ import minos.cluster.Deployment;
 import minos.cluster.World;
 import minos.history.History;
 import minos.results.RunInfo;
+import minos.run.Coverage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -37,7 +38,8 @@ class VerdictLineTest {
     RunInfo info = SampleReports.INFO.of(test).ofStore(store);
     Verdict valid = Verdict.valid("linearizable");
     return VerdictLine.of(
-        RunReport.of(info, "", new History(List.of()), valid, List.of(), 0, List.of()));
+        RunReport.of(
+            info, "", new History(List.of()), valid, List.of(), Coverage.NONE, 0, List.of()));
   }
 
   @Test

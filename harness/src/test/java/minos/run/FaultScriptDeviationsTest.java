@@ -174,6 +174,8 @@ class FaultScriptDeviationsTest {
         result.phases(),
         result.recovery(),
         result.takeoverNanos(),
-        result.stopped());
+        result.stopped(),
+        Coverage.NONE,
+        false);
   }
 }

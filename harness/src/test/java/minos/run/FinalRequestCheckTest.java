@@ -1,11 +1,14 @@
 package minos.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import minos.check.StoreFailure;
 import minos.check.Verdict;
 import minos.generate.Generator;
@@ -22,10 +25,11 @@ class FinalRequestCheckTest {
 
   private RunResult check(Vice atRest, boolean isStopped) {
     runs.length = Duration.ofSeconds(3);
-    RunResult result = runs.run();
+    Runner runner = runs.runner();
+    RunResult result = runner.run();
     runs.system.vice = atRest;
     return new FinalRequestCheck(runs.system, runs.time, runs.plan(), () -> isStopped)
-        .complete(result);
+        .complete(result, runner.unusedLoad());
   }
 
   @Test
@@ -44,6 +48,16 @@ class FinalRequestCheckTest {
 
     long last = runs.system.indicesOfWrites.getLast();
     assertTrue(runs.history.stream().allMatch(op -> op.index() < last), last + " was used before");
+  }
+
+  /** A table with a primary key refuses an element that it has. */
+  @Test
+  void has_a_value_that_the_run_has_not_used() {
+    RunResult unused = check(Vice.NONE, false);
+
+    Set<String> written =
+        runs.history.stream().map(op -> String.valueOf(op.value())).collect(Collectors.toSet());
+    assertFalse(written.containsAll(runs.system.map.values()), runs.system.map::toString);
   }
 
   @Test

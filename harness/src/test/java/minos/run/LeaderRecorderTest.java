@@ -19,7 +19,8 @@ class LeaderRecorderTest {
   private final MapSystem cluster = new MapSystem(time, 3);
   private final List<Op> history = new ArrayList<>();
   private final LeaderRecorder leaders =
-      new LeaderRecorder(cluster, time, new HistoryRecorder(time, history::add));
+      new LeaderRecorder(
+          cluster, time, new HistoryRecorder(time, history::add, new FaultObserver(cluster)));
 
   @Test
   void is_in_the_history_each_time_it_changes() {

@@ -4,9 +4,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -24,8 +26,9 @@ import minos.history.Op;
 import minos.time.Time;
 
 /**
- * A linearizable map that every node serves, in memory. Process p talks to node p modulo n, which
- * refuses while it is gone and is silent while it is paused. Its vices are switched on by a test.
+ * A linearizable map that every node serves, in memory. Process p talks to the node that its
+ * operation names, else to node p modulo n, which refuses while it is gone and is silent while it
+ * is paused. Its vices are switched on by a test.
  */
 final class MapSystem implements Cluster {
   /** What a client does wrong, or not. */
@@ -52,6 +55,8 @@ final class MapSystem implements Cluster {
   final List<Integer> closed = new ArrayList<>();
   Vice vice = Vice.NONE;
   Optional<String> overload = Optional.empty();
+  final Set<String> refusing = new HashSet<>();
+  boolean servesWhileDown;
   boolean isUnkillable;
   boolean isUnresumable;
   boolean isUnhealable;
@@ -188,14 +193,27 @@ final class MapSystem implements Cluster {
       }
       latency = latency.next();
       long delay = latency.between(100_000, 2_000_000);
-      Server server = servers.get(process % servers.size());
-      switch (server.state) {
+      Server server =
+          servers.get(
+              Client.position(
+                  op, servers.stream().map(Server::name).toList(), process % servers.size()));
+      switch (servesWhileDown ? Node.State.RUNNING : server.state) {
         case GONE, LOST -> {
           Completion refused = new Completion(Op.Type.FAIL, null, Map.of("error", "refused"));
           time.after(delay, () -> done.accept(refused));
         }
         case PAUSED -> {}
-        case RUNNING -> time.after(delay, () -> misbehave(op, done));
+        case RUNNING ->
+            time.after(
+                delay,
+                () -> {
+                  if (refusing.contains(server.name())) {
+                    done.accept(
+                        new Completion(Op.Type.FAIL, null, Map.of("error", "not the leader")));
+                  } else {
+                    misbehave(op, done);
+                  }
+                });
       }
     }
 

@@ -146,7 +146,7 @@ class RunTrustCheckTest {
   void is_unknown_when_no_client_worked_during_a_fault() {
     runs.faults = "pause-one";
     runs.length = Duration.ofSeconds(60);
-    runs.load = Generators.sequence(Generators.limit(1, runs.load), pause(59));
+    runs.load = Generators.sequence(Generators.limit(20, runs.load), pause(80));
 
     Verdict verdict = RunTrustCheck.of(runs.run());
 
@@ -154,7 +154,7 @@ class RunTrustCheckTest {
         verdict
             .reasons()
             .getFirst()
-            .endsWith("was active only while no client had an open operation."),
+            .endsWith("was not observed: no client had an open operation during it."),
         verdict.reasons()::toString);
   }
 
@@ -168,7 +168,7 @@ class RunTrustCheckTest {
     assertTrue(
         reasons(result, unmet(met))
             .getFirst()
-            .endsWith("was active only while no client had an open operation."));
+            .endsWith("was not observed: no client had an open operation during it."));
   }
 
   @Test
@@ -245,18 +245,7 @@ class RunTrustCheckTest {
   }
 
   private static FaultRecord unmet(FaultRecord fault) {
-    return new FaultRecord(
-        fault.fault(),
-        fault.value(),
-        fault.askedNanos(),
-        fault.appliedNanos(),
-        fault.evidence(),
-        fault.healedNanos(),
-        fault.healEvidence(),
-        fault.errors(),
-        0,
-        0,
-        fault.leavesMajority());
+    return fault.unobserved("no client had an open operation during it");
   }
 
   private static List<String> reasons(RunResult result, FaultRecord... only) {
@@ -273,7 +262,9 @@ class RunTrustCheckTest {
             result.phases(),
             result.recovery(),
             result.takeoverNanos(),
-            result.stopped());
+            result.stopped(),
+            result.coverage(),
+            result.hasLeaders());
     return RunTrustCheck.of(other).reasons();
   }
 

@@ -39,6 +39,8 @@ final class SimulatedMapRun {
   long seed = 1;
   double rate = 100;
   int surge = 1;
+  int concurrency = CONCURRENCY;
+  boolean routesClients;
   RunTimeouts limits = RunTimeouts.DEFAULT;
   Generator load = readsAndWrites(new Seed(7));
   Generator finalReads = Generators.each(reads());
@@ -69,12 +71,14 @@ final class SimulatedMapRun {
             .map(FaultScript::schedule)
             .orElseGet(() -> SequentialSchedule.of(kinds, pace, root.child("faults"))),
         faultScript,
-        CONCURRENCY,
+        concurrency,
         1,
         surge,
         length,
         root.child("nemesis"),
-        limits);
+        limits,
+        routesClients,
+        true);
   }
 
   RunResult run() {

@@ -141,6 +141,16 @@ final class GallerySystem implements SystemUnderTest {
   }
 
   @Override
+  public boolean clientsSwitchNodes() {
+    return described.clientsSwitchNodes();
+  }
+
+  @Override
+  public Optional<String> promisedChecks(String workload) {
+    return described.promisedChecks(workload);
+  }
+
+  @Override
   public boolean hasPeers() {
     return described.hasPeers();
   }

@@ -51,6 +51,11 @@ public final class Etcd implements SystemUnderTest {
   }
 
   @Override
+  public boolean clientsSwitchNodes() {
+    return true;
+  }
+
+  @Override
   public Set<World> worlds() {
     return Set.of(World.DOCKER);
   }

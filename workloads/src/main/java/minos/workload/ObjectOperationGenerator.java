@@ -122,7 +122,7 @@ record ObjectOperationGenerator(
 
   /** Whether the process that needs an operation never changes an object that does not grow. */
   static boolean onlyReads(Context context, int concurrency) {
-    return context.process() % concurrency % 3 == 0;
+    return concurrency > 1 && context.process() % concurrency % 3 == 0;
   }
 
   private Next read(int place) {

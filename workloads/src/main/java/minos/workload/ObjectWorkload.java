@@ -19,9 +19,8 @@ interface ObjectWorkload extends Workload {
         WorkloadSettings.READ_FROM,
         "servers of raft-kv that answer reads: leader or all (default: leader)",
         WorkloadSettings.READS_PER_NODE,
-        "average number of reads of a client at one node before it continues at another; at the"
-            + " end, each object is read at every node (default: 10 if a store description has the"
-            + " requests; otherwise clients leave a node only after an error)",
+        "average number of reads after which a client turns to a random node; at the end, each"
+            + " object is read at every node (default: no such turns)",
         WorkloadSettings.PIPELINE,
         SharedSettings.PIPELINE_MEANING,
         WorkloadSettings.SURGE,

@@ -62,7 +62,8 @@ record FaultyRun(RunResult result, Verdict verdict) {
     try (Cluster cluster = system.start(setup, time)) {
       RunResult result =
           new Runner(
-                  RunPlan.of(test, workload, FaultSupport.of(system, test.deployment())),
+                  RunPlan.of(test, workload, FaultSupport.of(system, test.deployment()))
+                      .adaptedTo(system, test),
                   cluster,
                   time,
                   history::add,

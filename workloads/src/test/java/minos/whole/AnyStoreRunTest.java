@@ -3,6 +3,7 @@ package minos.whole;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,6 +40,48 @@ class AnyStoreRunTest {
       assertTrue(run.said().contains("NOT LINEARIZABLE"), run.said());
       assertEquals(List.of(), InEngine.of(run.run()));
     }
+  }
+
+  @Tag("long")
+  @Test
+  void loses_them_in_its_second_volume_too(@TempDir Path results, @TempDir Path project)
+      throws Exception {
+    try (MinosProcess run =
+        start(results, withVolumes(project, "/a/logs /var/lib/store"), "power-loss")) {
+      assertEquals(1, run.exit(), run.said());
+      String evidence = run.json("faults.json").at("/faults/0/evidence").toString();
+      assertTrue(
+          evidence.matches(
+              ".*had written [1-9][0-9,]* bytes to /a/logs and /var/lib/store, and lost at least [1-9].*"),
+          evidence);
+      assertEquals(List.of(), InEngine.of(run.run()));
+    }
+  }
+
+  @Tag("long")
+  @Test
+  void does_not_pass_if_the_power_loss_misses_its_data(@TempDir Path results, @TempDir Path project)
+      throws Exception {
+    try (MinosProcess run = start(results, withVolumes(project, "/a/logs"), "power-loss")) {
+      assertEquals(2, run.exit(), run.said());
+      assertTrue(
+          run.json("verdict.json")
+              .at("/reasons/0")
+              .asText()
+              .contains("n1 had written nothing to /a/logs"),
+          run.said());
+    }
+  }
+
+  /** The description of the same store in an image with other volumes. */
+  private static Path withVolumes(Path project, String volumes) throws IOException {
+    Files.copy(STORE.resolveSibling("store.pl"), project.resolve("store.pl"));
+    String dockerfile = Files.readString(STORE.resolveSibling("Dockerfile"));
+    Files.writeString(
+        project.resolve("Dockerfile"),
+        dockerfile.replace(
+            "VOLUME /var/lib/store", "RUN mkdir -p /var/lib/store\nVOLUME " + volumes));
+    return Files.copy(STORE, project.resolve("store.yaml"));
   }
 
   @Tag("long")

@@ -116,6 +116,13 @@ public final class AggregateChecks {
             List.of(STRICT),
             (part, options) -> QueueChecks.allComesOut(part, options.contains(STRICT))));
     all.put(
+        "at-least-once",
+        new Entry(
+            "as total-queue, but a dequeue of unknown outcome may have taken an element",
+            true,
+            List.of(),
+            (part, options) -> QueueChecks.atLeastOnce(part)));
+    all.put(
         "counter",
         new Entry(
             "every read is between the sum of acknowledged additions and that of all additions",

@@ -32,6 +32,9 @@ final class QueueChecks {
 
   private boolean tookAny;
 
+  /** Whether an element counts as lost only if nothing else explains it, unlike in Jepsen. */
+  private boolean needsProof;
+
   private QueueChecks(ObjectHistory part, boolean total, boolean strict) {
     this.part = part;
     this.total = total;
@@ -62,6 +65,15 @@ final class QueueChecks {
    */
   static CheckFindings allComesOut(ObjectHistory part, boolean strict) {
     QueueChecks queues = new QueueChecks(part, true, strict);
+    queues.follow();
+    queues.missing();
+    return queues.tally;
+  }
+
+  /** Like {@link #allComesOut}, but never accuses a correct queue. */
+  static CheckFindings atLeastOnce(ObjectHistory part) {
+    QueueChecks queues = new QueueChecks(part, true, false);
+    queues.needsProof = true;
     queues.follow();
     queues.missing();
     return queues.tally;
@@ -170,7 +182,21 @@ final class QueueChecks {
         });
     if (crashedDrain) {
       tally.unsure("A drain has an unknown outcome, so it is unknown which elements it took.");
-    } else if (!lost.isEmpty()) {
+    } else if (needsProof && lost.size() > inDoubt) {
+      int end = empty;
+      List<Object> gone =
+          lost.stream()
+              .filter(element -> part.completed(Objects.requireNonNull(lastIn.get(element))) < end)
+              .toList();
+      if (gone.size() > inDoubt) {
+        lost(gone, Objects.requireNonNull(lastIn.get(gone.getFirst())), empty, inDoubt);
+      } else {
+        tally.unsure(
+            "Not checked: the queue was not drained, and may still have "
+                + ObjectHistory.some(lost)
+                + ".");
+      }
+    } else if (!needsProof && !lost.isEmpty()) {
       lost(lost, Objects.requireNonNull(lastIn.get(lost.getFirst())), empty, inDoubt);
     } else if (lastIn.isEmpty() && !tookAny) {
       tally.unsure("Not checked: no enqueue was acknowledged, and no dequeue completed.");
@@ -183,7 +209,7 @@ final class QueueChecks {
 
   /** Whether the operation may have found the queue empty. */
   private boolean foundEmpty(int operation) {
-    return part.isFailed(operation)
+    return (part.isFailed(operation) && !needsProof)
         || (part.isOk(operation)
             && (part.f(operation).equals("drain") || part.result(operation) == null));
   }

@@ -32,6 +32,7 @@ import minos.results.RunInfo;
 import minos.results.RunVerdicts;
 import minos.results.TimedCheck;
 import minos.results.VerdictJson;
+import minos.run.RunChecker;
 import minos.run.SuccessRate;
 import minos.run.Workload;
 import picocli.CommandLine.Command;
@@ -280,7 +281,7 @@ public final class CheckCommand implements Callable<Integer> {
     warn(loaded.warnings());
     String name = folder.path().toString();
     Workload workload = catalogue.workload(info.test().clients().workload());
-    Checker own = workload.checker(RunExecution.options(info.test()));
+    Checker own = RunChecker.of(workload, RunExecution.options(info.test()));
     CheckOptions.ChosenChecker choice = CheckOptions.ChosenChecker.ofRun(workload, own);
     HistoryChecker.CheckResult checkResult;
     if (options.overridesRun() || checkers.usesKnossos()) {

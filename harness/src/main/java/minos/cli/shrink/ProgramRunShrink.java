@@ -22,6 +22,7 @@ import minos.results.RunExecution;
 import minos.results.RunExecution.Outcome;
 import minos.results.TemporaryResultsFolder;
 import minos.results.VerdictJson;
+import minos.run.RunChecker;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.shrink.FailedRun;
@@ -39,7 +40,7 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
   int run(RecordedRun recorded, Workload workload, SystemUnderTest system)
       throws FileAccessException {
     Test test = recorded.info().test();
-    Verdict verdict = check(recorded, workload.checker(RunExecution.options(test)));
+    Verdict verdict = check(recorded, RunChecker.of(workload, RunExecution.options(test)));
     boolean byClients = verdict.validity() == Validity.INVALID;
     if (!byClients && !hasDeadNodes(recorded)) {
       console.complain(

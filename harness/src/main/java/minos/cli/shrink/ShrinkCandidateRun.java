@@ -94,6 +94,7 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<Outcome>> {
         outcome.history(),
         outcome.verdict(),
         outcome.faults(),
+        outcome.coverage(),
         outcome.checkNanos());
   }
 

@@ -24,6 +24,8 @@ final class FaultSection {
             "fault",
             "proven",
             "healed",
+            "effective",
+            "observed",
             "ok during",
             "available",
             "recovery",
@@ -34,7 +36,9 @@ final class FaultSection {
     markup.close().close();
     markup.leaf(
         "p",
-        "Available: share of 250 ms intervals with pending operations in which at least one"
+        "Effective: it hit what it was aimed at. Observed: a change was acknowledged before it, each side"
+            + " was asked during it, and a changed object was read after it. "
+            + "Available: share of 250 ms intervals with pending operations in which at least one"
             + " succeeded; "
             + FaultImpact.percent(run.availability().share(0, run.end()))
             + " over the whole run.",
@@ -49,11 +53,13 @@ final class FaultSection {
     markup.leaf("td", fault.label());
     markup.leaf("td", fault.proven() ? "yes" : "NO");
     markup.leaf("td", fault.healed() ? "yes" : "NO");
+    markup.leaf("td", fault.effective() ? "yes" : "NO");
+    markup.leaf("td", fault.observed() ? "yes" : "NO");
     markup.leaf("td", recovery.okDuring(), "class", "number");
     markup.leaf("td", FaultImpact.percent(recovery.availability()), "class", "number");
     markup.leaf("td", recovery.recovery(), "class", "number");
     markup.open("td");
-    if (fault.proven() && fault.healed()) {
+    if (fault.effective() && fault.observed() && fault.healed()) {
       markup.open("details");
     } else {
       markup.open("details", "open", "open");

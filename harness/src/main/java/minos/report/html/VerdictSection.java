@@ -10,6 +10,7 @@ import java.util.Optional;
 import minos.check.StoreFailure;
 import minos.check.Validity;
 import minos.cluster.KnownBug;
+import minos.report.CoverageText;
 import minos.report.EarlierOccurrences;
 import minos.report.RunReport;
 import minos.report.StatisticsText;
@@ -42,6 +43,10 @@ final class VerdictSection {
     if (validity != Validity.INVALID) {
       run.undetectedFlaw().ifPresent(flaw -> markup.leaf("p", flaw));
       markup.leaf("p", StatisticsText.allFaults(run));
+    }
+    List<String> tested = CoverageText.of(run);
+    if (!tested.isEmpty()) {
+      markup.leaf("p", "Tested: " + String.join(". ", tested));
     }
     markup.leaf(
         "p",

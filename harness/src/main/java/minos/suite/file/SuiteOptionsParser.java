@@ -46,6 +46,7 @@ record SuiteOptionsParser(Map<String, List<String>> usual) {
               "rate",
               "keys",
               "set",
+              "checks",
               "flaw",
               "image",
               "swarm",

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import minos.fault.FaultExposure;
 import minos.report.FaultPeriod;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -26,7 +27,14 @@ class ChartFrameTest {
               String kind = i % 2 == 0 ? "members-demote-minority" : "partition-leader";
               long from = i * 10_000_000_000L;
               return new FaultPeriod(
-                  kind, kind + " n1", from, from + 22_000_000_000L, true, true, List.of());
+                  kind,
+                  kind + " n1",
+                  from,
+                  from + 22_000_000_000L,
+                  true,
+                  true,
+                  List.of(),
+                  FaultExposure.FULL);
             })
             .toList();
     MarkupWriter markup = new MarkupWriter();

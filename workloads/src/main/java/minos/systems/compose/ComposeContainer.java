@@ -7,7 +7,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.docker.ContainerSettings;
 import minos.docker.ImageDefaults;
@@ -32,22 +33,24 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
   }
 
   /**
-   * The folder with the data of the container: its first volume, or the first empty folder of this
-   * machine that it may write to. Each run gets an empty one instead.
+   * The folders that may have the data of the container: its volumes, the empty folders of this
+   * machine that it may write to, and the volumes of its image. Each run gets empty ones instead.
    */
-  public String data() {
-    return service.mounts().stream()
-        .filter(mount -> mount.source().isEmpty() && !mount.readOnly())
-        .findFirst()
-        .or(this::emptyFolder)
-        .map(ComposeService.Mount::target)
-        .orElse(image.data());
-  }
-
-  private Optional<ComposeService.Mount> emptyFolder() {
-    return service.mounts().stream()
-        .filter(mount -> !mount.readOnly() && isEmpty(Path.of(mount.source())))
-        .findFirst();
+  public List<String> volumes() {
+    List<ComposeService.Mount> writable =
+        service.mounts().stream().filter(mount -> !mount.readOnly()).toList();
+    Set<String> mounted =
+        service.mounts().stream().map(ComposeService.Mount::target).collect(Collectors.toSet());
+    return Stream.of(
+            writable.stream()
+                .filter(mount -> mount.source().isEmpty())
+                .map(ComposeService.Mount::target),
+            writable.stream()
+                .filter(mount -> !mount.source().isEmpty() && isEmpty(Path.of(mount.source())))
+                .map(ComposeService.Mount::target),
+            image.volumes().stream().filter(volume -> !mounted.contains(volume)))
+        .flatMap(folders -> folders)
+        .toList();
   }
 
   private static boolean isEmpty(Path folder) {
@@ -61,10 +64,13 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
     }
   }
 
-  public ContainerSettings settings() {
+  /**
+   * @param data the folders that get empty volumes
+   */
+  public ContainerSettings settings(List<String> data) {
     Map<String, String> readOnly = new LinkedHashMap<>();
     for (ComposeService.Mount mount : service.mounts()) {
-      if (!mount.source().isEmpty() && !mount.target().equals(data())) {
+      if (!mount.source().isEmpty() && !data.contains(Path.of(mount.target()).toString())) {
         readOnly.put(mount.target(), mount.source());
       }
     }

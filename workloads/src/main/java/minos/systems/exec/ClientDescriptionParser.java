@@ -69,8 +69,8 @@ record ClientDescriptionParser(YamlFields root, Placeholders places) {
             place(),
             protocol,
             address,
-            part.text(USER).orElse(""),
-            part.text(PASSWORD).orElse(""),
+            Placeholders.withEnvironment(part, USER, part.text(USER).orElse("")),
+            Placeholders.withEnvironment(part, PASSWORD, part.text(PASSWORD).orElse("")),
             chosen.isEmpty() ? StoreOperation.of(protocol.workloads()) : chosen);
     if (driver.workloads().isEmpty()) {
       throw root.error(

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
 import minos.process.ServerPort;
 import minos.systems.compose.ComposeFile;
 import minos.systems.compose.ComposeService;
@@ -70,6 +72,15 @@ final class ComposeSelectionParser {
     }
     requireSameImage(services);
     return services;
+  }
+
+  /** The names of the services that are no nodes. */
+  static List<String> others(YamlFields root, Path folder, List<ComposeService> nodes)
+      throws MalformedYamlException {
+    Set<String> started = nodes.stream().map(ComposeService::name).collect(Collectors.toSet());
+    return nodes.isEmpty()
+        ? List.of()
+        : read(root, folder).names().stream().filter(name -> !started.contains(name)).toList();
   }
 
   private static ComposeFile read(YamlFields root, Path folder) throws MalformedYamlException {

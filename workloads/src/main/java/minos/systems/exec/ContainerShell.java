@@ -21,7 +21,8 @@ record ContainerShell(Inside inside, List<ServerLocation> servers, ServerShell m
 
   @Override
   public Finished run(TextTemplate command, String node) {
-    String text = command.fill(Placeholders.values(LocalServerShell.server(servers, node)));
+    String text =
+        command.asScript().fill(Placeholders.values(LocalServerShell.server(servers, node)));
     // A command may fail like a missing shell, so that is found out first.
     if (inside.run(node, LocalServerShell.LIMIT, "sh", "-c", ":").lacksProgram()) {
       return command.placeholders().contains(Placeholders.DATA)

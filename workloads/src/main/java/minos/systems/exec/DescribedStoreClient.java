@@ -15,8 +15,8 @@ import minos.time.Time;
 /**
  * A client that sends the requests of a store description, one for each operation.
  *
- * <p>It repeats a request only if that contains an id by which the store recognizes it. After an
- * operation that did not succeed, it continues with the next server.
+ * <p>It repeats a request only if that contains an id by which the store recognizes it. The second
+ * attempt goes to the next server.
  */
 final class DescribedStoreClient implements Client {
   private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -59,12 +59,10 @@ final class DescribedStoreClient implements Client {
     RequestDescription call = Objects.requireNonNull(store.calls().get(StoreOperation.of(op)));
     Map<String, String> places = values(site, call.request(), op);
     time.offload(
-        () -> asker.ask(call.request(), places, PATIENCE),
+        () -> asker.askWhole(call, places, PATIENCE),
         said -> {
           Completion completion = call.completion(op, value(said), site.node());
-          if (completion.extra().containsKey("error")) {
-            current = (current + 1) % sites.size();
-          }
+
           end(op, call.request().isRepeatable(), attempt, completion, done);
         });
   }
@@ -87,6 +85,7 @@ final class DescribedStoreClient implements Client {
     if (completion.type() == Op.Type.OK || !isRepeatable || !isInDoubt) {
       done.accept(completion);
     } else if (attempt < ATTEMPTS_MAX) {
+      current = (current + 1) % sites.size();
       ask(op, attempt + 1, done);
     } else {
       done.accept(new Completion(Op.Type.INFO, completion.value(), completion.extra()));

@@ -83,6 +83,7 @@ final class DescribedStoreContainers implements ContainerCluster.Service {
             servers,
             this::serves,
             (node, version) -> containers.replace(layout.container(node, version, images)));
+    requests.watchLeaders(containers.nodes(), this::ask);
   }
 
   /**
@@ -196,13 +197,9 @@ final class DescribedStoreContainers implements ContainerCluster.Service {
     return store.versions().areSeveral() ? Optional.of(versions) : Optional.empty();
   }
 
-  /** The nodes that the request {@code leads} identifies as leaders; none without this request. */
   @Override
   public List<String> primaries() {
-    return store
-        .leads()
-        .map(call -> new LeaderRequest(call).leaders(servers, server -> ask(call, server)))
-        .orElse(List.of());
+    return requests.primaries();
   }
 
   @Override
@@ -292,6 +289,16 @@ final class DescribedStoreContainers implements ContainerCluster.Service {
   @Override
   public Map<String, String> description() {
     return Map.of("store", store.text());
+  }
+
+  @Override
+  public List<String> remarks() {
+    return store.otherServices().isEmpty()
+        ? List.of()
+        : List.of(
+            "%s: these services were not started, so the store was tested without them: %s; 'nodes' selects services"
+                .formatted(
+                    store.services().getFirst().file(), String.join(", ", store.otherServices())));
   }
 
   @Override

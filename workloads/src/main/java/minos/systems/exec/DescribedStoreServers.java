@@ -7,10 +7,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import minos.cluster.Client;
 import minos.cluster.CustomFaults;
 import minos.cluster.Members;
+import minos.cluster.Node;
 import minos.cluster.NodeVersions;
+import minos.cluster.ServerLogFormat;
 import minos.process.ClientPrograms;
 import minos.process.ServerAdapter;
 import minos.process.ServerLocation;
@@ -38,6 +41,7 @@ final class DescribedStoreServers implements ServerAdapter {
   private final Optional<ClientProgramPool> clients;
   private final RunningVersions versions;
   private final Optional<DescribedStoreMembers> members;
+  private volatile Optional<LeaderWatch> leaders = Optional.empty();
 
   /**
    * The driver of the built-in client, which is created for the first client, when the addresses of
@@ -188,10 +192,31 @@ final class DescribedStoreServers implements ServerAdapter {
 
   @Override
   public List<String> primaries() {
-    return store
-        .leads()
-        .map(call -> new LeaderRequest(call).leaders(sites, server -> ask(call, server)))
-        .orElse(List.of());
+    return leaders.map(LeaderWatch::leaders).orElse(List.of());
+  }
+
+  @Override
+  public void started(List<Node> nodes) {
+    watchLeaders(nodes, this::ask);
+  }
+
+  /**
+   * @param ask sends a request to a server
+   */
+  void watchLeaders(
+      List<Node> nodes, BiFunction<RequestDescription, ServerLocation, RequestResult> ask) {
+    leaders =
+        store
+            .leads()
+            .<LeaderWatch.Question>map(
+                call -> node -> call.term(ask.apply(call, LocalServerShell.server(sites, node))))
+            .or(() ->
+                store
+                    .logFormat()
+                    .filter(ServerLogFormat::hasRoles)
+                    .map(format -> new LoggedLeadership(format, nodes)))
+            .map(question ->
+                new LeaderWatch(nodes.stream().map(Node::name).toList(), question, time));
   }
 
   @Override
@@ -199,8 +224,9 @@ final class DescribedStoreServers implements ServerAdapter {
     return store.leads().isPresent();
   }
 
+  /** Sends a request whose answer may take long, since nothing waits for it. */
   RequestResult ask(RequestDescription call, ServerLocation server) {
-    return ask(call, server, PATIENCE);
+    return ask(call, server, startPatience(call));
   }
 
   private RequestResult ask(RequestDescription call, ServerLocation server, Duration patience) {
@@ -216,6 +242,7 @@ final class DescribedStoreServers implements ServerAdapter {
 
   @Override
   public void close() {
+    leaders.ifPresent(LeaderWatch::close);
     clients.ifPresent(ClientProgramPool::close);
     driver.ifPresent(StoreDriver::close);
     asker.close();

@@ -15,6 +15,7 @@ import minos.cluster.BrokenOff;
 import minos.cluster.Capability;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
+import minos.cluster.Secrets;
 import minos.cluster.ServerLogFormat;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
@@ -160,13 +161,19 @@ public final class DescribedStoreSystem implements ProgramSystemUnderTest {
     return store.filter(StoreDescription::pipelinesRequests).isPresent();
   }
 
-  /**
-   * Whether Minos sends the requests itself. A client program would be started once more for each
-   * node.
-   */
   @Override
   public boolean clientsSwitchNodes() {
-    return hasPeers() && store.filter(it -> !it.calls().isEmpty()).isPresent();
+    return true;
+  }
+
+  @Override
+  public Optional<String> promisedChecks(String workload) {
+    return store.flatMap(it -> it.promises().checks(workload));
+  }
+
+  @Override
+  public Secrets secrets() {
+    return store.map(StoreDescription::secrets).orElse(Secrets.NONE);
   }
 
   /** The number of nodes, if a compose file defines them by its services. */
@@ -195,7 +202,10 @@ public final class DescribedStoreSystem implements ProgramSystemUnderTest {
 
   @Override
   public boolean tellsWhoLeads() {
-    return store.map(it -> it.leads().isPresent()).orElse(true);
+    return store
+        .map(it ->
+            it.leads().isPresent() || it.logFormat().filter(ServerLogFormat::hasRoles).isPresent())
+        .orElse(true);
   }
 
   /**
@@ -216,8 +226,9 @@ public final class DescribedStoreSystem implements ProgramSystemUnderTest {
   @Override
   public Map<String, String> customFaults() {
     Map<String, String> summaries = new LinkedHashMap<>();
-    store.ifPresent(
-        it -> it.faults().forEach((name, fault) -> summaries.put(name, fault.summary())));
+    store.ifPresent(it ->
+        it.faults()
+            .forEach((name, fault) -> summaries.put(name, it.secrets().mask(fault.summary()))));
     return summaries;
   }
 

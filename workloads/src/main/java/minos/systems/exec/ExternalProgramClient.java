@@ -9,15 +9,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A client that passes each operation to a client program of the user, also before earlier ones
- * have ended. It stays with one server until several operations in a row fail.
+ * have ended. It keeps its program as long as its operations go to the same server.
  */
 final class ExternalProgramClient implements Client {
-  /** After this many failures in a row, the client continues with the next server. */
-  private static final int FAILURES_MAX = 10;
 
   private final ClientProgramPool pool;
   private int server;
-  private int failures;
+
   private @Nullable ClientProgramSession connection;
 
   /**
@@ -43,21 +41,15 @@ final class ExternalProgramClient implements Client {
   public void invoke(Op invocation, Consumer<Completion> done) {
     pool.requireUsable();
     int wanted = Client.position(invocation, pool.nodes(), server);
-    if (wanted != server || failures >= FAILURES_MAX) {
+    if (wanted != server) {
       leave();
-      server = wanted != server ? wanted : (server + 1) % pool.nodes().size();
-      failures = 0;
+      server = wanted;
     }
     if (connection == null || connection.hasEnded()) {
       connection = pool.connect(server);
     }
     ClientProgramSession used = connection;
-    used.request(
-        invocation,
-        result -> {
-          failures = result.type() == Op.Type.OK ? 0 : failures + 1;
-          done.accept(completion(invocation, result, used.node()));
-        });
+    used.request(invocation, result -> done.accept(completion(invocation, result, used.node())));
   }
 
   static Completion completion(Op op, ClientProgramProtocol.Result result, String node) {

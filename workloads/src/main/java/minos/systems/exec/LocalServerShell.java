@@ -17,9 +17,9 @@ record LocalServerShell(RequestSender sender, List<ServerLocation> servers) impl
   @Override
   public Finished run(TextTemplate command, String node) {
     Map<String, String> values = Placeholders.ofClient(server(servers, node), List.of(command));
-    String text = command.fill(values);
+    String text = command.asScript().fill(values);
     return switch (sender.run(List.of("sh", "-c", text), LIMIT)) {
-      case RequestResult.Answer(int exit, String out, String errors) ->
+      case RequestResult.Answer(int exit, String out, String errors, var unused) ->
           new Finished(
               text, exit == 0 ? "" : "exit code " + exit, Finished.quoted(out + " " + errors));
       case RequestResult.NotSent(String why) -> new Finished(text, why, "");

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import minos.process.CommandSplitter;
 import minos.process.ServerLocation;
 import minos.process.ServerPort;
@@ -106,7 +107,12 @@ record Placeholders(List<String> ports) {
   static List<TextTemplate> words(YamlFields part, String key, String text, List<String> known)
       throws MalformedYamlException {
     try {
-      List<TextTemplate> words = CommandSplitter.of(text).stream().map(TextTemplate::new).toList();
+      List<String> split = CommandSplitter.of(text);
+      List<TextTemplate> words =
+          IntStream.range(0, split.size())
+              .mapToObj(at ->
+                  new TextTemplate(split.get(at), ShellQuoting.precedeScript(split.subList(0, at))))
+              .toList();
       requireKnown(part, key, new TextTemplate(text), known);
       return words;
     } catch (IllegalArgumentException e) {
@@ -123,8 +129,24 @@ record Placeholders(List<String> ports) {
     return template;
   }
 
+  /** Fills {@code {env.NAME}} into a text that has no other placeholders, such as a password. */
+  static String withEnvironment(YamlFields part, String key, String text)
+      throws MalformedYamlException {
+    requireSet(part, key, new TextTemplate(text));
+    return new TextTemplate(text).fillEnvironment();
+  }
+
+  private static void requireSet(YamlFields part, String key, TextTemplate text)
+      throws MalformedYamlException {
+    Optional<String> missing = text.missingVariable();
+    if (missing.isPresent()) {
+      throw part.error(key, "needs the environment variable %s; set it".formatted(missing.get()));
+    }
+  }
+
   static void requireKnown(YamlFields part, String key, TextTemplate text, List<String> known)
       throws MalformedYamlException {
+    requireSet(part, key, text);
     for (String place : text.placeholders()) {
       if (!known.contains(place)) {
         String missing =

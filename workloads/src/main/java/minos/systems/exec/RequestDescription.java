@@ -9,7 +9,9 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import minos.cluster.Client.Completion;
 import minos.history.Op;
 import org.jspecify.annotations.Nullable;
@@ -133,8 +135,21 @@ record RequestDescription(
         : number(value.get().base64() ? decoded(found.asText()) : found.asText());
   }
 
+  /** The term that the request {@code leads} shows; empty if the server does not lead. */
+  OptionalLong term(RequestResult said) {
+    return isOk(said) ? OptionalLong.of(number(said)) : OptionalLong.empty();
+  }
+
+  /** Whether the outcome of an operation depends on more than the status of the answer. */
+  boolean needsText(RequestResult.Answer answer) {
+    return (returnsValue && isOk(answer) && !anyFits(absent, answer))
+        || Stream.of(ok, fail, absent)
+            .flatMap(List::stream)
+            .anyMatch(pattern -> pattern.has().isPresent() || pattern.lacks().isPresent());
+  }
+
   /** Returns the number at {@code value} in the answer; 0 if there is none. */
-  long number(RequestResult said) {
+  private long number(RequestResult said) {
     try {
       return said instanceof RequestResult.Answer answer
               && value.isPresent()

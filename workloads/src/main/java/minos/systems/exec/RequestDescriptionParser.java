@@ -118,7 +118,7 @@ final class RequestDescriptionParser {
       if (words.length < 2) {
         throw part.error("headers", "has '" + header + "'; use the form 'Accept: text/plain'");
       }
-      headers.put(words[0], words[1]);
+      headers.put(words[0], Placeholders.withEnvironment(part, "headers", words[1]));
     }
     return headers;
   }

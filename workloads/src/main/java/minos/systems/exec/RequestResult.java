@@ -1,5 +1,7 @@
 package minos.systems.exec;
 
+import java.net.URI;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The result of a single attempt to send a request. */
@@ -10,8 +12,13 @@ sealed interface RequestResult {
    * @param status HTTP status, or exit code of a command
    * @param text body of the response, or standard output
    * @param errors standard error of a command
+   * @param unframedFrom where a response came from that stated no length, so that it may be cut off
    */
-  record Answer(int status, String text, String errors) implements RequestResult {
+  record Answer(int status, String text, String errors, Optional<URI> unframedFrom)
+      implements RequestResult {
+    Answer(int status, String text, String errors) {
+      this(status, text, errors, Optional.empty());
+    }
 
     boolean holds(Pattern part) {
       return part.matcher(text).find() || part.matcher(errors).find();

@@ -4,6 +4,9 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
@@ -22,14 +25,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import minos.process.OrphanProcessKiller;
-import minos.process.ServerAdapter;
+import minos.time.Polling;
 
 /**
- * Sends HTTP requests and runs client commands; never repeats them.
+ * Sends HTTP requests and runs client commands.
  *
- * <p>It never retries: the history would not show the retry, and a correct store would look wrong.
- * Its methods block, so they must not run on the event loop.
+ * <p>It never repeats a change: the history would not show the retry, and a correct store would
+ * look wrong. Its methods block, so they must not run on the event loop.
  */
 final class RequestSender implements AutoCloseable {
   private static final Duration CONNECT_LIMIT = Duration.ofMillis(500);
@@ -40,13 +42,13 @@ final class RequestSender implements AutoCloseable {
    */
   private static final Duration COMMAND_LIMIT = Duration.ofSeconds(5);
 
-  /** How long to wait for the output of a command after the command has ended. */
-  private static final Duration OUTPUT_LIMIT = Duration.ofSeconds(2);
-
-  private static final int ANSWER_MAX = 1 << 20;
+  static final int ANSWER_MAX = 1 << 20;
   private static final int HOPS_MAX = 3;
 
-  private final Path folder;
+  /** The time in which a dying server closes all its sockets, once it has closed one. */
+  private static final Duration DYING = Duration.ofMillis(20);
+
+  private final CommandRunner commands;
   private final HttpClient http =
       HttpClient.newBuilder()
           .version(HttpClient.Version.HTTP_1_1)
@@ -57,7 +59,7 @@ final class RequestSender implements AutoCloseable {
    * @param folder working directory of commands
    */
   RequestSender(Path folder) {
-    this.folder = folder;
+    this.commands = new CommandRunner(folder);
   }
 
   /**
@@ -73,6 +75,57 @@ final class RequestSender implements AutoCloseable {
     };
   }
 
+  /**
+   * Sends the request of an operation, and makes sure that the answer is whole. One that states no
+   * length ends when its connection does, so a kill turns {@code 123} into {@code 12}, or into
+   * nothing, which would mean that the key is absent.
+   */
+  RequestResult askWhole(RequestDescription call, Map<String, String> places, Duration patience) {
+    RequestResult result = ask(call.request(), places, patience);
+    if (!(result instanceof RequestResult.Answer answer) || !call.needsText(answer)) {
+      return result;
+    }
+    // Programs such as curl take a response that ends within its header for an empty one.
+    boolean isSilentRead =
+        call.request() instanceof RequestTemplate.Command
+            && !call.changes()
+            && answer.text().isBlank();
+    if (answer.unframedFrom().isEmpty() && !isSilentRead) {
+      return result;
+    }
+    boolean isWhole =
+        call.changes()
+            ? staysUp(answer.unframedFrom().orElseThrow())
+            : ask(call.request(), places, patience) instanceof RequestResult.Answer again
+                && !isCutOff(answer, again);
+    return isWhole
+        ? answer
+        : new RequestResult.NoAnswer("the response states no length, and may have been cut off");
+  }
+
+  private static boolean isCutOff(RequestResult.Answer first, RequestResult.Answer again) {
+    return (first.unframedFrom().isEmpty() && again.status() != first.status())
+        || (again.text().length() > first.text().length() && again.text().startsWith(first.text()));
+  }
+
+  private static boolean staysUp(URI server) {
+    boolean unused = Polling.until(DYING, () -> false);
+    int port =
+        server.getPort() >= 0 ? server.getPort() : server.getScheme().equals("https") ? 443 : 80;
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(server.getHost(), port), (int) CONNECT_LIMIT.toMillis());
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private static boolean isFramed(HttpResponse<?> response) {
+    return response.statusCode() == HttpURLConnection.HTTP_NO_CONTENT
+        || response.headers().firstValue("Content-Length").isPresent()
+        || response.headers().firstValue("Transfer-Encoding").isPresent();
+  }
+
   private RequestResult ask(
       RequestTemplate.Http call, Map<String, String> places, Duration patience) {
     try {
@@ -83,7 +136,11 @@ final class RequestSender implements AutoCloseable {
         Optional<URI> onward = onward(response, uri);
         String text = text(response.body(), patience);
         if (onward.isEmpty() || hops == HOPS_MAX) {
-          return new RequestResult.Answer(response.statusCode(), text, "");
+          return new RequestResult.Answer(
+              response.statusCode(),
+              text,
+              "",
+              isFramed(response) ? Optional.empty() : Optional.of(uri));
         }
         uri = onward.get();
       }
@@ -100,7 +157,7 @@ final class RequestSender implements AutoCloseable {
     }
   }
 
-  private static String silence(Duration limit) {
+  static String silence(Duration limit) {
     return "no answer within "
         + (limit.toMillisPart() == 0 ? limit.toSeconds() + " s" : limit.toMillis() + " ms");
   }
@@ -171,56 +228,9 @@ final class RequestSender implements AutoCloseable {
     }
   }
 
-  /** Runs a command in a folder; after the time limit, kills it with its child processes. */
+  /** Runs a command in the folder of the description. */
   RequestResult run(List<String> words, Duration limit) {
-    ServerAdapter.Command command = StoreCommandFactory.of(words, folder, Map.of());
-    ProcessBuilder builder = new ProcessBuilder(command.words()).directory(folder.toFile());
-    builder.environment().putAll(command.environment());
-    builder.environment().putAll(OrphanProcessKiller.labels());
-    Process process;
-    try {
-      process = builder.start();
-    } catch (IOException e) {
-      return new RequestResult.NotSent(String.valueOf(e.getMessage()));
-    }
-    try {
-      process.getOutputStream().close();
-      CompletableFuture<String> text = reading(process.getInputStream());
-      CompletableFuture<String> errors = reading(process.getErrorStream());
-      if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-        return new RequestResult.NoAnswer(silence(limit));
-      }
-      long millis = OUTPUT_LIMIT.toMillis();
-      return new RequestResult.Answer(
-          process.exitValue(),
-          text.get(millis, TimeUnit.MILLISECONDS),
-          errors.get(millis, TimeUnit.MILLISECONDS));
-    } catch (TimeoutException e) {
-      return new RequestResult.NoAnswer(
-          "it has ended, but left a program that keeps its output open; redirect the output of that"
-              + " program");
-    } catch (IOException | ExecutionException e) {
-      return new RequestResult.NoAnswer(e.toString());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return new RequestResult.NoAnswer("interrupted");
-    } finally {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
-      process.destroyForcibly();
-    }
-  }
-
-  /** Reads the output of a command; truncates long output, which holds no value anyway. */
-  private static CompletableFuture<String> reading(InputStream stream) {
-    return CompletableFuture.supplyAsync(
-        () -> {
-          try (stream) {
-            return new String(stream.readNBytes(ANSWER_MAX), StandardCharsets.UTF_8);
-          } catch (IOException e) {
-            return "";
-          }
-        },
-        task -> Thread.ofVirtual().start(task));
+    return commands.run(words, limit);
   }
 
   @Override

@@ -25,6 +25,7 @@ import minos.systems.compose.ComposeService;
 
 /** Creates the specifications of the containers for the servers of a described store. */
 record ServerContainerSpecs(StoreDescription store, Setup setup) {
+  private static final String USUAL_DATA = "/data";
   private static final int FIRST_PORT = 7001;
   private static final int DISK_MEGABYTES = 512;
 
@@ -43,7 +44,7 @@ record ServerContainerSpecs(StoreDescription store, Setup setup) {
   }
 
   private ServerLocation location(String node, ImageDefaults image) {
-    return location(node, node, ports(node), data(node, image));
+    return location(node, node, ports(node), data(node, image).getFirst());
   }
 
   private StoreVersion initial(String node) {
@@ -69,8 +70,12 @@ record ServerContainerSpecs(StoreDescription store, Setup setup) {
     Map<String, String> environment = new TreeMap<>();
     composed.ifPresent(it -> environment.putAll(it.service().environment()));
     environment.putAll(command.environment());
+    List<String> data = data(node, image);
     ContainerSettings settings =
-        composed.map(ComposeContainer::settings).orElse(ContainerSettings.NONE);
+        composed
+            .map(it -> it.settings(data))
+            .orElse(ContainerSettings.NONE)
+            .withMoreData(data.subList(1, data.size()));
     NodeSpec container =
         new NodeSpec(
                 server.node(),
@@ -106,10 +111,19 @@ record ServerContainerSpecs(StoreDescription store, Setup setup) {
         : Optional.of(store.services().get(setup.nodes().indexOf(node)));
   }
 
-  private String data(String node, ImageDefaults image) {
-    return service(node)
-        .map(service -> new ComposeContainer(service, image).data())
-        .orElse(image.data());
+  /** The folders that disk faults strike; the first one is {@code {data}}. */
+  private List<String> data(String node, ImageDefaults image) {
+    List<String> volumes =
+        service(node)
+            .map(service -> new ComposeContainer(service, image).volumes())
+            .orElse(image.volumes());
+    if (!store.server().data().isEmpty()) {
+      return store.server().data();
+    }
+    // An image may name one folder twice, as /data and /data/, which the engine refuses.
+    return volumes.isEmpty()
+        ? List.of(USUAL_DATA)
+        : volumes.stream().map(folder -> Path.of(folder).toString()).distinct().toList();
   }
 
   /** Why the clocks of the servers cannot be changed; empty if they can, or if that is unknown. */

@@ -20,6 +20,7 @@ import minos.process.ServerPort;
  * @param member how the command line names another server
  * @param environment environment variables of a server, in addition to those of Minos
  * @param logs files that a server writes, collected after each run
+ * @param data folders in a container that disk faults strike; empty for all volumes
  * @param startLimit how long a server may take to start
  * @param restarts whether to restart a server that exits by itself
  */
@@ -31,6 +32,7 @@ record ServerDescription(
     Optional<TextTemplate> member,
     Map<String, TextTemplate> environment,
     List<TextTemplate> logs,
+    List<String> data,
     Duration startLimit,
     boolean restarts) {
 

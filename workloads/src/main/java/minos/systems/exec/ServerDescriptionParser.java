@@ -17,7 +17,16 @@ import minos.yaml.YamlNode;
 /** Parses the part of a store description that defines how to start the servers. */
 final class ServerDescriptionParser {
   static final List<String> KEYS =
-      List.of("command", "arguments", "ports", "member", "environment", "logs", "start", "restart");
+      List.of(
+          "command",
+          "arguments",
+          "ports",
+          "member",
+          "environment",
+          "logs",
+          "data",
+          "start",
+          "restart");
 
   private static final Duration START_LIMIT = Duration.ofSeconds(20);
   private static final int PORT_MAX = 65_535;
@@ -55,6 +64,7 @@ final class ServerDescriptionParser {
         member,
         environment(known),
         logs(),
+        data(),
         startLimit(),
         restarts());
   }
@@ -114,6 +124,19 @@ final class ServerDescriptionParser {
       Placeholders.requireKnown(root, "logs", path, places.ofServer());
     }
     return logs;
+  }
+
+  private List<String> data() throws MalformedYamlException {
+    for (String folder : root.texts("data")) {
+      if (!folder.matches("(/[^/{}:\\x00]+)+/?")) {
+        throw root.error(
+            "data", "has '" + folder + "'; use a folder in the container, such as /var/lib/store");
+      }
+    }
+    return root.texts("data").stream()
+        .map(folder -> Path.of(folder).toString())
+        .distinct()
+        .toList();
   }
 
   private Duration startLimit() throws MalformedYamlException {

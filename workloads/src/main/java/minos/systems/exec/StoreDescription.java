@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import minos.check.anomaly.Isolation;
+import minos.cluster.Secrets;
 import minos.cluster.ServerLogFormat;
 import minos.systems.compose.ComposeService;
 
@@ -18,16 +19,18 @@ import minos.systems.compose.ComposeService;
  * @param name name of the store in reports
  * @param versions how to start the servers of each version
  * @param services of a compose file, one for each node; empty without such a file
+ * @param otherServices names of those that are no nodes, and are not started
  * @param calls requests by operation; empty if a client program sends them
  * @param client client program for the operations, if there is one
  * @param driver client of Minos for the store's protocol, if the file names one
  * @param ready request that succeeds once a server is ready (default: its ports accept connections)
  * @param leads request that succeeds on the leader; empty if the store cannot tell
  * @param members requests that change the members; empty if unknown
- * @param isolation promised for transactions
+ * @param promises what the store is checked for
  * @param faults faults that the store defines itself, by name
  * @param takeover how long clients may wait for answers after the leader was lost
  * @param logFormat where the servers' logs state their term, role and commit index
+ * @param secrets passwords and tokens that the file has or refers to
  */
 record StoreDescription(
     String file,
@@ -35,16 +38,22 @@ record StoreDescription(
     String name,
     StoreVersions versions,
     List<ComposeService> services,
+    List<String> otherServices,
     Map<StoreOperation, RequestDescription> calls,
     Optional<ClientProgramDescription> client,
     Optional<BuiltInClientDescription> driver,
     Optional<RequestDescription> ready,
     Optional<RequestDescription> leads,
     Optional<MembershipRequests> members,
-    Isolation isolation,
+    Promises promises,
     Map<String, FaultCommand> faults,
     Duration takeover,
-    Optional<ServerLogFormat> logFormat) {
+    Optional<ServerLogFormat> logFormat,
+    Secrets secrets) {
+
+  Isolation isolation() {
+    return promises.isolation();
+  }
 
   /** How to start a server, in the version that the first server has at the beginning of a run. */
   ServerDescription server() {
@@ -82,16 +91,18 @@ record StoreDescription(
         name,
         versions.inImage(chosen),
         services,
+        otherServices,
         calls,
         client,
         driver,
         ready,
         leads,
         members,
-        isolation,
+        promises,
         faults,
         takeover,
-        logFormat);
+        logFormat,
+        secrets);
   }
 
   Set<StoreOperation> operations() {

@@ -30,7 +30,7 @@ final class StoreDescriptionParser {
           "client",
           "operations",
           MembershipRequestsParser.KEY,
-          PromisedIsolationParser.KEY,
+          Promises.KEY,
           ServerLogFormatParser.KEY,
           FaultCommandParser.KEY);
 
@@ -104,16 +104,18 @@ final class StoreDescriptionParser {
         name(),
         new StoreVersionParser(root, name(), folder, services).versions(),
         services,
+        ComposeSelectionParser.others(root, folder, services),
         calls,
         client,
         driver,
         ready(),
         RequestDescriptionParser.question(root, "leads", places),
         MembershipRequestsParser.members(root, places),
-        PromisedIsolationParser.isolation(root),
+        Promises.parse(root),
         new FaultCommandParser(root, places).faults(),
         ServerDescriptionParser.duration(root, "takeover", TAKEOVER),
-        ServerLogFormatParser.format(root));
+        ServerLogFormatParser.format(root),
+        SecretFinder.in(text, root.mapping(), services));
   }
 
   /** The request {@code ready}, at the top level or below {@code start}. */

@@ -135,6 +135,14 @@ public final class StoreTrial {
    * @return whether each operation came to what was expected
    */
   public boolean run(World world, int nodes, Listener listener) throws ClusterFailed {
+    try {
+      return tryAll(world, nodes, listener);
+    } catch (ClusterFailed e) {
+      throw new ClusterFailed(masked(String.valueOf(e.getMessage())), e);
+    }
+  }
+
+  private boolean tryAll(World world, int nodes, Listener listener) throws ClusterFailed {
     if (store.driver().isPresent()) {
       store.driver().get().requireAvailable();
     }
@@ -149,7 +157,7 @@ public final class StoreTrial {
         listener.started(
             server.node(),
             (store.server().command().isEmpty() ? "started by its image " : "")
-                + String.join(" ", store.server().command(server, servers).words()),
+                + masked(String.join(" ", store.server().command(server, servers).words())),
             addresses(server));
       }
       boolean asExpected = true;
@@ -164,7 +172,7 @@ public final class StoreTrial {
       }
       if (!asExpected) {
         Node asked = cluster.nodes().getFirst();
-        listener.logged(asked.name(), asked.lastWords());
+        listener.logged(asked.name(), masked(asked.lastWords()));
       }
       return asExpected;
     }
@@ -194,15 +202,19 @@ public final class StoreTrial {
         });
   }
 
-  private static Step attempt(StoreTrialClient client, StoreTrialStep step) {
+  private Step attempt(StoreTrialClient client, StoreTrialStep step) throws ClusterFailed {
     StoreTrialClient.Exchange exchange = client.ask(step.op(0));
     Completion completion = exchange.completion();
     return new Step(
         step.toString(),
-        exchange.request(),
-        exchange.answer(),
-        words(completion, step.operation()),
-        step.objection(completion));
+        masked(exchange.request()),
+        masked(exchange.answer()),
+        masked(words(completion, step.operation())),
+        masked(step.objection(completion)));
+  }
+
+  private String masked(String text) {
+    return store.secrets().mask(text);
   }
 
   private static String words(Completion completion, StoreOperation operation) {

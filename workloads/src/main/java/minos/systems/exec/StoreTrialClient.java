@@ -17,7 +17,6 @@ import minos.cluster.ClusterFailed;
 import minos.history.Op;
 import minos.process.ClientProgram;
 import minos.process.ClientPrograms;
-import minos.process.ServerAdapter;
 import minos.process.ServerLocation;
 import minos.systems.driver.StoreDriver;
 import minos.time.RealTime;
@@ -32,7 +31,10 @@ interface StoreTrialClient extends AutoCloseable {
    */
   record Exchange(String request, String answer, Completion completion) {}
 
-  Exchange ask(Op op);
+  /**
+   * @throws ClusterFailed if no further operation can be tried
+   */
+  Exchange ask(Op op) throws ClusterFailed;
 
   @Override
   void close();
@@ -64,7 +66,7 @@ interface StoreTrialClient extends AutoCloseable {
     public Exchange ask(Op op) {
       RequestDescription call = Objects.requireNonNull(store.calls().get(StoreOperation.of(op)));
       Map<String, String> values = DescribedStoreClient.values(server, call.request(), op);
-      RequestResult result = sender.ask(call.request(), values, PATIENCE);
+      RequestResult result = sender.askWhole(call, values, PATIENCE);
       return new Exchange(
           text(call.request(), values),
           result instanceof RequestResult.Answer answer ? answer.toString() : "",
@@ -146,18 +148,22 @@ interface StoreTrialClient extends AutoCloseable {
     private final ClientPrograms programs = new ClientPrograms();
     private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
     private final ClientProgram program;
+    private final String place;
+    private volatile String end = "";
     private long lastId;
 
     ByProgram(ClientProgramDescription command, ServerLocation server) throws ClusterFailed {
       this.server = server;
+      this.place = command.place();
       Map<String, String> values = Placeholders.ofClient(server, command.words());
       try {
         program =
             programs.start(
                 NAME,
-                new ServerAdapter.Command(
+                StoreCommandFactory.of(
                     command.words().stream().map(word -> word.fill(values)).toList(),
-                    command.folder()),
+                    command.folder(),
+                    Map.of()),
                 this);
       } catch (IOException e) {
         programs.close();
@@ -167,20 +173,28 @@ interface StoreTrialClient extends AutoCloseable {
 
     @Override
     public void received(String line) {
-      lines.add(line);
+      if (!line.isBlank()) {
+        lines.add(line);
+      }
     }
 
     @Override
     public void ended(String how) {
-      String words = programs.lastWords(NAME);
-      lines.add("the client " + how + (words.isEmpty() ? "" : ": " + words));
+      end = how;
+      lines.add("");
     }
 
     @Override
-    public Exchange ask(Op op) {
+    public Exchange ask(Op op) throws ClusterFailed {
       String request = ClientProgramProtocol.request(++lastId, op);
       program.send(request);
       String line = next();
+      if (line.isEmpty() && !end.isEmpty()) {
+        String words = programs.lastWords(NAME);
+        throw new ClusterFailed(
+            "%s: client %s before it answered %s%s"
+                .formatted(place, end, op.f(), words.isEmpty() ? "" : ": " + words));
+      }
       try {
         ClientProgramProtocol.Result result = ClientProgramProtocol.result(line);
         if (result.id() != lastId) {

@@ -49,6 +49,11 @@ public final class Maelstrom implements ProgramSystemUnderTest {
     return false;
   }
 
+  @Override
+  public boolean clientsSwitchNodes() {
+    return true;
+  }
+
   /** All workloads of this system. */
   public List<String> workloads() {
     return WorkloadRpcTranslator.WORKLOADS;

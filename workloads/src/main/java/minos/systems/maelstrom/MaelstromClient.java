@@ -14,10 +14,10 @@ import minos.history.Op;
 import minos.process.MessageNetwork;
 import org.jspecify.annotations.Nullable;
 
-/** A client that uses Maelstrom's protocol. It always uses the same node, and never retries. */
+/** A client that uses Maelstrom's protocol. It never retries. */
 final class MaelstromClient implements Client {
   private final String name;
-  private final String node;
+  private int node;
   private final MaelstromProtocol dialect;
   private final MessageNetwork post;
   private final Optional<KafkaWorkloadClient> consumer;
@@ -37,7 +37,7 @@ final class MaelstromClient implements Client {
 
   MaelstromClient(String name, int process, MaelstromProtocol dialect, MessageNetwork post) {
     this.name = name;
-    this.node = dialect.nodes().get(process % dialect.nodes().size());
+    this.node = process % dialect.nodes().size();
     this.dialect = dialect;
     this.post = post;
     this.consumer = dialect.newConsumer();
@@ -48,8 +48,11 @@ final class MaelstromClient implements Client {
   public void invoke(Op invocation, Consumer<Completion> done) {
     Asked next = new Asked(invocation, new HashMap<>(), new TreeMap<>(), done);
     asked = next;
+    node = Client.position(invocation, dialect.nodes(), node);
     List<String> targets =
-        WorkloadRpcTranslator.isReadAll(invocation) ? dialect.nodes() : List.of(node);
+        WorkloadRpcTranslator.isReadAll(invocation)
+            ? dialect.nodes()
+            : List.of(dialect.nodes().get(node));
     for (String target : targets) {
       send(
           next,

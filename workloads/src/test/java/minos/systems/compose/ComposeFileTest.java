@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class ComposeFileTest {
   private static final ImageDefaults IMAGE =
-      new ImageDefaults(List.of("/entry"), List.of("serve"), "/usual");
+      new ImageDefaults(List.of("/entry"), List.of("serve"), List.of("/usual"));
 
   @TempDir private Path folder;
 
@@ -88,13 +88,13 @@ class ComposeFileTest {
   }
 
   @Test
-  void keeps_data_in_its_first_volume_and_mounts_files_of_the_host_read_only() throws Exception {
+  void keeps_data_in_all_its_volumes_and_mounts_files_of_the_host_read_only() throws Exception {
     ComposeContainer container =
-        container("volumes: ['./store.conf:/etc/store.conf', 'data:/var/lib/store']");
+        container("volumes: ['./store.conf:/etc/store.conf', 'logs:/logs', 'data:/var/lib/store']");
 
-    ContainerSettings settings = container.settings();
+    ContainerSettings settings = container.settings(container.volumes());
 
-    assertEquals("/var/lib/store", container.data());
+    assertEquals(List.of("/logs", "/var/lib/store", "/usual"), container.volumes());
     assertEquals(
         Map.of("/etc/store.conf", folder.resolve("store.conf").toString()), settings.readOnly());
   }
@@ -103,8 +103,8 @@ class ComposeFileTest {
   void never_mounts_the_folder_with_the_data_of_the_user() throws Exception {
     ComposeContainer container = container("volumes: ['./data:/var/lib/store']");
 
-    assertEquals("/var/lib/store", container.data());
-    assertEquals(Map.of(), container.settings().readOnly());
+    assertEquals(List.of("/var/lib/store", "/usual"), container.volumes());
+    assertEquals(Map.of(), container.settings(container.volumes()).readOnly());
   }
 
   @Test

@@ -161,14 +161,13 @@ class DescribedStoreSystemTest {
   }
 
   @Test
-  void has_clients_that_switch_nodes_unless_a_program_would_be_started_for_each() throws Exception {
+  void lets_the_run_choose_the_nodes_of_all_its_clients() throws Exception {
     String server = "command: ./store {others}\nports: [peer]\nmember: '{address}:{peer}'\n";
 
     assertTrue(bringing(file(server + READS_AND_WRITES)).clientsSwitchNodes());
-    assertFalse(
+    assertTrue(
         bringing(file(server + "client: ./client\noperations: [read, write]\n"))
             .clientsSwitchNodes());
-    assertFalse(bringing(file("command: ./alone\n" + READS_AND_WRITES)).clientsSwitchNodes());
   }
 
   private static ProgramRun run(String file, int nodes, String faults) throws Exception {

@@ -95,7 +95,10 @@ public record ProgramRun(Verdict verdict, RunResult result) {
             seed);
     Setup setup = RunPlan.setup(test, system, "test", false, false);
     RunPlan plan =
-        hurried(RunPlan.of(test, workload, FaultSupport.of(system, test.deployment())), limits);
+        hurried(
+            RunPlan.of(test, workload, FaultSupport.of(system, test.deployment()))
+                .adaptedTo(system, test),
+            limits);
     RealTime time = new RealTime();
     List<Op> history = new ArrayList<>();
     try (Cluster cluster = system.start(setup, time)) {
@@ -123,7 +126,9 @@ public record ProgramRun(Verdict verdict, RunResult result) {
         plan.surge(),
         plan.time(),
         plan.seed(),
-        limits);
+        limits,
+        plan.routesClients(),
+        plan.tellsWhoLeads());
   }
 
   private static Generator withoutWaiting(Generator generator) {

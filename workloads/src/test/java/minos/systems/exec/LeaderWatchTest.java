@@ -2,22 +2,28 @@ package minos.systems.exec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import minos.process.ServerLocation;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import minos.systems.Etcd;
+import minos.time.Polling;
+import minos.time.RealTime;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The request for the leader, in the description of etcd")
+@DisplayName("The watch over the leader")
 @DisplayNameGeneration(ReplaceUnderscores.class)
-class LeaderRequestTest {
+class LeaderWatchTest {
   @Test
   void finds_all_that_claim_to_lead_with_the_latest_first() throws Exception {
     Map<String, RequestResult> answers =
@@ -26,14 +32,38 @@ class LeaderRequestTest {
             "n2", status(12, 13, 3),
             "n3", status(13, 13, 3),
             "n4", new RequestResult.NoAnswer("timeout"));
-    LeaderRequest request = new LeaderRequest(etcd().leads().orElseThrow());
+    RequestDescription leads = etcd().leads().orElseThrow();
 
-    List<String> leaders =
-        request.leaders(
-            answers.keySet().stream().sorted().map(LeaderRequestTest::server).toList(),
-            server -> answers.getOrDefault(server.node(), new RequestResult.NotSent("")));
+    try (LeaderWatch watch =
+        watch(node -> leads.term(answers.getOrDefault(node, new RequestResult.NotSent(""))))) {
+      assertEquals(List.of("n3", "n1"), watch.leaders());
+    }
+  }
 
-    assertEquals(List.of("n3", "n1"), leaders);
+  @Test
+  void finds_the_next_leader_while_the_question_to_the_old_one_hangs() {
+    CompletableFuture<Boolean> resumed = new CompletableFuture<>();
+    AtomicReference<String> leader = new AtomicReference<>("n1");
+    LeaderWatch.Question question =
+        node -> {
+          boolean isPaused = node.equals("n1") && !leader.get().equals("n1");
+          return (isPaused && resumed.join()) || node.equals(leader.get())
+              ? OptionalLong.of(0)
+              : OptionalLong.empty();
+        };
+
+    try (LeaderWatch watch = watch(question)) {
+      assertEquals(List.of("n1"), watch.leaders());
+      leader.set("n2");
+
+      assertTrue(
+          Polling.until(Duration.ofSeconds(30), () -> watch.leaders().equals(List.of("n2"))));
+      resumed.complete(true);
+    }
+  }
+
+  private static LeaderWatch watch(LeaderWatch.Question question) {
+    return new LeaderWatch(List.of("n1", "n2", "n3", "n4"), question, new RealTime());
   }
 
   private static StoreDescription etcd() throws Exception {
@@ -51,9 +81,5 @@ class LeaderRequestTest {
                 + "\"version\":\"3.4.23\",\"leader\":\"%d\",\"raftTerm\":\"%d\"}")
             .formatted(member, term, leader, term),
         "");
-  }
-
-  private static ServerLocation server(String node) {
-    return new ServerLocation(node, 1, "127.0.0.1", Path.of("data"), Map.of(), Map.of());
   }
 }

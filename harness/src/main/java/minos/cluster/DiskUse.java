@@ -1,0 +1,28 @@
+package minos.cluster;
+
+import java.util.Locale;
+import java.util.OptionalLong;
+
+/**
+ * What a server has done with the folders that disk faults strike.
+ *
+ * @param folders their names, for messages
+ * @param written bytes in them that have changed since clients began
+ * @param lost those of them that the latest power loss took; empty if they were not counted
+ */
+public record DiskUse(String folders, long written, OptionalLong lost) {
+
+  /** Describes it in one line, as evidence. */
+  public String describe(String node) {
+    if (written == 0) {
+      return "%s had written nothing to %s; name its data folders in 'data'"
+          .formatted(node, folders);
+    }
+    String loss =
+        lost.isPresent()
+            ? String.format(Locale.ROOT, ", and lost at least %,d", lost.getAsLong())
+            : "";
+    return String.format(
+        Locale.ROOT, "%s had written %,d bytes to %s%s", node, written, folders, loss);
+  }
+}

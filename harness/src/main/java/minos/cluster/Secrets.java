@@ -1,0 +1,92 @@
+package minos.cluster;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Passwords and tokens that must not appear in what Minos writes. */
+public final class Secrets {
+  public static final Secrets NONE = new Secrets(List.of());
+
+  /**
+   * A shorter secret, such as {@code pw}, is masked only as a whole word: it is part of too many
+   * others. The client of MySQL takes it without a space, as {@code -ppw}.
+   */
+  private static final int DISTINCT_LENGTH = 8;
+
+  private final Optional<Pattern> inTexts;
+  private final Optional<Pattern> inBytes;
+
+  public Secrets(Collection<String> values) {
+    List<String> forms =
+        values.stream()
+            .filter(value -> !value.isBlank())
+            .flatMap(Secrets::forms)
+            .distinct()
+            .sorted(Comparator.comparingInt(String::length).reversed())
+            .toList();
+    this.inTexts = pattern(forms.stream());
+    this.inBytes =
+        pattern(
+            forms.stream()
+                .map(form ->
+                    new String(
+                        form.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1)));
+  }
+
+  /** The ways in which servers, URLs, JSON and YAML write a value. */
+  private static Stream<String> forms(String value) {
+    return Stream.of(
+        value,
+        value.replace("\\", "\\\\").replace("\"", "\\\""),
+        value.replace("'", "''"),
+        value.replace("'", "'\\''"),
+        URLEncoder.encode(value, StandardCharsets.UTF_8),
+        Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  private static Optional<Pattern> pattern(Stream<String> forms) {
+    String any =
+        forms
+            .map(form ->
+                form.length() < DISTINCT_LENGTH
+                    ? "(?:(?<![A-Za-z0-9])|(?<= -p))" + Pattern.quote(form) + "(?![A-Za-z0-9])"
+                    : Pattern.quote(form))
+            .collect(Collectors.joining("|"));
+    return any.isEmpty() ? Optional.empty() : Optional.of(Pattern.compile(any));
+  }
+
+  public boolean isEmpty() {
+    return inTexts.isEmpty();
+  }
+
+  /** Replaces each secret in a text with {@code ***}. */
+  public String mask(String text) {
+    return inTexts.map(secret -> secret.matcher(text).replaceAll("***")).orElse(text);
+  }
+
+  /**
+   * Overwrites each secret among the first bytes of an array with stars; all else stays in its
+   * place.
+   *
+   * @return whether there was one
+   */
+  public boolean maskInPlace(byte[] bytes, int length) {
+    List<MatchResult> found =
+        inBytes.stream()
+            .flatMap(secret ->
+                secret.matcher(new String(bytes, 0, length, StandardCharsets.ISO_8859_1)).results())
+            .toList();
+    found.forEach(match -> Arrays.fill(bytes, match.start(), match.end(), (byte) '*'));
+    return !found.isEmpty();
+  }
+}

@@ -1,0 +1,65 @@
+package minos.run;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import minos.history.Op;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an operation does to the objects of a store. An operation that Minos does not know, such as
+ * one of a user's workload, may do both.
+ *
+ * @param reads whether its result shows the state of the objects
+ * @param changes whether it may change them
+ */
+record Access(boolean reads, boolean changes) {
+  private static final Access READ = new Access(true, false);
+  private static final Access CHANGE = new Access(false, true);
+  private static final Access BOTH = new Access(true, true);
+
+  static Access of(String f, @Nullable Object value) {
+    return switch (f) {
+      case "read", "get", "read-all", "poll", "poll-all" -> READ;
+      case "write", "put", "add", "append", "enqueue", "delete", "broadcast", "send" -> CHANGE;
+      case "txn" -> ofTransaction(steps(value));
+      default -> BOTH;
+    };
+  }
+
+  private static Access ofTransaction(List<List<?>> steps) {
+    long reads = steps.stream().filter(Access::isRead).count();
+    return reads == steps.size() ? READ : reads == 0 ? CHANGE : BOTH;
+  }
+
+  /**
+   * The objects that an operation reads, or those that it changes. A workload without keys has one
+   * object.
+   */
+  static List<Object> objects(Op op, boolean read) {
+    if (!op.f().equals("txn")) {
+      return List.of(Objects.requireNonNullElse(op.key(), ""));
+    }
+    return steps(op.value()).stream()
+        .filter(step -> isRead(step) == read)
+        .<Object>map(step -> String.valueOf(step.get(1)))
+        .toList();
+  }
+
+  /** The steps of a transaction, such as {@code [append, 3, 1]}. */
+  private static List<List<?>> steps(@Nullable Object value) {
+    List<List<?>> steps = new ArrayList<>();
+    if (value instanceof List<?> all) {
+      for (Object each : all) {
+        if (each instanceof List<?> step && step.size() > 1) {
+          steps.add(step);
+        }
+      }
+    }
+    return steps;
+  }
+
+  private static boolean isRead(List<?> step) {
+    return "r".equals(step.getFirst());
+  }
+}
