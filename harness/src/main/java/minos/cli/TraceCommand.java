@@ -2,15 +2,23 @@ package minos.cli;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import java.util.function.LongConsumer;
 import minos.cluster.ClusterFailed;
+import minos.cluster.Traced;
 import minos.cluster.World;
 import minos.report.TraceWriter;
 import minos.results.FileAccessException;
 import minos.results.RecordedRun;
 import minos.results.RunFolder;
 import minos.run.Test;
+import minos.time.RealTime;
 import minos.trace.RunTrace;
+import minos.trace.SimulationTracer;
+import minos.trace.TraceWindow;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,7 +35,8 @@ import picocli.CommandLine.Parameters;
           + " operations of clients, and the nodes' log lines, faults and clients on one time axis."
           + " Messages are shown if Minos carried them: between simulated nodes (the run is"
           + " repeated), between programs, and between servers of a store description. trace.ndjson"
-          + " has everything as JSON lines.",
+          + " has them as JSON lines: all, or in a run of more than 20,000 operations those of the part"
+          + " that is shown.",
       ""
     },
     mixinStandardHelpOptions = true)
@@ -56,14 +65,21 @@ final class TraceCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadArguments, FileAccessException, ClusterFailed {
-    RecordedRun recorded = RecordedRun.in(RunFolder.open(results.folder(), run));
-    RunTrace trace = trace(recorded);
     long begin = from == null ? 0 : from.toNanos();
-    long end = to == null ? trace.end() : to.toNanos();
-    if (end <= begin) {
-      throw new BadArguments("--to must be later than --from");
-    }
+    OptionalLong chosenEnd = to == null ? OptionalLong.empty() : OptionalLong.of(to.toNanos());
+    BadArguments.unless(chosenEnd.orElse(Long.MAX_VALUE) > begin, "--to must be later than --from");
+    RecordedRun recorded = RecordedRun.in(RunFolder.open(results.folder(), run));
+    TraceWindow window = TraceWriter.window(recorded, begin, chosenEnd);
+    StatusLine status = new StatusLine(console, new RealTime()::nanos);
+    RunTrace trace = trace(recorded, window, status);
+    long end = chosenEnd.orElse(trace.end());
+    BadArguments.unless(end > begin, "--from must be before the end of the run");
     TraceWriter.write(recorded, trace, begin, end);
+    status.clear();
+    if (!window.isWhole()) {
+      console.say(
+          "The run is long, so the trace has only a part of it; --from and --to choose another.");
+    }
     Path folder = recorded.folder().path();
     console.say(
         "%,d events: %s and %s"
@@ -74,23 +90,31 @@ final class TraceCommand implements Callable<Integer> {
     return ExitCode.VALID;
   }
 
-  private RunTrace trace(RecordedRun recorded)
+  private RunTrace trace(RecordedRun recorded, TraceWindow window, StatusLine status)
       throws BadArguments, FileAccessException, ClusterFailed {
     Test test = recorded.info().test();
     if (test.deployment().world() != World.SIM) {
-      return TraceWriter.recorded(recorded);
+      if (!window.isWhole()) {
+        status.phase("reading the logs");
+      }
+      return TraceWriter.recorded(recorded, window);
     }
-    RunTrace trace =
-        RunTrace.of(
-            test,
-            catalogue.workload(test.clients().workload()),
-            catalogue.system(test.deployment().system(), test.deployment().program()));
-    if (trace.fullHistory().equals(recorded.history())) {
-      return trace;
+    LongConsumer progress =
+        window.isWhole()
+            ? nanos -> {}
+            : nanos ->
+                status.progress("repeating the run", Duration.ofNanos(nanos).toSeconds() + " s");
+    Optional<List<Traced>> events =
+        new SimulationTracer(recorded.history().ops(), window, progress)
+            .events(
+                test,
+                catalogue.workload(test.clients().workload()),
+                catalogue.system(test.deployment().system(), test.deployment().program()));
+    if (events.isPresent()) {
+      return TraceWriter.trace(recorded, test.nodeNames(), window, events.get());
     }
-    console.complain(
-        "warning: this version of Minos repeats the run differently, so its messages are unknown;"
-            + " the trace shows the recorded logs");
-    return TraceWriter.recorded(recorded);
+    status.warning(
+        "this version of Minos repeats the run differently, so its messages are unknown; the trace shows the recorded logs");
+    return TraceWriter.recorded(recorded, window);
   }
 }

@@ -1,15 +1,18 @@
 package minos.report;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import minos.cluster.Traced;
 import minos.history.JsonLines;
 import minos.history.MalformedHistoryException;
@@ -27,6 +30,7 @@ import minos.results.VerdictJson;
 import minos.trace.MessageLogReader;
 import minos.trace.RunTrace;
 import minos.trace.TraceJsonLines;
+import minos.trace.TraceWindow;
 
 /** Writes the trace of a run into its folder: {@code trace.html} and {@code trace.ndjson}. */
 public final class TraceWriter {
@@ -42,31 +46,54 @@ public final class TraceWriter {
   private TraceWriter() {}
 
   /** Reads the trace of a run from its files; includes messages only if Minos transported them. */
-  public static RunTrace recorded(RecordedRun run) throws FileAccessException {
+  public static RunTrace recorded(RecordedRun run, TraceWindow window) throws FileAccessException {
     RunFolder folder = run.folder();
     List<String> nodes = run.info().test().nodeNames();
     List<Traced> events =
         new ArrayList<>(
             NodeEventReader.of(
-                folder, run.info(), ClockOffsetCorrection.of(run.history()), line -> true));
+                folder,
+                run.info(),
+                ClockOffsetCorrection.of(run.history()),
+                line -> true,
+                window::keeps));
     if (events.isEmpty()) {
       events.addAll(LeadershipReader.of(folder, run.info(), run.history()));
     }
     Path log = folder.nodes().resolve("messages.jsonl");
     if (Files.exists(log)) {
-      try {
+      try (Stream<String> lines = Files.lines(log)) {
         RunTrace messages =
             MessageLogReader.of(
-                nodes, run.history(), NodeEventReader.began(run.info()), Files.readAllLines(log));
+                nodes, run.history(), NodeEventReader.began(run.info()), lines::iterator, window);
         events.addAll(messages.events());
         nodes = messages.nodes();
       } catch (IOException e) {
         throw FileAccessException.reading(log, e);
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException | UncheckedIOException e) {
         throw new FileAccessException(log + ": " + e.getMessage());
       }
     }
-    return new RunTrace(nodes, run.history(), FaultsJson.records(folder), events);
+    return trace(run, nodes, window, events);
+  }
+
+  /** Joins the events of a window with the operations and faults of a run. */
+  public static RunTrace trace(
+      RecordedRun run, List<String> nodes, TraceWindow window, List<Traced> events)
+      throws FileAccessException {
+    return new RunTrace(nodes, window.cut(run.history()), FaultsJson.records(run.folder()), events);
+  }
+
+  /**
+   * The part of a run that its trace has; around its contradiction, unless the user chose an end.
+   */
+  public static TraceWindow window(RecordedRun run, long from, OptionalLong to)
+      throws FileAccessException {
+    List<Long> moments =
+        core(run.folder()).stream()
+            .flatMap(span -> Stream.of(span.from(), span.from() + Math.max(0, span.latency())))
+            .toList();
+    return TraceWindow.of(run.history().ops(), from, to, moments);
   }
 
   /**
@@ -80,7 +107,8 @@ public final class TraceWriter {
     RunFolder folder = run.folder();
     Path lines = folder.path().resolve(LINES);
     try {
-      Files.write(lines, TraceJsonLines.of(trace), StandardCharsets.UTF_8);
+      Files.write(
+          lines, (Iterable<String>) TraceJsonLines.of(trace)::iterator, StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw FileAccessException.writing(lines, e);
     }

@@ -49,7 +49,7 @@ public final class LeadershipReader {
       throws FileAccessException {
     ClockOffsetCorrection clocks = ClockOffsetCorrection.of(history);
     List<Traced> events =
-        NodeEventReader.of(folder, info, clocks, line -> EVENT.matcher(line).find());
+        NodeEventReader.of(folder, info, clocks, line -> EVENT.matcher(line).find(), event -> true);
     if (events.isEmpty()) {
       events = answers(history);
     }

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import minos.cluster.Traced;
 import minos.cluster.World;
@@ -31,17 +32,28 @@ public final class NodeEventReader {
    *
    * @param clocks of the nodes, where faults changed them
    * @param wanted whether a line of {@code events.jsonl} is wanted
+   * @param kept the same for its event, which has the time in the run
    * @return empty if the start of the run is unknown
    */
   public static List<Traced> of(
-      RunFolder folder, RunInfo info, ClockOffsetCorrection clocks, Predicate<String> wanted)
+      RunFolder folder,
+      RunInfo info,
+      ClockOffsetCorrection clocks,
+      Predicate<String> wanted,
+      Predicate<Traced> kept)
       throws FileAccessException {
     List<Traced> events = new ArrayList<>();
+    Consumer<Traced> keep =
+        event -> {
+          if (kept.test(event)) {
+            events.add(event);
+          }
+        };
     Optional<Instant> began = began(info);
     for (String node : began.isPresent() ? info.test().nodeNames() : List.<String>of()) {
       Path file = folder.nodes().resolve(node).resolve(FILE);
       if (Files.exists(file)) {
-        read(file, wanted, node, began.get(), clocks, events);
+        read(file, wanted, node, began.get(), clocks, keep);
       }
     }
     return events;
@@ -53,7 +65,7 @@ public final class NodeEventReader {
       String node,
       Instant began,
       ClockOffsetCorrection clocks,
-      List<Traced> events)
+      Consumer<Traced> events)
       throws FileAccessException {
     long last = Long.MIN_VALUE / 2;
     try (LogLineReader lines = new LogLineReader(file)) {
@@ -63,7 +75,7 @@ public final class NodeEventReader {
             JsonNode event = JsonTrees.parse(line);
             Instant shown = Instant.ofEpochMilli(event.path("time").asLong());
             last = clocks.corrected(node, Duration.between(began, shown).toNanos(), last);
-            events.add(new Traced.Noted(last, node, line));
+            events.accept(new Traced.Noted(last, node, line));
           } catch (JsonProcessingException e) {
             // The node was killed while it wrote this line.
           }

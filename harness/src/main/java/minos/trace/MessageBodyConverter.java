@@ -25,6 +25,15 @@ final class MessageBodyConverter {
           "SnapshotMetadata", "SnapshotMark",
           "TimestampedCommand", "Stamped");
 
+  /** Looking up the components of a record takes much longer than reading them. */
+  private static final ClassValue<RecordComponent[]> COMPONENTS =
+      new ClassValue<>() {
+        @Override
+        protected RecordComponent[] computeValue(Class<?> type) {
+          return type.getRecordComponents();
+        }
+      };
+
   private MessageBodyConverter() {}
 
   static Object of(@Nullable Object value) {
@@ -53,7 +62,7 @@ final class MessageBodyConverter {
     Map<String, Object> fields = new LinkedHashMap<>();
     String type = record.getClass().getSimpleName();
     fields.put(TYPE, STORED_TYPES.getOrDefault(type, type));
-    for (RecordComponent component : record.getClass().getRecordComponents()) {
+    for (RecordComponent component : COMPONENTS.get(record.getClass())) {
       String name = component.getName().equals(TYPE) ? "is" : component.getName();
       fields.put(name, of(component(record, component.getAccessor())));
     }

@@ -34,8 +34,12 @@ public final class MessageLogReader {
   /** The names of clients, such as {@code client-3}, by the names that they have in the log. */
   private final Map<String, String> clients = new HashMap<>();
 
-  /** The events of the log, with times of its own clock. */
   private final List<Traced> events = new ArrayList<>();
+
+  /** Events with times of the log's own clock, until it is known when the run began. */
+  private final List<Traced> early = new ArrayList<>();
+
+  private final TraceWindow window;
 
   private final Optional<Op> firstOperation;
 
@@ -44,7 +48,8 @@ public final class MessageLogReader {
 
   private int firstClient;
 
-  private MessageLogReader(List<String> nodes, History history) {
+  private MessageLogReader(List<String> nodes, History history, TraceWindow window) {
+    this.window = window;
     this.members = new LinkedHashSet<>(nodes);
     this.firstOperation = history.ops().stream().filter(op -> !op.isByNemesis()).findFirst();
   }
@@ -57,24 +62,31 @@ public final class MessageLogReader {
    * @throws IllegalArgumentException naming the line that is invalid
    */
   public static RunTrace of(
-      List<String> nodes, History history, Optional<Instant> start, List<String> lines) {
-    MessageLogReader log = new MessageLogReader(nodes, history);
-    for (int line = 0; line < lines.size(); line++) {
+      List<String> nodes,
+      History history,
+      Optional<Instant> start,
+      Iterable<String> lines,
+      TraceWindow window) {
+    MessageLogReader log = new MessageLogReader(nodes, history, window);
+    long number = 0;
+    for (String line : lines) {
+      number++;
       try {
-        log.add(MAPPER.readTree(lines.get(line)), start);
+        log.add(MAPPER.readTree(line), start);
+        log.keepSinceBegin();
       } catch (JsonProcessingException e) {
-        throw new IllegalArgumentException("line %d is not JSON".formatted(line + 1), e);
+        throw new IllegalArgumentException("line %d is not JSON".formatted(number), e);
       }
     }
-    return new RunTrace(List.copyOf(log.members), history, List.of(), log.sinceBegin());
+    return new RunTrace(List.copyOf(log.members), history, List.of(), log.events);
   }
 
-  private List<Traced> sinceBegin() {
+  private void keepSinceBegin() {
     if (began.isEmpty()) {
-      return List.of();
+      return;
     }
     long zero = began.getAsLong();
-    return events.stream()
+    early.stream()
         .<Traced>map(event ->
             switch (event) {
               case Traced.Sent it ->
@@ -84,8 +96,9 @@ public final class MessageLogReader {
                   new Traced.Dropped(it.nanos() - zero, it.message(), it.why());
               case Traced.Noted it -> it;
             })
-        .filter(event -> event.nanos() >= 0)
-        .toList();
+        .filter(event -> event.nanos() >= 0 && window.keeps(event))
+        .forEach(events::add);
+    early.clear();
   }
 
   private void add(JsonNode line, Optional<Instant> start) {
@@ -105,7 +118,7 @@ public final class MessageLogReader {
     if (!clients.containsKey(target)) {
       members.add(target);
     }
-    events.add(
+    early.add(
         event(
             line,
             nanos,

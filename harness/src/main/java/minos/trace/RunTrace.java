@@ -4,15 +4,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import minos.cluster.ClusterFailed;
-import minos.cluster.SystemUnderTest;
 import minos.cluster.Traced;
 import minos.fault.FaultRecord;
 import minos.history.History;
 import minos.history.Op;
-import minos.run.SimulatedRun;
-import minos.run.Test;
-import minos.run.Workload;
 
 /**
  * The trace of a run: client operations, faults, messages and node events. All times are
@@ -29,15 +24,6 @@ public record RunTrace(
     nodes = List.copyOf(nodes);
     faults = List.copyOf(faults);
     events = events.stream().sorted(Comparator.comparingLong(Traced::nanos)).toList(); // stable
-  }
-
-  /** Repeats a simulated run and records its messages; this does not change the run. */
-  public static RunTrace of(Test test, Workload workload, SystemUnderTest system)
-      throws ClusterFailed {
-    List<Traced> events = new ArrayList<>();
-    SimulatedRun run = SimulatedRun.of(test, workload, system, events::add);
-    return new RunTrace(
-        test.nodeNames(), new History(run.history()), run.result().faults(), events);
   }
 
   public List<Op> history() {

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import minos.cluster.Traced;
 import minos.history.JsonLines;
 import minos.history.Op;
@@ -22,14 +22,14 @@ public final class TraceJsonLines {
 
   private TraceJsonLines() {}
 
-  /** Formats the lines, without line breaks. */
-  public static List<String> of(RunTrace timeline) {
-    record Line(long nanos, ObjectNode node) {}
-    List<Line> lines = new ArrayList<>();
-    timeline.events().forEach(event -> lines.add(new Line(event.nanos(), node(event))));
-    timeline.history().forEach(op -> lines.add(new Line(op.time(), node(op))));
-    lines.sort(Comparator.comparingLong(Line::nanos)); // stable
-    return lines.stream().map(line -> line.node().toString()).toList();
+  /** Formats the lines, without line breaks, each when it is needed. */
+  public static Stream<String> of(RunTrace timeline) {
+    record Line(long nanos, Supplier<ObjectNode> node) {}
+    return Stream.concat(
+            timeline.events().stream().map(event -> new Line(event.nanos(), () -> node(event))),
+            timeline.history().stream().map(op -> new Line(op.time(), () -> node(op))))
+        .sorted(Comparator.comparingLong(Line::nanos)) // stable
+        .map(line -> line.node().get().toString());
   }
 
   private static ObjectNode node(Traced event) {

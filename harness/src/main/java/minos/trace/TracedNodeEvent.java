@@ -30,6 +30,14 @@ public record TracedNodeEvent(
     }
   }
 
+  /** Whether a line of JSON may begin or end a leadership; much faster than parsing it. */
+  static boolean isAboutLeadership(String line) {
+    return line.contains("election-won")
+        || line.contains("stepped-down")
+        || line.contains("\"started\"")
+        || line.contains("\"leads\"");
+  }
+
   public boolean beginsLeadership() {
     return event.equals("election-won") || event.equals("leads");
   }

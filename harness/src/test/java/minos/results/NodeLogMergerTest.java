@@ -89,7 +89,11 @@ class NodeLogMergerTest {
 
     List<Traced> events =
         NodeEventReader.of(
-            new RunFolder(folder), SampleReports.INFO, RIGHT, line -> !line.contains("committed"));
+            new RunFolder(folder),
+            SampleReports.INFO,
+            RIGHT,
+            line -> !line.contains("committed"),
+            event -> true);
 
     assertEquals(1, events.size());
     assertEquals(100_000_000L, events.getFirst().nanos());

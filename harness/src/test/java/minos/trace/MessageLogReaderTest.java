@@ -45,7 +45,8 @@ class MessageLogReaderTest {
                 line(2, 7_120, "arrived", "n1", "n2", ""),
                 line(3, 7_130, "sent", "n2", "n1", "gossip"),
                 line(3, 7_140, "lost", "n2", "n1", ""),
-                line(4, 7_150, "sent", "n1", "c1", "echo_ok")));
+                line(4, 7_150, "sent", "n1", "c1", "echo_ok")),
+            TraceWindow.WHOLE);
 
     assertEquals(
         List.of(
@@ -71,7 +72,8 @@ class MessageLogReaderTest {
             List.of(
                 line(0, 7_100, "sent", "c1", "n1", "echo"),
                 line(1, 7_110, "sent", "n1", "lin-kv", "read"),
-                line(2, 7_120, "sent", "lin-kv", "n1", "read_ok")));
+                line(2, 7_120, "sent", "lin-kv", "n1", "read_ok")),
+            TraceWindow.WHOLE);
 
     assertEquals(List.of("n1", "n2", "lin-kv"), timeline.nodes());
     assertEquals(3, timeline.events().size());
@@ -86,7 +88,8 @@ class MessageLogReaderTest {
             Optional.of(Instant.parse("2026-11-21T07:00:01Z")),
             List.of(
                 "{\"time\":500,\"wall\":\"2026-11-21T07:00:00.5Z\"}",
-                line(1, 600_000_500, "sent", "n1", "n2", "gossip")));
+                line(1, 600_000_500, "sent", "n1", "n2", "gossip")),
+            TraceWindow.WHOLE);
 
     assertEquals(
         List.of(new Traced.Sent(100_000_000, 1, "n1", "n2", Map.of("type", "gossip"))),
@@ -100,7 +103,7 @@ class MessageLogReaderTest {
     IllegalArgumentException refused =
         assertThrows(
             IllegalArgumentException.class,
-            () -> MessageLogReader.of(NODES, HISTORY, Optional.empty(), lines));
+            () -> MessageLogReader.of(NODES, HISTORY, Optional.empty(), lines, TraceWindow.WHOLE));
 
     assertEquals("line 2 is not JSON", refused.getMessage());
   }
@@ -112,7 +115,8 @@ class MessageLogReaderTest {
       lines.add(line(id, 8_000L + 1000L * id, "sent", "n1", "n2", "gossip"));
       lines.add(line(id, 8_500L + 1000L * id, "arrived", "n1", "n2", ""));
     }
-    RunTrace timeline = MessageLogReader.of(NODES, HISTORY, Optional.empty(), lines);
+    RunTrace timeline =
+        MessageLogReader.of(NODES, HISTORY, Optional.empty(), lines, TraceWindow.WHOLE);
 
     String page =
         TracePage.of(

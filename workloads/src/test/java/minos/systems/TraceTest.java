@@ -23,7 +23,9 @@ import minos.run.ClientPlan;
 import minos.run.FaultPlan;
 import minos.run.SimulatedRun;
 import minos.trace.RunTrace;
+import minos.trace.SimulationTracer;
 import minos.trace.TraceJsonLines;
+import minos.trace.TraceWindow;
 import minos.trace.TracedNodeEvent;
 import minos.workload.RegisterWorkload;
 import org.junit.jupiter.api.BeforeAll;
@@ -50,7 +52,13 @@ class TraceTest {
 
   @BeforeAll
   void look() throws Exception {
-    timeline = RunTrace.of(RUN, new RegisterWorkload(), new RaftKv());
+    SimulatedRun run = SimulatedRun.of(RUN, new RegisterWorkload(), new RaftKv());
+    List<Traced> events =
+        new SimulationTracer(run.history(), TraceWindow.WHOLE, nanos -> {})
+            .events(RUN, new RegisterWorkload(), new RaftKv())
+            .orElseThrow();
+    timeline =
+        new RunTrace(RUN.nodeNames(), new History(run.history()), run.result().faults(), events);
   }
 
   @Test
@@ -119,7 +127,7 @@ class TraceTest {
   @Test
   void is_written_as_one_json_object_a_line_in_the_order_of_time() throws Exception {
     List<JsonNode> lines = new ArrayList<>();
-    for (String line : TraceJsonLines.of(timeline)) {
+    for (String line : TraceJsonLines.of(timeline).toList()) {
       assertFalse(line.contains("\n"));
       lines.add(new ObjectMapper().readTree(line));
     }

@@ -111,7 +111,7 @@ public final class TracePage {
         + (focus.core().isEmpty() ? "" : ", with a red outline if they fit no order")
         + "; leaders (solid), nodes that are down (hatched) or paused (dotted). Red arrows were"
         + " lost. Click an arrow for its content. --from and --to select another part of the run;"
-        + " trace.ndjson has all messages.";
+        + " trace.ndjson has the other messages.";
   }
 
   private static String timelineCaption(TraceExcerpt part, List<NodeLogMerger.Line> log) {
