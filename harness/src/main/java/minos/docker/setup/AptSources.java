@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -55,9 +56,12 @@ record AptSources(List<Source> sources) {
             .filter(source -> source.uri().matches("(https?|file|ftp)://?.*"))
             .filter(source -> !source.suite().contains("security"))
             .toList();
+    // Other vendors name their suites after Debian's, too, so the name of the archive comes first.
     return Stream.concat(
-            usable.stream().filter(source -> source.suite().equals(suite)),
-            usable.stream().filter(source -> isMirrorOf(archive, source.uri())))
+            usable.stream()
+                .filter(source -> isMirrorOf(archive, source.uri()))
+                .sorted(Comparator.comparing(source -> !source.suite().equals(suite))),
+            usable.stream().filter(source -> source.suite().equals(suite)))
         .map(Source::uri)
         .findFirst();
   }
