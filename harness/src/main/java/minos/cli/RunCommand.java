@@ -182,7 +182,7 @@ final class RunCommand implements Callable<Integer> {
           ("warning: these %d servers have no peers: each is a separate store, and reads from"
                   + " another one look like violations; use --nodes 1")
               .formatted(nodes));
-    } else if (nodes % 2 == 0) {
+    } else if (nodes % 2 == 0 && system.needsMajority()) {
       console.complain(
           "warning: %d nodes tolerate no more failures than %d; use an odd number"
               .formatted(nodes, nodes - 1));

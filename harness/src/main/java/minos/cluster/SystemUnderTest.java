@@ -118,6 +118,14 @@ public interface SystemUnderTest {
     return true;
   }
 
+  /**
+   * Whether the store is known to need a majority of its nodes, so that an even number of them
+   * tolerates no more failures than one node fewer.
+   */
+  default boolean needsMajority() {
+    return false;
+  }
+
   /** The number in the name of the first node: 1 for {@code n1}. */
   default int firstNode() {
     return 1;

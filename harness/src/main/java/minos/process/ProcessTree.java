@@ -53,7 +53,11 @@ final class ProcessTree {
       // A full pipe that nobody reads would block it.
       builder.redirectOutput(appendTo(writings, node, ProgramOutput.OUTPUT));
     }
-    return new ProcessTree(builder.start());
+    try {
+      return new ProcessTree(builder.start());
+    } catch (IOException e) {
+      throw ScriptInterpreter.missing(command).map(why -> new IOException(why, e)).orElse(e);
+    }
   }
 
   private static ProcessBuilder.Redirect appendTo(

@@ -211,6 +211,11 @@ public record TestCommandLine(Optional<String> obstacle) {
     }
 
     @Override
+    public boolean needsMajority() {
+      return true;
+    }
+
+    @Override
     public String summary() {
       return "a map";
     }

@@ -15,6 +15,7 @@ import java.util.Set;
 import minos.cluster.Disturbance;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Grudge;
+import minos.cluster.Latency;
 import minos.cluster.Trouble;
 import minos.time.VirtualTime;
 import org.junit.jupiter.api.AfterEach;
@@ -42,10 +43,13 @@ class MessageNetworkTest {
   }
 
   private MessageNetwork post(long seed) {
+    return post(seed, MessageNetwork.Conditions.FAIR);
+  }
+
+  private MessageNetwork post(long seed, MessageNetwork.Conditions conditions) {
     MessageLog log = new MessageLog(folder);
     logs.add(log);
-    MessageNetwork made =
-        new MessageNetwork(time, List.of("n1", "n2"), MessageNetwork.Conditions.FAIR, seed, log);
+    MessageNetwork made = new MessageNetwork(time, List.of("n1", "n2"), conditions, seed, log);
     for (String name : List.of("n1", "n2", "client")) {
       made.join(name, message -> seen.add(name + " got " + message.path("text").asText()));
     }
@@ -76,6 +80,18 @@ class MessageNetworkTest {
     assertEquals(50, ofNodes.size());
     assertNotEquals(ofNodes.stream().sorted().toList(), ofNodes);
     assertEquals(ofClients.stream().sorted().toList(), ofClients);
+  }
+
+  @Test
+  void keeps_the_order_of_a_link_at_a_latency_of_0() {
+    MessageNetwork post = post(0, MessageNetwork.Conditions.FAIR.apart(Latency.parse("0s")));
+    for (int i = 10; i < 60; i++) {
+      post.send("n1", "n2", text("m" + i));
+    }
+    pass(SECOND);
+
+    assertEquals(50, seen.size());
+    assertEquals(seen.stream().sorted().toList(), seen);
   }
 
   @Test

@@ -1,7 +1,12 @@
 package minos.process;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -37,5 +42,33 @@ class ProcessTreeTest {
     } finally {
       program.kill();
     }
+  }
+
+  @Test
+  void names_the_missing_interpreter_of_a_script() throws IOException {
+    Path python = folder.resolve("python9");
+
+    assertEquals(
+        "the interpreter "
+            + python
+            + " of ./node is missing; install it, or change the first line of the script",
+        failureOfScript("#!" + python + " -u\n"));
+  }
+
+  @Test
+  void names_Windows_line_ends_in_a_script() throws IOException {
+    assertEquals(
+        "./node has Windows line ends, so its interpreter /bin/sh is not found; save it with Unix"
+            + " line ends",
+        failureOfScript("#!/bin/sh\r\ntrue\r\n"));
+  }
+
+  private String failureOfScript(String text) throws IOException {
+    assertTrue(Files.writeString(folder.resolve("node"), text).toFile().setExecutable(true));
+    ServerAdapter.Command command = new ServerAdapter.Command(List.of("./node"), folder);
+    ProgramOutput output = new ProgramOutput(folder);
+    IOException failure =
+        assertThrows(IOException.class, () -> ProcessTree.start(command, output, "n1", false));
+    return String.valueOf(failure.getMessage());
   }
 }

@@ -98,7 +98,7 @@ final class MaelstromTestCommand implements Callable<Integer> {
       names = "--latency",
       paramLabel = "MILLIS",
       defaultValue = "0",
-      description = "Mean latency between nodes (default: a fast local network).")
+      description = "Mean latency between nodes (default: ${DEFAULT-VALUE}).")
   private double latency;
 
   @Option(
@@ -175,13 +175,7 @@ final class MaelstromTestCommand implements Callable<Integer> {
     BadArguments.unless(rate > 0, "--rate " + rate + ": must be greater than 0");
     add(words, "--rate", Double.toString(rate).replaceFirst("\\.0$", ""));
     add(words, "--concurrency", Integer.toString(clients(nodes)));
-    if (latency != 0) {
-      String mean = millis("--latency", latency);
-      add(
-          words,
-          "--latency",
-          latencyDistribution.equals("constant") ? mean : latencyDistribution + ":" + mean);
-    }
+    add(words, "--latency", latencyWord());
     add(words, "--faults", nemesis);
     if (nemesisInterval != null && !nemesis.equals("none")) {
       add(words, "--fault-interval", millis("--nemesis-interval", 1000 * nemesisInterval));
@@ -221,6 +215,18 @@ final class MaelstromTestCommand implements Callable<Integer> {
   private static void add(List<String> words, String option, String value) {
     words.add(option);
     words.add(value);
+  }
+
+  /**
+   * Returns the value of {@code --latency}, also for 0: the default network of {@code minos run}
+   * reorders messages, which that of Maelstrom does not.
+   */
+  private String latencyWord() throws BadArguments {
+    if (latency == 0) {
+      return "0s";
+    }
+    String mean = millis("--latency", latency);
+    return latencyDistribution.equals("constant") ? mean : latencyDistribution + ":" + mean;
   }
 
   private int nodes() {

@@ -29,6 +29,11 @@ public final class Cs3700 implements ProgramSystemUnderTest {
   }
 
   @Override
+  public boolean needsMajority() {
+    return true;
+  }
+
+  @Override
   public int firstNode() {
     return FIRST_NODE;
   }

@@ -56,6 +56,11 @@ public final class Etcd implements SystemUnderTest {
   }
 
   @Override
+  public boolean needsMajority() {
+    return true;
+  }
+
+  @Override
   public Set<World> worlds() {
     return Set.of(World.DOCKER);
   }

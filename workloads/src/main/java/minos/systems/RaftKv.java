@@ -50,6 +50,11 @@ public final class RaftKv implements SystemUnderTest {
   }
 
   @Override
+  public boolean needsMajority() {
+    return true;
+  }
+
+  @Override
   public Set<World> worlds() {
     return EnumSet.of(World.DOCKER, World.SIM);
   }

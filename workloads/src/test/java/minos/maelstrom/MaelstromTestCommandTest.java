@@ -1,6 +1,7 @@
 package minos.maelstrom;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
@@ -60,6 +61,26 @@ class MaelstromTestCommandTest {
         result::text);
     assertTrue(result.text().contains("note: --log-stderr is not needed: see"), result::text);
     assertTrue(result.text().contains("0.00 messages between nodes per operation"), result::text);
+  }
+
+  @Test
+  void passes_a_latency_of_0_on_and_accepts_two_nodes_without_advice() throws Exception {
+    String unused = InstalledInterpreter.needed("python3");
+    Path program = folder.resolve("echo.py");
+    Files.copy(Path.of("src/test/programs/maelstrom/echo.py"), program);
+    assertTrue(program.toFile().setExecutable(true));
+
+    EmbeddedCommandLine.Result result =
+        minos(
+            "-w echo --node-count 2 --time-limit 1 --rate 40 --latency 0",
+            "--results",
+            folder.resolve("results").toString(),
+            "--bin",
+            program.toString());
+
+    assertTrue(result.text().contains(" --latency 0s --faults none "), result::text);
+    assertFalse(result.text().contains("odd number"), result::text);
+    assertEquals(ExitCode.VALID, result.exitCode(), result::text);
   }
 
   @Test

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,22 +16,24 @@ import org.jspecify.annotations.Nullable;
 record KvService(KvConsistency states) implements MaelstromServices.Service {
 
   @Override
-  public ObjectNode answer(String client, JsonNode request) {
+  public Optional<ObjectNode> answer(String client, JsonNode request) {
     JsonNode key = request.path("key");
     return switch (request.path("type").asText()) {
-      case "read" -> {
-        JsonNode found = states.visibleValue(client, key);
-        yield found == null ? MaelstromErrors.noKey(key) : ok("read").set("value", found);
-      }
+      case "read" -> Optional.of(read(client, key));
       case "write" -> {
         JsonNode unused =
             states.visibleValue(client, key); // chooses the state that the write changes
         states.replace(client, key, value(request, "value"));
-        yield ok("write");
+        yield Optional.of(ok("write"));
       }
-      case "cas" -> cas(client, key, request);
-      default -> MaelstromErrors.notSupported(request);
+      case "cas" -> Optional.of(cas(client, key, request));
+      default -> Optional.empty();
     };
+  }
+
+  private ObjectNode read(String client, JsonNode key) {
+    JsonNode found = states.visibleValue(client, key);
+    return found == null ? MaelstromErrors.noKey(key) : ok("read").set("value", found);
   }
 
   /**

@@ -6,15 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /** Creates the error replies of services, with the codes of Maelstrom's doc/protocol.md. */
 final class MaelstromErrors {
-  private static final int NOT_SUPPORTED = 10;
   private static final int KEY_DOES_NOT_EXIST = 20;
   private static final int PRECONDITION_FAILED = 22;
 
   private MaelstromErrors() {}
-
-  static ObjectNode notSupported(JsonNode request) {
-    return error(NOT_SUPPORTED, "unknown request type '" + request.path("type").asText() + "'");
-  }
 
   static ObjectNode noKey(JsonNode key) {
     return error(KEY_DOES_NOT_EXIST, "key does not exist: " + key);

@@ -2,7 +2,11 @@ package minos.systems.maelstrom;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import minos.process.MessageNetwork;
 
@@ -15,13 +19,16 @@ import minos.process.MessageNetwork;
 final class MaelstromServices {
   private final Map<String, Service> services;
 
+  /** The services that have ignored a message; only the first message of each is reported. */
+  private final Set<String> ignoring = new HashSet<>();
+
   /** A service that answers requests of nodes. Called on the event loop of the run only. */
   interface Service {
     /**
      * @param client sender of the request
-     * @return the body of the answer
+     * @return the body of the answer; empty if the service does not know the type of the request
      */
-    ObjectNode answer(String client, JsonNode request);
+    Optional<ObjectNode> answer(String client, JsonNode request);
   }
 
   MaelstromServices(long seed) {
@@ -42,14 +49,34 @@ final class MaelstromServices {
    * @param protocol creates the answers
    */
   void join(MessageNetwork post, MaelstromProtocol protocol) {
-    services.forEach((name, service) ->
-        post.joinAsService(
-            name,
-            message -> {
-              String client = message.path("src").asText();
-              ObjectNode body = service.answer(client, message.path("body"));
-              body.set("in_reply_to", message.path("body").path("msg_id"));
-              post.send(name, client, protocol.message(name, client, body));
-            }));
+    for (String name : services.keySet()) {
+      post.joinAsService(
+          name,
+          message ->
+              reply(name, message, protocol)
+                  .ifPresent(reply -> post.send(name, reply.path("dest").asText(), reply)));
+    }
+  }
+
+  /**
+   * Returns the reply of a service. As in Maelstrom, a message of unknown type gets none: a program
+   * that answers every unexpected message with an error would exchange errors without end.
+   */
+  Optional<ObjectNode> reply(String name, ObjectNode message, MaelstromProtocol protocol) {
+    String client = message.path("src").asText();
+    JsonNode request = message.path("body");
+    Optional<ObjectNode> answer =
+        Objects.requireNonNull(services.get(name)).answer(client, request);
+    if (answer.isEmpty()) {
+      if (ignoring.add(name)) {
+        protocol.remark(
+            "%s ignored messages of unknown type, first '%s' from %s"
+                .formatted(name, request.path("type").asText(), client));
+      }
+      return Optional.empty();
+    }
+    ObjectNode body = answer.get();
+    body.set("in_reply_to", request.path("msg_id"));
+    return Optional.of(protocol.message(name, client, body));
   }
 }

@@ -3,15 +3,16 @@ package minos.systems.maelstrom;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Optional;
 
 /** Maelstrom's service {@code lin-tso}: returns a greater number for each request. */
 final class TimestampService implements MaelstromServices.Service {
   private long next;
 
   @Override
-  public ObjectNode answer(String client, JsonNode request) {
+  public Optional<ObjectNode> answer(String client, JsonNode request) {
     return request.path("type").asText().equals("ts")
-        ? JsonNodeFactory.instance.objectNode().put("type", "ts_ok").put("ts", next++)
-        : MaelstromErrors.notSupported(request);
+        ? Optional.of(JsonNodeFactory.instance.objectNode().put("type", "ts_ok").put("ts", next++))
+        : Optional.empty();
   }
 }

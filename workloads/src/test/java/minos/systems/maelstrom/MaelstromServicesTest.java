@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import minos.workload.BroadcastTopology;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -57,11 +60,25 @@ class MaelstromServicesTest {
     assertEquals(22, code(swap));
   }
 
-  @Test
-  void says_of_what_it_does_not_know_that_it_does_not() {
-    assertEquals(10, code("{'type':'delete','key':1}"));
-    service = service("lin-tso");
-    assertEquals(10, code("{'type':'read','key':1}"));
+  @ParameterizedTest
+  @ValueSource(strings = {"lin-kv", "seq-kv", "lww-kv", "lin-tso"})
+  void answers_neither_errors_nor_unknown_types_and_reports_the_first(String name) {
+    MaelstromProtocol protocol =
+        new MaelstromProtocol(
+            List.of("n1"),
+            new WorkloadRpcTranslator("echo"),
+            BroadcastTopology.named(Optional.empty()),
+            1);
+    MaelstromServices services = new MaelstromServices(1);
+
+    for (String type : List.of("error", "delete")) {
+      ObjectNode message = protocol.message("n1", name, JSON.createObjectNode().put("type", type));
+      assertEquals(Optional.empty(), services.reply(name, message, protocol));
+    }
+
+    assertEquals(
+        List.of(name + " ignored messages of unknown type, first 'error' from n1"),
+        protocol.remarks());
   }
 
   @Test
@@ -135,7 +152,7 @@ class MaelstromServicesTest {
 
   private JsonNode answer(String client, String request) {
     try {
-      return service.answer(client, JSON.readTree(request.replace('\'', '"')));
+      return service.answer(client, JSON.readTree(request.replace('\'', '"'))).orElseThrow();
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(request, e);
     }

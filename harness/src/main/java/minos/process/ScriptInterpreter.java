@@ -1,0 +1,70 @@
+package minos.process;
+
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds out whether the interpreter of a script is missing, which the operating system reports as
+ * if the script itself were.
+ */
+final class ScriptInterpreter {
+  /** As for the kernel, a carriage return belongs to the name. */
+  private static final Pattern FIRST_LINE = Pattern.compile("#![ \\t]*([^ \\t\\n]+)");
+
+  private static final int FIRST_LINE_BYTES = 256;
+
+  private ScriptInterpreter() {}
+
+  /** Why the command cannot be started, in one line; empty unless its interpreter is missing. */
+  static Optional<String> missing(ServerAdapter.Command command) {
+    String program = command.words().getFirst();
+    File folder = command.folder().toFile();
+    return find(program, folder)
+        .flatMap(ScriptInterpreter::of)
+        .filter(interpreter -> !in(folder, interpreter).exists())
+        .map(interpreter -> message(program, interpreter));
+  }
+
+  private static String message(String script, String interpreter) {
+    return interpreter.endsWith("\r")
+        ? "%s has Windows line ends, so its interpreter %s is not found; save it with Unix line ends"
+            .formatted(script, interpreter.strip())
+        : "the interpreter %s of %s is missing; install it, or change the first line of the script"
+            .formatted(interpreter, script);
+  }
+
+  private static Optional<File> find(String program, File folder) {
+    if (program.contains("/")) {
+      return Optional.of(in(folder, program)).filter(File::isFile);
+    }
+    String path = Objects.requireNonNullElse(System.getenv("PATH"), "");
+    return Stream.of(path.split(File.pathSeparator, -1))
+        .map(place -> new File(in(folder, place), program))
+        .filter(File::isFile)
+        .findFirst();
+  }
+
+  private static File in(File folder, String name) {
+    File file = new File(name);
+    return file.isAbsolute() ? file : new File(folder, name);
+  }
+
+  private static Optional<String> of(File script) {
+    try (InputStream bytes = new FileInputStream(script)) {
+      Matcher line =
+          FIRST_LINE.matcher(
+              new String(bytes.readNBytes(FIRST_LINE_BYTES), StandardCharsets.UTF_8));
+      return line.lookingAt() ? Optional.of(line.group(1)) : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty(); // The error of the start is all that is known.
+    }
+  }
+}
