@@ -125,7 +125,8 @@ public final class Knossos implements AutoCloseable {
       }
       close();
       throw new KnossosMissingException(
-          "no Knossos on the class path " + classPath + " (" + greeting + ")");
+          "Knossos or one of its dependencies is missing from the class path %s: %s"
+              .formatted(classPath, greeting.replaceFirst("^missing ", "")));
     } catch (KnossosProcess.KnossosFailed | IOException e) {
       close();
       throw new KnossosMissingException(

@@ -43,8 +43,8 @@ final class KnossosMain {
       require("clojure.edn");
       require(MODEL);
       require(SEARCH);
-    } catch (RuntimeException | LinkageError e) {
-      say(answers, "missing " + e);
+    } catch (Exception | LinkageError e) { // Clojure throws checked exceptions, too
+      say(answers, "missing " + rootCause(e));
       return;
     }
     hurry();
@@ -54,6 +54,12 @@ final class KnossosMain {
     while (true) {
       say(answers, answer(requests.take()));
     }
+  }
+
+  /** Clojure reports a missing library as a syntax error in its user; only the cause names it. */
+  private static Throwable rootCause(Throwable error) {
+    Throwable cause = error.getCause();
+    return cause == null ? error : rootCause(cause);
   }
 
   /**

@@ -19,7 +19,7 @@ public final class FakeKnossos {
   }
 
   /**
-   * @param folders test resources that come first: hangs, exits, swells, refuses
+   * @param folders test resources that come first: hangs, exits, swells, refuses, lacks
    */
   public static String with(String... folders) {
     Stream<String> resources =

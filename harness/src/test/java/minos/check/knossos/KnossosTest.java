@@ -285,6 +285,16 @@ class KnossosTest {
     }
   }
 
+  @Test
+  void names_a_dependency_that_is_missing() {
+    try (Knossos lacks = new Knossos(FakeKnossos.with("lacks"), HEAP)) {
+      KnossosMissingException refused = assertThrows(KnossosMissingException.class, lacks::start);
+
+      assertTrue(
+          String.valueOf(refused.getMessage()).contains("absent/library"), refused::toString);
+    }
+  }
+
   private static Verdict registers(String history, Knossos knossos, Budget budget)
       throws Exception {
     return knossos.check(
