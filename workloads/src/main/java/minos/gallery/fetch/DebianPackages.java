@@ -30,8 +30,6 @@ final class DebianPackages {
   /** What apt prints for a package that it would install. */
   private static final Pattern CHOSEN = Pattern.compile("Inst (\\S+) \\((\\S+) .*");
 
-  private static final Pattern MIRROR =
-      Pattern.compile("'(\\S+/)dists/(bullseye|bookworm|trixie|forky|sid|stable)/InRelease' .*");
   private static final Path KEYRING = Path.of("/usr/share/keyrings/debian-archive-keyring.gpg");
 
   private static final String NO_LOCK = "Debug::NoLocking=true";
@@ -57,6 +55,26 @@ final class DebianPackages {
    */
   void fetch(List<String> packages, String version, Path folder)
       throws PackagesUnavailableException, IOException {
+    Path archives = Files.createDirectory(folder.resolve("archives"));
+    // All stores of a release share apt's lists.
+    CacheLock.holding(apt, () -> download(packages, version, archives));
+    Path root = folder.resolve("root");
+    // Dockerfiles copy both, and newer packages have nothing in the first.
+    Files.createDirectories(root.resolve("lib"));
+    Files.createDirectories(root.resolve("usr"));
+    try (Stream<Path> files = Files.list(archives)) {
+      for (Path file : files.sorted().toList()) {
+        List<String> ignored =
+            clients.run(UNPACKER, folder, List.of("-x", file.toString(), root.toString()));
+        Files.delete(file);
+      }
+    }
+    Files.delete(archives);
+    UnpackedPrograms.link(root, folder);
+  }
+
+  private void download(List<String> packages, String version, Path archives)
+      throws PackagesUnavailableException, IOException {
     Files.createDirectories(apt.resolve("lists/partial"));
     Files.createDirectories(apt.resolve("cache/archives/partial"));
     Files.writeString(apt.resolve("status"), DebianBasePackages.status());
@@ -74,38 +92,33 @@ final class DebianPackages {
         chosen.add(one.group(1) + "=" + one.group(2));
       }
     }
-    Path archives = Files.createDirectory(folder.resolve("archives"));
     chosen.addFirst("download");
     List<String> unusedToo = apt(archives, chosen.toArray(String[]::new));
-    Path root = folder.resolve("root");
-    // Dockerfiles copy both, and newer packages have nothing in the first.
-    Files.createDirectories(root.resolve("lib"));
-    Files.createDirectories(root.resolve("usr"));
-    try (Stream<Path> files = Files.list(archives)) {
-      for (Path file : files.sorted().toList()) {
-        List<String> ignored =
-            clients.run(UNPACKER, folder, List.of("-x", file.toString(), root.toString()));
-        Files.delete(file);
-      }
-    }
-    Files.delete(archives);
-    UnpackedPrograms.link(root, folder);
   }
 
   /** Returns the apt source of the release, on the Debian mirror that this machine already uses. */
   private String source() throws PackagesUnavailableException {
     Optional<String> mirror =
-        clients.run(CLIENT, apt, List.of("-o", NO_LOCK, "--print-uris", "update")).stream()
-            .map(MIRROR::matcher)
-            .filter(Matcher::matches)
-            .map(line -> line.group(1))
-            .findFirst();
+        DebianMirror.among(
+            clients.run(CLIENT, apt, List.of("-o", NO_LOCK, "--print-uris", "update")), origins());
     if (mirror.isEmpty()) {
       throw new PackagesUnavailableException(
           "apt has no mirror of Debian among its sources; this store needs one");
     }
     String keys = Files.exists(KEYRING) ? "[signed-by=" + KEYRING + "] " : "";
     return "deb %s%s %s main\n".formatted(keys, mirror.get(), release);
+  }
+
+  /** The origins of this machine's sources, as far as apt has their lists. */
+  private List<String> origins() {
+    try {
+      return clients.run(
+          CLIENT,
+          apt,
+          List.of("-o", NO_LOCK, "indextargets", "--format", DebianMirror.ORIGIN_FORMAT));
+    } catch (PackagesUnavailableException e) {
+      return List.of(); // The machine's lists may be damaged; the fetch does not need them.
+    }
   }
 
   private List<String> apt(Path folder, String... arguments) throws PackagesUnavailableException {

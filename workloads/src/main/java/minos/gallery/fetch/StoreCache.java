@@ -1,12 +1,9 @@
 package minos.gallery.fetch;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -80,27 +77,26 @@ public record StoreCache(Path root, String path) {
     Path folder = folder(store, packages);
     RegistryClientRunner clients = new RegistryClientRunner(path, progress);
     try {
-      Files.createDirectories(folder.getParent());
-      Path lock = folder.resolveSibling(folder.getFileName() + ".lock");
-      // Another Minos may be fetching the same store.
-      try (FileChannel channel =
-          FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-        FileLock unused = channel.lock();
-        if (Files.exists(folder.resolve(CHECKSUMS))) {
-          requireUnchanged(folder);
-        } else {
-          fetch(packages, folder, clients);
-        }
-        copy(files, folder);
-        if (!sources(folder).isEmpty()) {
-          copy(files.resolveSibling(SHARED_SOURCES), folder);
-          compile(folder, clients);
-        }
-      }
+      CacheLock.holding(folder, () -> prepare(folder, packages, files, clients));
       return folder;
     } catch (IOException e) {
       throw new PackagesUnavailableException(
           "cannot store packages in " + folder + ": " + e.getMessage());
+    }
+  }
+
+  private void prepare(
+      Path folder, StorePackages packages, Path files, RegistryClientRunner clients)
+      throws IOException, PackagesUnavailableException {
+    if (Files.exists(folder.resolve(CHECKSUMS))) {
+      requireUnchanged(folder);
+    } else {
+      fetch(packages, folder, clients);
+    }
+    copy(files, folder);
+    if (!sources(folder).isEmpty()) {
+      copy(files.resolveSibling(SHARED_SOURCES), folder);
+      compile(folder, clients);
     }
   }
 

@@ -13,6 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import minos.cluster.StartProgress;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,6 +25,9 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The clients of the registries are scripts here, first on the path. */
 @DisplayName("The cache of fetched stores")
@@ -261,6 +268,61 @@ class StoreCacheTest {
 
     assertEquals("Debian bookworm has version 1.01-1 of kv, not 1.0 any more", failure(DEBIAN));
     assertFalse(hasFolder("1.0"));
+  }
+
+  @ParameterizedTest(name = "kv and {0}")
+  @ValueSource(strings = {"kv", "other"})
+  void lets_one_thread_at_a_time_use_a_store_and_the_lists_of_apt(String second) throws Exception {
+    String exclusive =
+        """
+        mkdir "$0.busy" || exit 1
+        sleep 0.05
+        rmdir "$0.busy"
+        """;
+    client("apt-get", exclusive + APT);
+    client("dpkg-deb", DPKG);
+    List<Callable<Path>> fetches =
+        List.of(
+            () -> provide(DEBIAN),
+            () -> cache().provide(second, DEBIAN, files, StartProgress.NONE));
+
+    try (ExecutorService threads = Executors.newFixedThreadPool(fetches.size())) {
+      for (Future<Path> store : threads.invokeAll(fetches)) {
+        assertTrue(Files.exists(store.get().resolve(".minos/bin/kv")));
+      }
+    }
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "by its origin  | http://vendor/debian/ | http://mirror/a/      | true  | sid",
+        "by its updates | http://vendor/debian/ | http://mirror/a/      | false | trixie-updates",
+        "by its folder  | http://vendor/deb/    | http://mirror/debian/ | false | sid"
+      })
+  void tells_the_mirror_of_Debian_from_a_source_of_a_vendor(
+      String how, String vendor, String debian, boolean hasLists, String secondSuite)
+      throws Exception {
+    String sources =
+        """
+        case "$*" in
+          *--print-uris*)
+            echo "'%1$sdists/bookworm/InRelease' vendor 0"
+            echo "'%2$sdists/trixie/InRelease' mirror 0"
+            echo "'%2$sdists/%3$s/InRelease' mirror 0"
+            exit ;;
+          *indextargets*) if %4$s; then echo '%1$s Vendor'; echo '%2$s Debian'; fi ;;
+        esac
+        """
+            .formatted(vendor, debian, secondSuite, hasLists);
+    client("apt-get", sources + APT);
+    client("dpkg-deb", DPKG);
+
+    Path unused = provide(DEBIAN);
+
+    String used = Files.readString(folder.resolve("apt/bookworm/sources.list"));
+    assertTrue(used.endsWith(" " + debian + " bookworm main\n"), how + ": " + used);
   }
 
   private boolean hasFolder(String version) throws IOException {

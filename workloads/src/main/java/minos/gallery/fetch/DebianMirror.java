@@ -1,0 +1,52 @@
+package minos.gallery.fetch;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the mirror of Debian among apt's sources. The name of a suite does not identify it: other
+ * vendors call theirs {@code bookworm} or {@code stable}, too.
+ */
+final class DebianMirror {
+  /** For {@code apt-get indextargets}: a source, and the origin that its release file states. */
+  static final String ORIGIN_FORMAT = "$(REPO_URI) $(ORIGIN)";
+
+  private static final Pattern RELEASE =
+      Pattern.compile("'(\\S+/)dists/(bullseye|bookworm|trixie|forky|sid|stable)/InRelease' .*");
+
+  private DebianMirror() {}
+
+  /**
+   * Returns the source whose origin is Debian. Without lists of packages, as in most containers,
+   * apt knows no origins; then the layout of Debian's archive decides: a suite with updates beside
+   * the release, or else a folder named {@code debian}.
+   *
+   * @param uris the output of {@code apt-get --print-uris update}
+   * @param origins lines in the {@link #ORIGIN_FORMAT}
+   */
+  static Optional<String> among(List<String> uris, List<String> origins) {
+    List<String> sources =
+        uris.stream()
+            .map(RELEASE::matcher)
+            .filter(Matcher::matches)
+            .map(line -> line.group(1))
+            .toList();
+    List<String> unknown =
+        sources.stream()
+            .filter(source -> origins.stream().noneMatch(line -> line.startsWith(source + " ")))
+            .toList();
+    return sources.stream()
+        .filter(source -> origins.contains(source + " Debian"))
+        .findFirst()
+        .or(() -> unknown.stream().filter(source -> hasUpdates(source, uris)).findFirst())
+        .or(() -> unknown.stream().filter(source -> source.endsWith("/debian/")).findFirst())
+        .or(() -> unknown.stream().findFirst());
+  }
+
+  private static boolean hasUpdates(String source, List<String> uris) {
+    return uris.stream()
+        .anyMatch(line -> line.startsWith("'" + source + "dists/") && line.contains("-updates/"));
+  }
+}
