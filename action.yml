@@ -21,11 +21,20 @@ inputs:
     description: "Address of minos-VERSION-linux-x64.tar.gz. Without it Minos is built from this repository, in two minutes."
     default: ""
   report:
-    description: "The folder of the report, and the name of the artifact that keeps it."
+    description: "The folder of the report, and the name of the artifact that keeps it, with - for each /."
     default: minos-report
 runs:
   using: composite
   steps:
+    - name: Name the artifact
+      id: artifact
+      shell: bash
+      env:
+        MINOS_REPORT: ${{ inputs.report }}
+      # GitHub refuses these characters in the name of an artifact.
+      run: |
+        name=$(printf %s "$MINOS_REPORT" | tr '/\\:<>|*?"\r\n' '[-*]')
+        echo "name=$name" >> "$GITHUB_OUTPUT"
     - name: Install Minos
       shell: bash
       env:
@@ -57,5 +66,5 @@ runs:
       if: always()
       uses: actions/upload-artifact@v4
       with:
-        name: ${{ inputs.report }}
+        name: ${{ steps.artifact.outputs.name }}
         path: ${{ inputs.report }}

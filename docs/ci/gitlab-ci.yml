@@ -28,10 +28,10 @@ night:
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   parallel: 4
-  timeout: 6 hours
+  timeout: 3 hours # the limit of the hosted runners of GitLab.com
   retry: { max: 1, exit_codes: [255] }
   script:
-    - minos suite store-night --system exec --program store.yaml --budget 5h --night $CI_PIPELINE_IID --shard auto --report shard-$CI_NODE_INDEX
+    - minos suite store-night --system exec --program store.yaml --budget 150m --night $CI_PIPELINE_IID --shard auto --report shard-$CI_NODE_INDEX
   artifacts:
     when: always
     paths: [shard-*]

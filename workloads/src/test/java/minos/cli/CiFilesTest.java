@@ -19,6 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
+import minos.time.Durations;
 import org.codehaus.groovy.ast.ClassNode;
 import org.codehaus.groovy.ast.expr.MethodCallExpression;
 import org.codehaus.groovy.ast.stmt.ExpressionStatement;
@@ -75,6 +76,16 @@ class CiFilesTest {
       assertTrue(job.at("/artifacts/reports/junit").asText().endsWith("/junit.xml"), name);
       job.path("needs").forEach(other -> assertTrue(pipeline.has(other.asText()), name));
     }
+  }
+
+  @Test
+  void have_a_night_that_ends_before_a_hosted_runner_of_GitLab_stops_it() throws IOException {
+    JsonNode night = new YAMLMapper().readTree(CI.resolve("gitlab-ci.yml").toFile()).path("night");
+    Matcher budget = Pattern.compile("--budget (\\S+)").matcher(lines(night.path("script")));
+
+    assertEquals("3 hours", night.path("timeout").asText());
+    assertTrue(budget.find());
+    assertTrue(Durations.parse(budget.group(1)).toMinutes() <= 150, "leave time for the report");
   }
 
   @Test
@@ -166,11 +177,13 @@ class CiFilesTest {
         .properties()
         .forEach(input -> inputs.put(input.getKey(), input.getValue().path("default").asText()));
     inputs.put("program", "store.yaml");
+    inputs.put("report", "build/minos-report");
     inputs.put("options", "--nodes 0 --budget 1m");
     inputs.put("url", machine.release().toUri() + "minos-0.2.0-linux-x64.tar.gz");
     Map<String, String> variables = new HashMap<>();
     variables.put("RUNNER_TEMP", folder.resolve("temp").toString());
     variables.put("GITHUB_PATH", folder.resolve("path").toString());
+    variables.put("GITHUB_OUTPUT", folder.resolve("outputs").toString());
     StringBuilder script = new StringBuilder();
     for (JsonNode step : action.at("/runs/steps")) {
       step.path("env")
@@ -184,7 +197,11 @@ class CiFilesTest {
 
     assertEquals(254, result.code(), result::output);
     assertTrue(result.output().contains("must be at least 1"), result::output);
-    assertTrue(machine.has("minos-report/junit.xml"), result::output);
+    assertTrue(machine.has("build/minos-report/junit.xml"), result::output);
+    assertEquals("name=build-minos-report\n", Files.readString(folder.resolve("outputs")));
+    assertEquals("artifact", action.at("/runs/steps/0/id").asText());
+    assertEquals(
+        "${{ steps.artifact.outputs.name }}", action.at("/runs/steps/3/with/name").asText());
   }
 
   /** GitHub's expressions, as far as the action has any. */
