@@ -1,5 +1,6 @@
 description: nats.yaml
 promise: linearizable writes
+min-nodes: 3   # the stream has three replicas
 versions:
   2.9.10: {debian: nats-server, release: bookworm}
   2.10.27: {debian: nats-server, release: trixie}

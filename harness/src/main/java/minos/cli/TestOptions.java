@@ -189,6 +189,10 @@ public final class TestOptions {
    */
   public void validate(SystemUnderTest tested) throws BadArguments {
     requireSizes(nodes(tested));
+    BadArguments.unless(
+        nodes(tested) >= tested.minNodes(),
+        "--nodes %d: %s needs at least %d nodes"
+            .formatted(nodes(tested), tested.name(), tested.minNodes()));
     int defined = tested.definedNodes().orElse(NODES_MAX);
     BadArguments.unless(
         nodes(tested) <= defined,

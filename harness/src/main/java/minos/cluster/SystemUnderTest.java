@@ -131,6 +131,11 @@ public interface SystemUnderTest {
     return 1;
   }
 
+  /** The smallest number of nodes with which the store starts. */
+  default int minNodes() {
+    return 1;
+  }
+
   /** The number of nodes if the program of the user defines them; empty if any number works. */
   default OptionalInt definedNodes() {
     return OptionalInt.empty();

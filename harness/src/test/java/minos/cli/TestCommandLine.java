@@ -107,6 +107,11 @@ public record TestCommandLine(Optional<String> obstacle) {
     }
 
     @Override
+    public int minNodes() {
+      return 3;
+    }
+
+    @Override
     public String summary() {
       return "a map";
     }

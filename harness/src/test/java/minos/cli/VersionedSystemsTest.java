@@ -63,6 +63,14 @@ class VersionedSystemsTest {
   }
 
   @Test
+  void is_refused_with_fewer_nodes_than_it_needs() {
+    TestCommandLine.Result run = run("--system", "kv", "--nodes", "1");
+
+    assertEquals(ExitCode.BAD_ARGUMENTS, run.code());
+    assertEquals("minos: --nodes 1: kv@1.0 needs at least 3 nodes\n", run.err());
+  }
+
+  @Test
   void is_suggested_for_a_similar_name() {
     assertEquals(
         "minos: unknown system 'kw'; did you mean 'kv'? (known: raft-kv, kv)\n",

@@ -35,6 +35,7 @@ final class GalleryFileParser {
   private static final String RUN = "run";
   private static final String CLEAN = "clean";
   private static final String ATTEMPTS = "attempts";
+  private static final String MIN_NODES = "min-nodes";
 
   private static final Pattern ARTIFACT = Pattern.compile("[\\w.-]+:[\\w.-]+:[\\w.-]+(@jar)?");
   private static final Pattern PACKAGE = Pattern.compile("(@[\\w.-]+/)?[\\w.-]+@\\d[\\w.-]*");
@@ -66,7 +67,7 @@ final class GalleryFileParser {
             YamlParser.read(file, text, "it needs 'description', 'promise' and 'versions'"),
             "the file",
             (key, known) -> ClosestMatch.unknownMessage("key", key, List.copyOf(known)));
-    root.requireKnownKeys(List.of(DESCRIPTION, "promise", VERSIONS, "bugs"));
+    root.requireKnownKeys(List.of(DESCRIPTION, "promise", MIN_NODES, VERSIONS, "bugs"));
     return new GalleryFileParser(root, folder).store();
   }
 
@@ -97,6 +98,7 @@ final class GalleryFileParser {
         folder.getFileName().toString(),
         folder,
         root.required("promise", "linearizable writes"),
+        count(root, MIN_NODES, 1),
         List.copyOf(versions),
         List.copyOf(bugs));
   }
@@ -187,7 +189,7 @@ final class GalleryFileParser {
         part.text("fixed").orElse(""),
         options,
         part.texts("needs"),
-        attempts(part),
+        count(part, ATTEMPTS, 3),
         clean(part, version, options, versions),
         part.flag("quick"));
   }
@@ -226,10 +228,10 @@ final class GalleryFileParser {
     return options;
   }
 
-  private static int attempts(YamlFields part) throws MalformedYamlException {
-    String text = part.text(ATTEMPTS).orElse("3");
+  private static int count(YamlFields part, String key, int usual) throws MalformedYamlException {
+    String text = part.text(key).orElse(String.valueOf(usual));
     if (!text.matches("[1-9]\\d?")) {
-      throw part.error(ATTEMPTS, "is '" + text + "'; expected a number from 1 to 99");
+      throw part.error(key, "is '" + text + "'; expected a number from 1 to 99");
     }
     return Integer.parseInt(text);
   }

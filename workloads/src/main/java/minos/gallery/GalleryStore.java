@@ -9,12 +9,14 @@ import java.util.Optional;
  *
  * @param name of its folder
  * @param promise what it promises to clients, in a few words
+ * @param minNodes the smallest number of nodes with which it starts
  * @param versions the oldest first
  */
 record GalleryStore(
     String name,
     Path folder,
     String promise,
+    int minNodes,
     List<GalleryVersion> versions,
     List<GalleryBug> bugs) {
 

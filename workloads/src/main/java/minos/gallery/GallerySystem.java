@@ -156,6 +156,11 @@ final class GallerySystem implements SystemUnderTest {
   }
 
   @Override
+  public int minNodes() {
+    return store.minNodes();
+  }
+
+  @Override
   public OptionalInt definedNodes() {
     return described.definedNodes();
   }

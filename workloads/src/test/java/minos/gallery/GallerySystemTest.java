@@ -39,7 +39,7 @@ class GallerySystemTest {
             new StorePackages(List.of(), "", "1.0", List.of(), List.of(), List.of("kv=1.0")));
     GallerySystem system =
         new GallerySystem(
-            new GalleryStore("kv", folder, "linearizability", List.of(version), List.of()),
+            new GalleryStore("kv", folder, "linearizability", 1, List.of(version), List.of()),
             version,
             new StoreCache(folder, ""));
 
@@ -47,5 +47,14 @@ class GallerySystemTest {
     assertTrue(system.hasPeers());
     assertTrue(system.pipelinesRequests());
     assertTrue(system.logFormat().isPresent());
+  }
+
+  @Test
+  void knows_how_many_nodes_it_needs() throws Exception {
+    GalleryStore nats = GalleryFileParser.read(Path.of("stores", "nats"));
+
+    assertEquals(
+        3,
+        new GallerySystem(nats, nats.versions().getLast(), new StoreCache(folder, "")).minNodes());
   }
 }
