@@ -84,7 +84,7 @@ public final class CiReportOptions {
     write(json, SuiteJson.of(report));
     Map<String, String> environment = System.getenv();
     if (isGitHub(environment)) {
-      GitHubAnnotations.of(report).forEach(console::say);
+      GitHubAnnotations.of(report).forEach(console::annotate);
       String summary = environment.getOrDefault("GITHUB_STEP_SUMMARY", "");
       if (!summary.isEmpty()) {
         append(Path.of(summary), MarkdownSummary.of(report));

@@ -8,7 +8,8 @@ import java.util.Map;
 import minos.report.Paint;
 
 /**
- * The output of commands.
+ * The output of commands. Nothing that is written to it acts as a command of a CI runner, except
+ * for annotations.
  *
  * @param live whether lines can be overwritten, as on a terminal
  * @param colour whether escape codes may be used
@@ -16,6 +17,11 @@ import minos.report.Paint;
  */
 public record Console(PrintWriter out, PrintWriter err, boolean live, boolean colour, int columns) {
   private static final int COLUMNS_DEFAULT = 100;
+
+  public Console {
+    out = CiSafeWriter.around(out);
+    err = CiSafeWriter.around(err);
+  }
 
   /**
    * Standard output and standard error. The launcher tells whether they are a terminal, since not
@@ -42,6 +48,11 @@ public record Console(PrintWriter out, PrintWriter err, boolean live, boolean co
   public void complain(String message) {
     err.println("minos: " + message.lines().map(Paint::harmless).collect(joining("\n")));
     err.flush();
+  }
+
+  /** Prints an annotation for GitHub Actions: a line that begins with {@code ::}. */
+  void annotate(String annotation) {
+    CiSafeWriter.around(out).printCommand(annotation);
   }
 
   public Paint paint() {

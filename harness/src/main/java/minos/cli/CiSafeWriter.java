@@ -1,0 +1,104 @@
+package minos.cli;
+
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Keeps text of servers and clients from acting as a command of a CI runner, which looks for them
+ * in all output. The last character of a command's marker is written as its code, like a control
+ * character; inside a string of JSON or EDN, that is the same text.
+ */
+final class CiSafeWriter extends PrintWriter {
+  /** Begins a command of GitHub Actions, at the start of a line or after white space. */
+  private static final String LINE_MARKER = "::";
+
+  /** Begin a command anywhere in a line: of GitHub, Azure, TeamCity and GitLab. */
+  private static final List<String> MARKERS =
+      List.of("##[", "##vso[", "##teamcity[", "section_start:", "section_end:");
+
+  /** More than the length of any marker. */
+  private static final int KEPT = 32;
+
+  private final PrintWriter target;
+
+  /**
+   * The end of the current line in lower case, since a marker may be written in pieces. It has no
+   * indentation and only printable ASCII, since runners skip invisible characters.
+   */
+  private final StringBuilder line = new StringBuilder();
+
+  private CiSafeWriter(PrintWriter target) {
+    super(target, true);
+    this.target = target;
+  }
+
+  static CiSafeWriter around(PrintWriter target) {
+    return target instanceof CiSafeWriter safe ? safe : new CiSafeWriter(target);
+  }
+
+  /** Prints a command for GitHub Actions; only the marker at its start stays as it is. */
+  void printCommand(String command) {
+    synchronized (target) {
+      target.write(command, 0, LINE_MARKER.length());
+      println(command.substring(LINE_MARKER.length()));
+    }
+  }
+
+  @Override
+  public void write(int character) {
+    write(String.valueOf((char) character));
+  }
+
+  @Override
+  public void write(char[] text, int offset, int length) {
+    write(new String(text, offset, length));
+  }
+
+  @Override
+  public void write(String text, int offset, int length) {
+    synchronized (target) {
+      int unwritten = offset;
+      for (int at = offset; at < offset + length; at++) {
+        if (completesMarker(text.charAt(at))) {
+          target.write(text, unwritten, at - unwritten);
+          target.write(String.format(Locale.ROOT, "\\u%04x", (int) text.charAt(at)));
+          unwritten = at + 1;
+        }
+      }
+      target.write(text, unwritten, offset + length - unwritten);
+    }
+  }
+
+  /** Ends the line; the inherited method would bypass {@link #write(String, int, int)}. */
+  @Override
+  public void println() {
+    write(System.lineSeparator());
+    flush();
+  }
+
+  /** Adds a character to the current line, and returns whether a marker ends with it. */
+  private boolean completesMarker(char next) {
+    if (next == '\n' || next == '\r') {
+      line.setLength(0);
+      return false;
+    }
+    if (next < ' ' || next > '~' || (next == ' ' && line.isEmpty())) {
+      return false;
+    }
+    if (line.length() == 2 * KEPT) {
+      line.delete(0, KEPT);
+    }
+    line.append(Character.toLowerCase(next));
+    return (next == ':' || next == '[') && endsWithMarker();
+  }
+
+  private boolean endsWithMarker() {
+    for (String marker : MARKERS) {
+      if (line.indexOf(marker, line.length() - marker.length()) >= 0) {
+        return true;
+      }
+    }
+    return LINE_MARKER.contentEquals(line);
+  }
+}
