@@ -6,19 +6,48 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import minos.fault.Fault;
 import minos.fault.FaultScript;
+import minos.text.ClosestMatch;
 
 /**
  * Reads and writes the fault scripts in {@code faults.json} and {@code run.json}; ignores other
- * fields.
+ * keys unless they look misspelt.
  */
 final class FaultScriptJson {
   private static final String FAULT = "fault";
   private static final String BEGIN = "askedNanos";
   private static final String END = "healedNanos";
   private static final String VALUE = "value";
+
+  /** The keys that decide what a script does. */
+  private static final List<String> KEYS = List.of(FAULT, BEGIN, END, VALUE);
+
+  /** The keys with which a run records what happened. */
+  private static final Set<String> RECORDED =
+      Set.of(
+          "appliedNanos",
+          "effective",
+          "errors",
+          "evidence",
+          "healEvidence",
+          "healed",
+          "leavesMajority",
+          "missed",
+          "observed",
+          "ok",
+          "operations",
+          "proven",
+          "unobserved");
+
+  /** Keys that are meant as a time, however far their spelling is from the right one. */
+  private static final Pattern TIME =
+      Pattern.compile("(?i).*nanos|heal(ed)?[-_]?(at|after|time|[mn]?s|micros|millis|seconds)?");
 
   private FaultScriptJson() {}
 
@@ -49,6 +78,7 @@ final class FaultScriptJson {
     for (JsonNode node : array) {
       number++;
       try {
+        node.fieldNames().forEachRemaining(key -> requireNoMisspelling(key, node));
         if (!hitNobody(node)) {
           FaultScript.Entry entry = entry(node);
           if (entry.fault() instanceof Fault.Resolved chosen) {
@@ -61,6 +91,25 @@ final class FaultScriptJson {
       }
     }
     return entries;
+  }
+
+  /**
+   * Refuses an unknown key that seems to stand for one that the fault lacks. Others are accepted,
+   * since scripts may have comments, and newer runs may record more.
+   */
+  private static void requireNoMisspelling(String key, JsonNode fault) {
+    if (KEYS.contains(key) || RECORDED.contains(key)) {
+      return;
+    }
+    List<String> absent = KEYS.stream().filter(known -> !fault.has(known)).toList();
+    Optional<String> meant = ClosestMatch.of(key, absent);
+    if (meant.isEmpty() && TIME.matcher(key).matches()) {
+      meant = Stream.of(BEGIN, END).filter(absent::contains).findFirst();
+    }
+    if (meant.isPresent()) {
+      throw new IllegalArgumentException(
+          "unknown key '%s'; did you mean '%s'?".formatted(key, meant.get()));
+    }
   }
 
   private static boolean hitNobody(JsonNode node) {

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("faults.json")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -96,6 +97,13 @@ class FaultsJsonTest {
             + " it has no value",
         "{'fault':'kill-one','askedNanos':'x','value':['n1']} | fault 1: askedNanos must be a"
             + " whole number, not '\"x\"'",
+        "{'fault':'kill-n1','askedNanos':1,'healNanos':2} | fault 1: unknown key 'healNanos'; did"
+            + " you mean 'healedNanos'?",
+        "{'fault':'kill-n1','askedNanos':1,'endNanos':2} | fault 1: unknown key 'endNanos'; did"
+            + " you mean 'healedNanos'?",
+        "{'fault':'kill-one','askedNanos':1,'values':['n1']} | fault 1: unknown key 'values'; did"
+            + " you mean 'value'?",
+        "{'falt':'kill-n1','askedNanos':1} | fault 1: unknown key 'falt'; did you mean 'fault'?",
         "{'fault':'kill-one','askedNanos':1,'value':['n1']},{} | fault 2: unknown fault ''"
       })
   void is_refused_with_the_number_of_the_fault(String faults, String why) throws IOException {
@@ -105,6 +113,20 @@ class FaultsJsonTest {
         assertThrows(FileAccessException.class, () -> FaultsJson.read(file, NODES));
 
     assertEquals(file + ": " + why, failed.getMessage());
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @ValueSource(
+      strings = {
+        "'comment':'why'",
+        "'appliedNanos':2,'healed':false,'healEvidence':[]",
+        "'effective':true,'observed':[],'missed':[],'unobserved':[]",
+        "'healedNanos':9,'provenNanos':3"
+      })
+  void may_have_keys_that_are_no_misspelling_of_one_that_it_lacks(String keys) throws Exception {
+    String script = "{'faults':[{'fault':'kill-n1','askedNanos':1," + keys + "}]}";
+
+    assertEquals(1, FaultsJson.read(written(script.replace('\'', '"')), NODES).entries().size());
   }
 
   @Test
