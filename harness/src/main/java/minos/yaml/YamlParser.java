@@ -11,15 +11,34 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Parses a YAML document into a tree of nodes with line numbers; does not support tags. */
 public final class YamlParser {
   private static final YAMLFactory FACTORY = new YAMLFactory();
 
+  /**
+   * The parser's limit for the characters of any file. Nested aliases multiply, so it must also
+   * hold for the text that they stand for.
+   */
+  private static final long CHARACTERS_MAX = 3L << 20;
+
+  /** What a key or a value needs besides its text, such as a comma and a blank. */
+  private static final int SEPARATOR_CHARACTERS = 2;
+
+  /** A place in the parser's message; the last one is that of the mistake itself. */
+  private static final Pattern PLACE = Pattern.compile("(?m)^ in .*?, line (\\d+), column");
+
   private final String file;
   private final JsonParser parser;
   private final boolean hasAliases;
-  private final Map<String, YamlNode> anchors = new HashMap<>();
+  private final Map<String, AnchoredNode> anchors = new HashMap<>();
+
+  /** The size of what was read so far, with each alias replaced by its value. */
+  private long characters;
+
+  private record AnchoredNode(YamlNode node, long characters) {}
 
   private YamlParser(String file, JsonParser parser, boolean hasAliases) {
     this.file = file;
@@ -55,19 +74,35 @@ public final class YamlParser {
       }
       return root;
     } catch (JsonProcessingException e) {
-      int line = e.getLocation() == null ? 1 : Math.max(1, e.getLocation().getLineNr());
-      throw new MalformedYamlException(
-          file, line, "invalid YAML: " + firstLine(e.getOriginalMessage()));
+      throw invalid(file, text, e);
     } catch (IOException e) {
       throw new IllegalStateException("internal error: cannot read YAML from memory", e);
     }
   }
 
+  private static MalformedYamlException invalid(
+      String file, String text, JsonProcessingException e) {
+    Matcher places = PLACE.matcher(e.getOriginalMessage());
+    int place = 0;
+    while (places.find()) {
+      place = Integer.parseInt(places.group(1));
+    }
+    if (place > 0 && text.lines().skip(place - 1L).limit(1).anyMatch(it -> it.matches(" *\t.*"))) {
+      return new MalformedYamlException(
+          file, place, "invalid YAML: this line is indented with a tab; use spaces");
+    }
+    int line = e.getLocation() == null ? 1 : Math.max(1, e.getLocation().getLineNr());
+    return new MalformedYamlException(
+        file, line, "invalid YAML: " + firstLine(e.getOriginalMessage()));
+  }
+
   private YamlNode node() throws IOException, MalformedYamlException {
     Object anchor = parser.getObjectId();
+    long before = characters;
+    characters += SEPARATOR_CHARACTERS;
     YamlNode node = content();
     if (anchor != null) {
-      anchors.put(anchor.toString(), node);
+      anchors.put(anchor.toString(), new AnchoredNode(node, characters - before));
     }
     return node;
   }
@@ -87,13 +122,24 @@ public final class YamlParser {
 
   private YamlNode scalar(int line) throws IOException, MalformedYamlException {
     if (parser instanceof YAMLParser yaml && yaml.isCurrentAlias()) {
-      YamlNode same = hasAliases ? anchors.get(parser.getText()) : null;
-      if (same != null) {
-        return same;
-      }
-      throw malformed("aliases (*" + parser.getText() + ") are not supported; repeat the value");
+      return aliased(parser.getText());
     }
+    characters += parser.getText().length();
     return new YamlNode.Scalar(line, parser.getText().strip());
+  }
+
+  private YamlNode aliased(String name) throws MalformedYamlException {
+    AnchoredNode same = hasAliases ? anchors.get(name) : null;
+    if (same == null) {
+      throw malformed("aliases (*" + name + ") are not supported; repeat the value");
+    }
+    characters += same.characters();
+    if (characters > CHARACTERS_MAX) {
+      throw malformed(
+          "aliases (*%s) expand the file to more than %d MiB; use fewer aliases inside anchors"
+              .formatted(name, CHARACTERS_MAX >> 20));
+    }
+    return same.node();
   }
 
   private Map<String, YamlNode.Entry> mapping() throws IOException, MalformedYamlException {
@@ -101,6 +147,7 @@ public final class YamlParser {
     while (parser.nextToken() != JsonToken.END_OBJECT) {
       String key = parser.currentName();
       int line = line();
+      characters += key.length() + SEPARATOR_CHARACTERS;
       parser.nextToken();
       YamlNode.Entry earlier = keys.put(key, new YamlNode.Entry(line, node()));
       if (earlier != null) {

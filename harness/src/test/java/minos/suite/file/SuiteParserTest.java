@@ -164,6 +164,16 @@ class SuiteParserTest {
         "x/nightly.yaml:3: invalid YAML", String.valueOf(refusal.getMessage()).substring(0, 30));
   }
 
+  @Test
+  void with_a_tab_is_refused_with_the_line_of_the_tab() {
+    MalformedYamlException refusal =
+        assertThrows(MalformedYamlException.class, () -> read("suite: a\nmatrix:\n\n\tseed: 1\n"));
+
+    assertEquals(
+        "x/nightly.yaml:4: invalid YAML: this line is indented with a tab; use spaces",
+        refusal.getMessage());
+  }
+
   private static Suite read(String text) throws MalformedYamlException {
     return new SuiteParser(
             USUAL, (word, known) -> "unknown " + word + " of " + known, SuiteParserTest::neighbour)

@@ -138,6 +138,24 @@ class ComposeFileTest {
         refusal::toString);
   }
 
+  @Test
+  void whose_aliases_multiply_is_refused_before_they_are_expanded() {
+    StringBuilder text = new StringBuilder("x-a0: &a0 [x, x, x, x, x, x, x, x, x]\n");
+    for (int level = 1; level <= 17; level++) {
+      text.append("x-a%1$d: &a%1$d [*a%2$d, *a%2$d]\n".formatted(level, level - 1));
+    }
+    text.append("services: {db: {image: store}}\n");
+
+    MalformedYamlException refusal =
+        assertThrows(MalformedYamlException.class, () -> read(text.toString()));
+
+    assertEquals(
+        folder.resolve("docker-compose.yml")
+            + ":17: aliases (*a15) expand the file to more than 3 MiB; use fewer aliases inside"
+            + " anchors",
+        refusal.getMessage());
+  }
+
   private ComposeFile read(String text) throws IOException, MalformedYamlException {
     return ComposeFile.read(Files.writeString(folder.resolve("docker-compose.yml"), text));
   }
