@@ -2,11 +2,12 @@ package minos.report;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -65,7 +66,7 @@ public final class TraceWriter {
       try (Stream<String> lines = Files.lines(log)) {
         RunTrace messages =
             MessageLogReader.of(
-                nodes, run.history(), NodeEventReader.began(run.info()), lines::iterator, window);
+                nodes, run.history(), NodeEventReader.began(run.info()), lines.iterator(), window);
         events.addAll(messages.events());
         nodes = messages.nodes();
       } catch (IOException e) {
@@ -106,9 +107,10 @@ public final class TraceWriter {
       throws FileAccessException {
     RunFolder folder = run.folder();
     Path lines = folder.path().resolve(LINES);
-    try {
-      Files.write(
-          lines, (Iterable<String>) TraceJsonLines.of(trace)::iterator, StandardCharsets.UTF_8);
+    try (Writer out = Files.newBufferedWriter(lines)) {
+      for (Iterator<String> each = TraceJsonLines.of(trace).iterator(); each.hasNext(); ) {
+        out.append(each.next()).append('\n');
+      }
     } catch (IOException e) {
       throw FileAccessException.writing(lines, e);
     }

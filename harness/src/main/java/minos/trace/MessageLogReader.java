@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -65,14 +66,14 @@ public final class MessageLogReader {
       List<String> nodes,
       History history,
       Optional<Instant> start,
-      Iterable<String> lines,
+      Iterator<String> lines,
       TraceWindow window) {
     MessageLogReader log = new MessageLogReader(nodes, history, window);
     long number = 0;
-    for (String line : lines) {
+    while (lines.hasNext()) {
       number++;
       try {
-        log.add(MAPPER.readTree(line), start);
+        log.add(MAPPER.readTree(lines.next()), start);
         log.keepSinceBegin();
       } catch (JsonProcessingException e) {
         throw new IllegalArgumentException("line %d is not JSON".formatted(number), e);

@@ -38,14 +38,15 @@ class MessageLogReaderTest {
             HISTORY,
             Optional.empty(),
             List.of(
-                line(0, 5_000, "sent", "n2", "n1", "too-early"),
-                line(1, 7_100, "sent", "c1", "n1", "echo"),
-                line(1, 7_101, "arrived", "c1", "n1", ""),
-                line(2, 7_110, "sent", "n1", "n2", "gossip"),
-                line(2, 7_120, "arrived", "n1", "n2", ""),
-                line(3, 7_130, "sent", "n2", "n1", "gossip"),
-                line(3, 7_140, "lost", "n2", "n1", ""),
-                line(4, 7_150, "sent", "n1", "c1", "echo_ok")),
+                    line(0, 5_000, "sent", "n2", "n1", "too-early"),
+                    line(1, 7_100, "sent", "c1", "n1", "echo"),
+                    line(1, 7_101, "arrived", "c1", "n1", ""),
+                    line(2, 7_110, "sent", "n1", "n2", "gossip"),
+                    line(2, 7_120, "arrived", "n1", "n2", ""),
+                    line(3, 7_130, "sent", "n2", "n1", "gossip"),
+                    line(3, 7_140, "lost", "n2", "n1", ""),
+                    line(4, 7_150, "sent", "n1", "c1", "echo_ok"))
+                .iterator(),
             TraceWindow.WHOLE);
 
     assertEquals(
@@ -70,9 +71,10 @@ class MessageLogReaderTest {
             HISTORY,
             Optional.empty(),
             List.of(
-                line(0, 7_100, "sent", "c1", "n1", "echo"),
-                line(1, 7_110, "sent", "n1", "lin-kv", "read"),
-                line(2, 7_120, "sent", "lin-kv", "n1", "read_ok")),
+                    line(0, 7_100, "sent", "c1", "n1", "echo"),
+                    line(1, 7_110, "sent", "n1", "lin-kv", "read"),
+                    line(2, 7_120, "sent", "lin-kv", "n1", "read_ok"))
+                .iterator(),
             TraceWindow.WHOLE);
 
     assertEquals(List.of("n1", "n2", "lin-kv"), timeline.nodes());
@@ -87,8 +89,9 @@ class MessageLogReaderTest {
             HISTORY,
             Optional.of(Instant.parse("2026-11-21T07:00:01Z")),
             List.of(
-                "{\"time\":500,\"wall\":\"2026-11-21T07:00:00.5Z\"}",
-                line(1, 600_000_500, "sent", "n1", "n2", "gossip")),
+                    "{\"time\":500,\"wall\":\"2026-11-21T07:00:00.5Z\"}",
+                    line(1, 600_000_500, "sent", "n1", "n2", "gossip"))
+                .iterator(),
             TraceWindow.WHOLE);
 
     assertEquals(
@@ -103,7 +106,9 @@ class MessageLogReaderTest {
     IllegalArgumentException refused =
         assertThrows(
             IllegalArgumentException.class,
-            () -> MessageLogReader.of(NODES, HISTORY, Optional.empty(), lines, TraceWindow.WHOLE));
+            () ->
+                MessageLogReader.of(
+                    NODES, HISTORY, Optional.empty(), lines.iterator(), TraceWindow.WHOLE));
 
     assertEquals("line 2 is not JSON", refused.getMessage());
   }
@@ -116,7 +121,7 @@ class MessageLogReaderTest {
       lines.add(line(id, 8_500L + 1000L * id, "arrived", "n1", "n2", ""));
     }
     RunTrace timeline =
-        MessageLogReader.of(NODES, HISTORY, Optional.empty(), lines, TraceWindow.WHOLE);
+        MessageLogReader.of(NODES, HISTORY, Optional.empty(), lines.iterator(), TraceWindow.WHOLE);
 
     String page =
         TracePage.of(

@@ -54,7 +54,7 @@ class BrokenStoresTest {
           "refuses-but-writes");
 
   /** The kinds of clients, with their part of the description. */
-  private enum Clients {
+  enum Clients {
     HTTP(
         """
         read: {http: "GET http://{address}:{client}/{key}"}
@@ -103,7 +103,8 @@ class BrokenStoresTest {
     return DEFECTS.stream()
         .flatMap(defect ->
             kinds.stream()
-                .filter(kind -> ALL || kind.ordinal() == DEFECTS.indexOf(defect) % kinds.size())
+                .filter(
+                    kind -> ALL || kinds.indexOf(kind) == DEFECTS.indexOf(defect) % kinds.size())
                 .filter(kind -> kind.canShow(defect))
                 .map(kind -> Arguments.of(defect, kind)));
   }

@@ -52,11 +52,10 @@ final class ShellQuoting {
       char each = script.charAt(at);
       if (each == quote && quote != NONE) {
         quote = NONE;
-      } else if (quote == '\'') {
-        continue;
-      } else if (each == '\\') {
+      } else if (each == '\\' && quote != '\'') {
         at++;
-      } else if (each == '(' && (quote == NONE || script.startsWith("$", at - 1))) {
+      } else if (each == '('
+          && (quote == NONE || (quote == '"' && script.startsWith("$", at - 1)))) {
         outer.push(quote);
         quote = NONE;
       } else if (quote == NONE && each == ')' && !outer.isEmpty()) {
