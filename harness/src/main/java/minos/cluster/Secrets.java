@@ -23,11 +23,18 @@ public final class Secrets {
    */
   private static final int DISTINCT_LENGTH = 8;
 
+  /**
+   * Messages quote only the beginning of a long answer; this much of a secret is recognized at its
+   * end.
+   */
+  private static final int CUT_OFF_LENGTH = 5;
+
+  private final List<String> forms;
   private final Optional<Pattern> inTexts;
   private final Optional<Pattern> inBytes;
 
   public Secrets(Collection<String> values) {
-    List<String> forms =
+    this.forms =
         values.stream()
             .filter(value -> !value.isBlank())
             .flatMap(Secrets::forms)
@@ -71,7 +78,30 @@ public final class Secrets {
 
   /** Replaces each secret in a text with {@code ***}. */
   public String mask(String text) {
-    return inTexts.map(secret -> secret.matcher(text).replaceAll("***")).orElse(text);
+    String masked = inTexts.map(secret -> secret.matcher(text).replaceAll("***")).orElse(text);
+    for (String form : forms) {
+      masked = form.length() < DISTINCT_LENGTH ? masked : withoutCutOff(masked, form);
+    }
+    return masked;
+  }
+
+  /**
+   * Masks the beginning of a secret where a quotation ends: at the end of the text, or of a clause.
+   */
+  private static String withoutCutOff(String text, String secret) {
+    String begin = secret.substring(0, CUT_OFF_LENGTH);
+    for (int from = text.indexOf(begin); from >= 0; from = text.indexOf(begin, from + 1)) {
+      int to = from;
+      while (to < text.length()
+          && to - from < secret.length()
+          && text.charAt(to) == secret.charAt(to - from)) {
+        to++;
+      }
+      if (to == text.length() || ".;".indexOf(text.charAt(to)) >= 0) {
+        return text.substring(0, from) + "***" + withoutCutOff(text.substring(to), secret);
+      }
+    }
+    return text;
   }
 
   /**

@@ -1,5 +1,7 @@
 package minos.systems.exec;
 
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -36,7 +38,8 @@ final class SecretFinder {
                   + VALUE, // password=x, Authorization: Bearer x
               "(?i)(?<!\\S)--?[\\w.-]*?(?:" + NAME + "|pass)[ \\t]+(?!-)" + VALUE, // --password x
               "://[^/\\s:@]*:([^/\\s@]+)@", // redis://user:x@host
-              "(?<!\\S)(?:-u|--user)[ =][\"']?[^\\s:]+:([^\\s\"']+)", // curl -u user:x
+              "(?<!\\S)(?:-u ?|--user[ =])[\"']?([^\\s:]+:([^\\s\"']+))", // curl -u user:x, which
+                                                                          // is sent as one
               "(?:redis|valkey)-cli\\b[^\\n|;&]*? -a " + VALUE,
               "(?:mysql|mariadb)\\b[^\\n|;&]*? -p" + VALUE)
           .map(Pattern::compile)
@@ -95,6 +98,10 @@ final class SecretFinder {
   private void add(String literal) {
     if (!NO_SECRET.matcher(literal).matches()) {
       found.add(literal);
+      found.add(literal.replaceFirst("^[A-Za-z_-]+=(?=[^=]{8})", "")); // the value of a cookie
+      if (literal.matches("([^%]|%\\p{XDigit}{2})*")) {
+        found.add(URLDecoder.decode(literal, StandardCharsets.UTF_8));
+      }
     }
   }
 }

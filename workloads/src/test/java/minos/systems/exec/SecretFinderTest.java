@@ -14,6 +14,7 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The secrets of a store description")
@@ -41,7 +42,6 @@ class SecretFinderTest {
         "ready: {http: 'POST http://x', body: '{\"password\": \"s3cr3t\"}'}",
         "ready: {command: 'redis-cli -h {address} -a s3cr3t ping'}",
         "ready: {command: 'mariadb -u root -ps3cr3t'}",
-        "faults: {backup: 'curl -u admin:s3cr3t x'}",
         "faults: {backup: 'PGPASSWORD=s3cr3t pg_dump'}",
         "# password: s3cr3t"
       })
@@ -71,6 +71,20 @@ class SecretFinderTest {
         List.of("a" + path, "${env.PATH}"),
         store.server().environment().values().stream().map(text -> text.fill(Map.of())).toList());
     assertEquals("got ***", store.secrets().mask("got " + path));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "faults: {backup: 'curl -uadmin:s3cr3t x'} | Basic YWRtaW46czNjcjN0 of s3cr3t | Basic *** of ***",
+        "ready: {http: 'GET http://x', headers: ['Cookie: id=0123456789; a=b']} | unknown 0123456789 | unknown ***",
+        "environment: {URL: 'redis://:p%40ssword@x'} | wrong p@ssword | wrong ***",
+        "environment: {TOKEN: abcdefghijklmnop} | answered 401: abcdefg. | answered 401: ***."
+      })
+  void are_masked_as_servers_and_messages_repeat_them(String line, String text, String masked)
+      throws MalformedYamlException {
+    assertEquals(masked, described(line).secrets().mask(text));
   }
 
   @Test
