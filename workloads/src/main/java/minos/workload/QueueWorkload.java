@@ -1,5 +1,6 @@
 package minos.workload;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.generate.Seed;
 import minos.model.FifoQueue;
+import minos.run.RunChecker;
 import minos.run.Workload;
 import minos.run.WorkloadSettings;
 
@@ -35,6 +37,12 @@ public final class QueueWorkload implements Workload {
    * likely to have.
    */
   private static final int DRAIN = 60;
+
+  /**
+   * A queue that promises less than linearizability may show an element late, so it is drained
+   * again after this time.
+   */
+  private static final Duration REDELIVERY = Duration.ofSeconds(5);
 
   @Override
   public String name() {
@@ -67,7 +75,10 @@ public final class QueueWorkload implements Workload {
             .mapToObj(QueueWorkload::dequeue)
             .flatMap(dequeue -> Collections.nCopies(DRAIN, dequeue).stream())
             .toList();
-    return Generators.each(drain);
+    Generator once = Generators.each(drain);
+    return options.settings().text(RunChecker.SETTING).isEmpty()
+        ? once
+        : Generators.sequence(once, Generators.delay(REDELIVERY.toNanos(), once));
   }
 
   @Override

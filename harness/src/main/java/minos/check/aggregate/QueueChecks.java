@@ -182,7 +182,7 @@ final class QueueChecks {
         });
     if (crashedDrain) {
       tally.unsure("A drain has an unknown outcome, so it is unknown which elements it took.");
-    } else if (needsProof && lost.size() > inDoubt) {
+    } else if (needsProof && !lost.isEmpty()) {
       int end = empty;
       List<Object> gone =
           lost.stream()
@@ -190,13 +190,17 @@ final class QueueChecks {
               .toList();
       if (gone.size() > inDoubt) {
         lost(gone, Objects.requireNonNull(lastIn.get(gone.getFirst())), empty, inDoubt);
+      } else if (!gone.isEmpty()) {
+        tally.unsure(
+            "Never dequeued: %s. Dequeues of unknown outcome (%,d) may have taken them; let the client say 'fail' where it knows."
+                .formatted(ObjectHistory.some(gone), inDoubt));
       } else {
         tally.unsure(
             "Not checked: the queue was not drained, and may still have "
                 + ObjectHistory.some(lost)
                 + ".");
       }
-    } else if (!needsProof && !lost.isEmpty()) {
+    } else if (!lost.isEmpty()) {
       lost(lost, Objects.requireNonNull(lastIn.get(lost.getFirst())), empty, inDoubt);
     } else if (lastIn.isEmpty() && !tookAny) {
       tally.unsure("Not checked: no enqueue was acknowledged, and no dequeue completed.");
