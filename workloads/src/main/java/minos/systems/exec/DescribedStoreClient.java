@@ -21,6 +21,12 @@ import minos.time.Time;
 final class DescribedStoreClient implements Client {
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
+  /**
+   * Longer, since a node that is cut off may wait for its leader before it answers with an old
+   * value.
+   */
+  private static final Duration READ_PATIENCE = Duration.ofSeconds(4);
+
   /** With more attempts, an operation could take longer than the run waits for it. */
   private static final int ATTEMPTS_MAX = 2;
 
@@ -59,7 +65,7 @@ final class DescribedStoreClient implements Client {
     RequestDescription call = Objects.requireNonNull(store.calls().get(StoreOperation.of(op)));
     Map<String, String> places = values(site, call.request(), op);
     time.offload(
-        () -> asker.askWhole(call, places, PATIENCE),
+        () -> asker.askWhole(call, places, call.changes() ? PATIENCE : READ_PATIENCE),
         said -> {
           Completion completion = call.completion(op, value(said), site.node());
 

@@ -48,6 +48,11 @@ record RequestDescription(
     return ok.isEmpty() ? isSuccess(answer.status()) : anyFits(ok, answer);
   }
 
+  /** Whether the answer says that the operation succeeded, or that the key is absent. */
+  boolean isUnderstood(RequestResult.Answer answer) {
+    return isOk(answer) || anyFits(absent, answer);
+  }
+
   private boolean isSuccess(int status) {
     return switch (request) {
       case RequestTemplate.Http http -> status >= HTTP_OK && status < HTTP_OK_END;

@@ -78,7 +78,9 @@ final class RequestSender implements AutoCloseable {
   /**
    * Sends the request of an operation, and makes sure that the answer is whole. One that states no
    * length ends when its connection does, so a kill turns {@code 123} into {@code 12}, or into
-   * nothing, which would mean that the key is absent.
+   * nothing, which would mean that the key is absent. The proof is that the server is still up
+   * afterwards; the second answer to a read is not compared, since the first may be the very
+   * violation.
    */
   RequestResult askWhole(RequestDescription call, Map<String, String> places, Duration patience) {
     RequestResult result = ask(call.request(), places, patience);
@@ -97,15 +99,10 @@ final class RequestSender implements AutoCloseable {
         call.changes()
             ? staysUp(answer.unframedFrom().orElseThrow())
             : ask(call.request(), places, patience) instanceof RequestResult.Answer again
-                && !isCutOff(answer, again);
+                && (!isSilentRead || call.isUnderstood(again));
     return isWhole
         ? answer
         : new RequestResult.NoAnswer("the response states no length, and may have been cut off");
-  }
-
-  private static boolean isCutOff(RequestResult.Answer first, RequestResult.Answer again) {
-    return (first.unframedFrom().isEmpty() && again.status() != first.status())
-        || (again.text().length() > first.text().length() && again.text().startsWith(first.text()));
   }
 
   private static boolean staysUp(URI server) {

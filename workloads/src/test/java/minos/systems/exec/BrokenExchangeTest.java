@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -68,6 +69,15 @@ class BrokenExchangeTest {
       this.keys = keys;
     }
 
+    /**
+     * A server that ends an answer of unstated length early, and lives on, has given that answer.
+     */
+    Set<BreakingProxy.Break> breaks() {
+      return this == HTTP_WITHOUT_LENGTH || this == COMMAND
+          ? EnumSet.of(BreakingProxy.Break.KILL, BreakingProxy.Break.DELAY)
+          : EnumSet.allOf(BreakingProxy.Break.class);
+    }
+
     private static String requests(String path) {
       return """
       read: {http: "GET http://{address}:{client}/%1$s/{key}"}
@@ -93,7 +103,7 @@ class BrokenExchangeTest {
     try (ScriptedRegisterServer scripted = new ScriptedRegisterServer()) {
       int port = kind == Kind.JDBC ? h2.getPort() : scripted.port();
       try (Connected direct = new Connected(store, port)) {
-        Set<String> outcomes = tryEveryByte(new Trials(store, port, direct));
+        Set<String> outcomes = tryEveryByte(kind, new Trials(store, port, direct));
 
         assertTrue(
             outcomes.containsAll(Set.of("read OK", "read FAIL", "write OK", "write INFO")),
@@ -104,11 +114,11 @@ class BrokenExchangeTest {
     }
   }
 
-  private Set<String> tryEveryByte(Trials trials) throws Exception {
+  private Set<String> tryEveryByte(Kind kind, Trials trials) throws Exception {
     Map<String, Long> lengths =
         Map.of("read", trials.length("read"), "write", trials.length("write"));
     Set<String> outcomes = new TreeSet<>();
-    for (BreakingProxy.Break how : BreakingProxy.Break.values()) {
+    for (BreakingProxy.Break how : kind.breaks()) {
       List<Callable<String>> all = new ArrayList<>();
       lengths.forEach((f, length) ->
           LongStream.rangeClosed(0, length)
