@@ -30,6 +30,7 @@ final class FaultObserver {
 
   private final Cluster cluster;
   private final List<String> nodes;
+  private final OverwriteGuard guard;
   private final Map<String, Attempts> attempts = new HashMap<>();
   private final Set<Object> changed = new HashSet<>();
   private long firstChangeEnded = Long.MAX_VALUE;
@@ -52,6 +53,7 @@ final class FaultObserver {
 
   FaultObserver(Cluster cluster) {
     this.cluster = cluster;
+    this.guard = new OverwriteGuard(2 * cluster.takeover().toNanos());
     this.nodes = cluster.nodes().stream().map(Node::name).toList();
   }
 
@@ -69,6 +71,7 @@ final class FaultObserver {
     if (outcome != Op.Type.OK) {
       return;
     }
+    guard.succeeded(invocation);
     Access access = Access.of(invocation.f(), invocation.value());
     if (access.reads() && Access.objects(invocation, true).stream().anyMatch(changed::contains)) {
       lastReadBegan = Math.max(lastReadBegan, invocation.time());
@@ -82,6 +85,10 @@ final class FaultObserver {
         disproven.putIfAbsent(fault, node);
       }
     }
+  }
+
+  OverwriteGuard guard() {
+    return guard;
   }
 
   private static int slot(long nanos) {

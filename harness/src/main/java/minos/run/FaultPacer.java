@@ -1,6 +1,7 @@
 package minos.run;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import minos.cluster.Cluster;
 import minos.fault.Fault;
@@ -8,7 +9,6 @@ import minos.fault.FaultAction;
 import minos.fault.FaultRecord;
 import minos.fault.FaultSchedule;
 import minos.fault.FaultSchedule.Next;
-import minos.fault.NamedFaults;
 import minos.fault.Nemesis;
 
 /**
@@ -22,6 +22,9 @@ final class FaultPacer {
   /** How long a fault lasts longer until each side was asked: clients may hang in a timeout. */
   private static final long HEAL_WAIT_NANOS = 5_000_000_000L;
 
+  /** A fault that takes effect within this time before the load ends would hardly be noticed. */
+  private static final long LATE_NANOS = 1_000_000_000;
+
   private static final int REPEATS_MAX = 2;
 
   private final RunPlan plan;
@@ -33,7 +36,7 @@ final class FaultPacer {
   private long delayNanos;
   private long waitedNanos;
   private int repeats;
-  private final boolean mayMiss;
+
   private Optional<Round> round = Optional.empty();
 
   /**
@@ -56,7 +59,6 @@ final class FaultPacer {
     this.leaders = leaders;
     this.injectWaitNanos = 2 * cluster.takeover().toNanos();
     this.schedule = plan.faults();
-    this.mayMiss = plan.kinds().stream().anyMatch(NamedFaults::isAimedByLeader);
   }
 
   /** What to do now. The same is returned again until it is {@linkplain #take taken}. */
@@ -92,9 +94,25 @@ final class FaultPacer {
     }
   }
 
-  /** Whether a selected fault has not had its turn yet. */
-  boolean hasFaultsToCome() {
-    return schedule.hasFaultsToCome() || (mayMiss && mustRepeat());
+  /**
+   * Whether a selected fault has not had its turn yet.
+   *
+   * @param plannedNanos when the load should end
+   */
+  boolean hasFaultsToCome(long plannedNanos) {
+    return schedule.hasFaultsToCome()
+        || mustRepeat()
+        || (plan.faultScript().isEmpty() && hasLateFault(plannedNanos + delayNanos));
+  }
+
+  /** Whether the only fault of a kind took so long to inject that the load would end with it. */
+  private boolean hasLateFault(long endNanos) {
+    List<FaultRecord> all = nemesis.records();
+    return plan.kinds().stream()
+        .map(kind -> all.stream().filter(fault -> kind.covers(fault.fault())).toList())
+        .filter(ofKind -> ofKind.size() == 1 && !ofKind.getFirst().healed())
+        .map(ofKind -> Objects.requireNonNullElse(ofKind.getFirst().appliedNanos(), Long.MAX_VALUE))
+        .anyMatch(applied -> applied > endNanos - Math.min(LATE_NANOS, endNanos / 10));
   }
 
   /** By how much the schedule has been held back. */

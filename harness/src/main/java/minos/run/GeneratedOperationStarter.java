@@ -3,6 +3,7 @@ package minos.run;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import minos.cluster.Client.Completion;
 import minos.generate.Generator;
 import minos.generate.Generator.Context;
@@ -26,6 +27,7 @@ final class GeneratedOperationStarter implements OperationStarter {
   private final HistoryRecorder recorder;
   private final BiConsumer<Invocation, Completion> ended;
   private final ArrayDeque<Generator> todo = new ArrayDeque<>();
+  private UnaryOperator<Invocation> replacement = UnaryOperator.identity();
   private Time.@Nullable Timer timer;
   private boolean pumping;
 
@@ -43,6 +45,12 @@ final class GeneratedOperationStarter implements OperationStarter {
     this.time = time;
     this.recorder = recorder;
     this.ended = ended;
+  }
+
+  /** Starts what this returns for each generated operation. */
+  GeneratedOperationStarter replacing(UnaryOperator<Invocation> other) {
+    replacement = other;
+    return this;
   }
 
   /** Starts operations whenever a process is free. */
@@ -127,8 +135,9 @@ final class GeneratedOperationStarter implements OperationStarter {
     }
     long now = recorder.nanos();
     switch (todo.remove().next(new Context(now, process))) {
-      case Next.Invoke(Invocation invocation, Generator rest) -> {
+      case Next.Invoke(Invocation generated, Generator rest) -> {
         todo.addFirst(rest);
+        Invocation invocation = replacement.apply(generated);
         processes.begin(invocation, completion -> end(invocation, completion));
       }
       case Next.Wait(long until, Generator rest) -> {

@@ -119,7 +119,8 @@ final class NemesisProcess {
 
   /** How much longer than planned the load must last for the faults to have their turns. */
   long extraNanos(long plannedNanos) {
-    return schedule.delayNanos() + (!stopped && schedule.hasFaultsToCome() ? plannedNanos / 2 : 0);
+    return schedule.delayNanos()
+        + (!stopped && schedule.hasFaultsToCome(plannedNanos) ? plannedNanos / 2 : 0);
   }
 
   boolean isBusy() {
@@ -151,6 +152,9 @@ final class NemesisProcess {
     Invocation asked = action.operation();
     surges.changeBegan();
     observer.nemesisBegan();
+    if (action instanceof FaultAction.Heal) {
+      observer.guard().healingBegan();
+    }
     recorder.nemesis(asked, new Completion(Op.Type.INFO, asked.value(), asked.extra()));
     long limitNanos = callLimitNanos * nemesis.turns(action);
     Call call = new Call(action, limitNanos, then);
@@ -192,6 +196,9 @@ final class NemesisProcess {
       underWay.remove(this);
       if (underWay.isEmpty() && action instanceof FaultAction.Inject) {
         observer.faultBegan(nemesis.records(), recorder.nanos());
+      }
+      if (action instanceof FaultAction.Heal) {
+        observer.guard().healingEnded(recorder.nanos());
       }
       onChange.run();
       surges.changeCompleted();

@@ -100,7 +100,7 @@ public final class RunTrustCheck {
             .tooFew(result.recovery().reads(), " under load")
             .map(List::of)
             .orElseGet(() -> Stream.concat(neverSucceeded(result), stalls(result)).toList());
-    if (!result.stopped()) {
+    if (!result.stopped() || result.recovery().extinct()) {
       return reasons;
     }
     String stopped =

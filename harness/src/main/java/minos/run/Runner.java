@@ -89,9 +89,7 @@ public final class Runner {
         plan.script()
             .<OperationStarter>map(
                 script -> new ScriptedOperationStarter(script.load(), processes, time, recorder))
-            .orElseGet(() ->
-                new GeneratedOperationStarter(
-                    plan.load(), processes, time, recorder, (asked, said) -> {}));
+            .orElseGet(this::generatedLoad);
     this.clocks = new ClockOffsetRecorder(cluster, time, nemesis, recorder);
     this.leaders = new LeaderRecorder(cluster, time, recorder);
     LoadSurges surges = new LoadSurges(load, plan.surge(), time);
@@ -99,6 +97,14 @@ public final class Runner {
     Runnable visitAll = () -> router.ifPresent(ClientRouter::visitAll);
     this.faults =
         new NemesisProcess(nemesis, pacer, visitAll, time, recorder, surges, plan.limits());
+  }
+
+  private OperationStarter generatedLoad() {
+    GeneratedOperationStarter generated =
+        new GeneratedOperationStarter(plan.load(), processes, time, recorder, (asked, said) -> {});
+    return plan.routesClients()
+        ? generated.replacing(next -> recorder.observer().guard().instead(next, recorder.nanos()))
+        : generated;
   }
 
   /**
@@ -185,8 +191,9 @@ public final class Runner {
     boolean scripted = plan.script().isPresent() || plan.faultScript().isPresent();
     boolean faultsToCome = scripted && !faults.isOver();
     long planned = plan.time().toNanos();
-    long end = planned + Math.min(faults.extraNanos(planned), EXTRA_NANOS_MAX);
-    return recorder.nanos() >= end || (load.isEmpty() && processes.open() == 0 && !faultsToCome);
+    long beyond = recorder.nanos() - planned;
+    return (beyond >= 0 && beyond >= Math.min(faults.extraNanos(planned), EXTRA_NANOS_MAX))
+        || (load.isEmpty() && processes.open() == 0 && !faultsToCome);
   }
 
   private void beginFinalReads() {

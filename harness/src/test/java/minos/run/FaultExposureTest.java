@@ -12,6 +12,7 @@ import minos.cluster.Client;
 import minos.fault.FaultRecord;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
+import minos.history.Op;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -100,6 +101,26 @@ class FaultExposureTest {
     assertTrue(
         result.faults().getFirst().inForceNanos() > 7 * SECOND,
         "it lasted longer, to give clients a chance");
+  }
+
+  @Test
+  void is_not_hidden_by_writes_before_the_first_read() {
+    runs.faults = "kill-all";
+    runs.sink =
+        op -> {
+          runs.history.add(op);
+          if (op.f().equals("start")) {
+            runs.system.map.clear();
+            runs.system.vice = MapSystem.Vice.REFUSES_READS;
+            runs.time.after(2 * SECOND, () -> runs.system.vice = MapSystem.Vice.NONE);
+          }
+        };
+
+    long healed = Objects.requireNonNull(runs.run().faults().getFirst().healedNanos());
+
+    assertTrue(
+        runs.clientOps(Op.Type.OK).stream()
+            .anyMatch(op -> op.time() > healed && op.value() == null));
   }
 
   @Test

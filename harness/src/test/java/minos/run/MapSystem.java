@@ -43,6 +43,7 @@ final class MapSystem implements Cluster {
     THROWS,
     KNOWS_NO_WRITES,
     REFUSES_WRITES,
+    REFUSES_READS,
     FAILS
   }
 
@@ -159,7 +160,9 @@ final class MapSystem implements Cluster {
       }
       return new Completion(Op.Type.OK, op.value(), Map.of());
     }
-    return new Completion(Op.Type.OK, map.get(key), Map.of());
+    return vice == Vice.REFUSES_READS
+        ? new Completion(Op.Type.FAIL, null, Map.of())
+        : new Completion(Op.Type.OK, map.get(key), Map.of());
   }
 
   private final class MapClient implements Client {
@@ -219,7 +222,7 @@ final class MapSystem implements Cluster {
 
     private void misbehave(Op op, Consumer<Completion> done) {
       switch (vice) {
-        case NONE, LOSES_WRITES, REFUSES_WRITES -> done.accept(serve(op));
+        case NONE, LOSES_WRITES, REFUSES_WRITES, REFUSES_READS -> done.accept(serve(op));
         case NEVER_ANSWERS, THROWS, KNOWS_NO_WRITES -> {}
         case ANSWERS_TWICE -> {
           done.accept(serve(op));
