@@ -13,9 +13,9 @@ public final class HistoryFieldsOption {
       names = "--fields",
       paramLabel = "NAME=FIELD,...",
       description =
-          "Names of the fields or columns in a JSON or CSV history, if they are not the usual "
-              + "ones: process=client,f=op,value=arg. Also names of operation types, such as "
-              + "ok=done. With"
+          "Names of the fields or columns in a history, if they are not the usual "
+              + "ones: process=client,f=op,value=arg. Also names of types and operations, such as "
+              + "ok=done, enqueue=offer or get=0. With"
               + " call=FIELD,return=FIELD, each record is a whole operation with its times.")
   private @Nullable String fields;
 

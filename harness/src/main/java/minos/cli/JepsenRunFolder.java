@@ -45,8 +45,16 @@ public final class JepsenRunFolder {
   public static String comparison(JepsenResults theirs, Validity validity) {
     String checkers =
         theirs.checkers().isEmpty() ? "" : " (" + String.join(", ", theirs.checkers()) + ")";
-    return VerdictJson.agrees(theirs, validity)
-        ? " · Jepsen's results.edn agrees"
+    if (VerdictJson.agrees(theirs, validity)) {
+      return " · Jepsen's results.edn agrees";
+    }
+    if (theirs.fields().size() == 1) {
+      return " · Jepsen's results.edn has no checker's result";
+    }
+    return theirs.ofWorkload().equalsIgnoreCase(validity.name())
+        ? " · Jepsen's results.edn agrees about the workload, but is "
+            + theirs.validity()
+            + checkers
         : " · Jepsen's results.edn differs: " + theirs.validity() + checkers;
   }
 }

@@ -225,11 +225,12 @@ public final class Columns {
         fAt(f(operation)),
         keyAt(key(operation)),
         from.values.get(value),
-        extra(event));
+        furtherFields(event));
   }
 
+  /** The fields of an event that are no part of its operation, as in {@link Op#extra}. */
   @SuppressWarnings("unchecked") // only maps of fields are given to it
-  private Map<String, Object> extra(int event) {
+  public Map<String, Object> furtherFields(int event) {
     return from.values.get(from.extra(event)) instanceof Map<?, ?> fields
         ? (Map<String, Object>) fields
         : Map.of();

@@ -54,7 +54,7 @@ public final class ColumnsBuilder implements EventNumbering {
   final EventTimeCorrection clock = new EventTimeCorrection();
 
   /** The last rejected event; null if it was the nemesis's. */
-  private @Nullable RejectedEvent refused;
+  @Nullable RejectedEvent refused;
 
   /** New numbers of processes that continued after an operation without a completion. */
   private final Map<Integer, Integer> renamed = new HashMap<>();

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import minos.history.CsvRowReader.Cell;
 import minos.history.EventFieldsParser.FieldMalformed;
 import org.jspecify.annotations.Nullable;
@@ -109,7 +110,7 @@ final class CsvHistoryReader {
     if (row.isEmpty()) {
       return false;
     }
-    if (row.stream().allMatch(Cell::isBlank)) {
+    if (row.stream().allMatch(Cell::isBlank) || isHeaderAgain(row)) {
       return true;
     }
     if (row.size() != names.size()) {
@@ -146,6 +147,13 @@ final class CsvHistoryReader {
       problems.report(rows.line(), 1, String.valueOf(e.getMessage()), omission(row));
     }
     return true;
+  }
+
+  /** Whether a row repeats the names of the columns, as where two files were joined. */
+  private boolean isHeaderAgain(List<Cell> row) {
+    return row.size() == header.size()
+        && IntStream.range(1, row.size())
+            .allMatch(at -> row.get(at).text().equals(header.get(at).text()));
   }
 
   private void add(List<Cell> row) throws MalformedHistoryException {

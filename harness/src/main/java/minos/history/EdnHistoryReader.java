@@ -2,6 +2,7 @@ package minos.history;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,6 +30,7 @@ final class EdnHistoryReader {
   private final TextInput in;
   private final EdnReader edn;
   private final InvalidInputHandler problems;
+  private final FieldNames names;
   private final ColumnsBuilder columns = new ColumnsBuilder();
   private final EdnNameConflicts spellings = new EdnNameConflicts(columns.values);
   private final FastEdnParser plain = new FastEdnParser(columns, spellings);
@@ -37,7 +39,8 @@ final class EdnHistoryReader {
   /** Whether transactions have no name, as in the examples of Elle. */
   private boolean hasNamelessTransactions;
 
-  private EdnHistoryReader(InputStream in, InvalidInputHandler problems) {
+  private EdnHistoryReader(InputStream in, InvalidInputHandler problems, FieldNames names) {
+    this.names = names;
     this.in = new TextInput(in);
     this.edn = new EdnReader(this.in, problems.file());
     this.problems = problems;
@@ -46,9 +49,10 @@ final class EdnHistoryReader {
   /**
    * @param notes receives what was converted, in words
    */
-  static ColumnsBuilder load(InputStream in, InvalidInputHandler problems, List<String> notes)
+  static ColumnsBuilder load(
+      InputStream in, InvalidInputHandler problems, FieldNames names, List<String> notes)
       throws IOException, MalformedHistoryException {
-    EdnHistoryReader history = new EdnHistoryReader(in, problems);
+    EdnHistoryReader history = new EdnHistoryReader(in, problems, names);
     history.readAll();
     long words = history.values.words() + history.plain.words();
     if (words > 0) {
@@ -92,7 +96,7 @@ final class EdnHistoryReader {
   private void readOne() throws IOException, MalformedHistoryException {
     long line = in.line();
     long column = in.column();
-    Outcome outcome = plain.parse(in);
+    Outcome outcome = names.theirs().isEmpty() ? plain.parse(in) : Outcome.NOT_PLAIN;
     switch (outcome) {
       case ADDED -> columns.hasKeys |= plain.hasKey();
       case OUT_OF_PLACE -> problems.reportOutOfOrder(line, column, plain.objection(), columns);
@@ -148,7 +152,7 @@ final class EdnHistoryReader {
         throw new IllegalArgumentException(
             "expected an operation, such as {:process 0, :type :invoke, :f :read, :value nil}");
       }
-      Optional<String> objection = columns.add(op(map));
+      Optional<String> objection = columns.add(op(withUsualNames(map)));
       if (objection.isPresent()) {
         problems.reportOutOfOrder(line, column, objection.get(), columns);
       }
@@ -157,6 +161,20 @@ final class EdnHistoryReader {
     } catch (IllegalArgumentException e) {
       problems.report(line, column, String.valueOf(e.getMessage()), omission(form));
     }
+  }
+
+  private Map<?, ?> withUsualNames(Map<?, ?> map) {
+    if (names.theirs().isEmpty()) {
+      return map;
+    }
+    Map<Object, @Nullable Object> usual = new LinkedHashMap<>(map);
+    for (String part : NAMES) {
+      String theirs = names.theirs().get(part);
+      if (theirs != null && map.containsKey(new Word(theirs))) {
+        usual.put(new Word(part), usual.remove(new Word(theirs)));
+      }
+    }
+    return usual;
   }
 
   private static MissingEventKind omission(@Nullable Object form) {
@@ -258,12 +276,10 @@ final class EdnHistoryReader {
     };
   }
 
-  private static String f(@Nullable Object value) {
-    String name = value instanceof Word word ? word.name() : value instanceof String s ? s : "";
-    if (name.isEmpty()) {
-      throw unexpected("f", value, "the name of an operation, such as :read");
-    }
-    return name;
+  private String f(@Nullable Object value) {
+    return names
+        .operation(value instanceof Word word ? word.name() : value)
+        .orElseThrow(() -> unexpected("f", value, "the name of an operation, such as :read"));
   }
 
   private static IllegalArgumentException unexpected(

@@ -274,6 +274,8 @@ final class EdnReader {
         deeper();
         form();
         depth--;
+      } else if (in.skipsByteOrderMark()) {
+        continue;
       } else if (c == END || !EdnTokenizer.isBlank(c)) {
         return c;
       } else {

@@ -144,7 +144,8 @@ final class EventFieldsParser {
     Object value = event.get("value");
     boolean isMapped = names.theirs().containsKey(FieldNames.RESULT);
     Object result = isMapped ? event.get(FieldNames.RESULT) : extra.get(FieldNames.RESULT);
-    if (result == null || (value != null && !isMapped)) {
+    // A word such as "success" repeats the type of the event.
+    if (result == null || (!isMapped && (value != null || names.type(result).isPresent()))) {
       return value;
     }
     hasResults |= !isMapped;
@@ -281,9 +282,15 @@ final class EventFieldsParser {
       hasNamelessTransactions = true;
       return "txn";
     }
-    if (event.required("f") instanceof String name && !name.isBlank()) {
-      return name.startsWith(":") ? name.substring(1) : name;
-    }
-    throw event.unexpected("f", "the name of an operation, such as \"read\"");
+    Object f = event.required("f");
+    return names
+        .operation(f instanceof String name && name.startsWith(":") ? name.substring(1) : f)
+        .orElseThrow(() ->
+            event.unexpected(
+                "f",
+                "the name of an operation, such as \"read\""
+                    + (f instanceof Number
+                        ? "; say what the numbers mean, for example with --fields get=0,put=1"
+                        : "")));
   }
 }

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * The names of the fields in which a recorder stores the parts of an event, and its words for
  * operation types.
  *
- * @param theirs for each {@link #PARTS part of an event} and each type, the recorder's name; those
- *     that are missing have their usual names, or similar ones
+ * @param theirs for each {@link #PARTS part of an event}, type and operation, the recorder's name;
+ *     those that are missing have their usual names, or similar ones
  */
 public record FieldNames(Map<String, String> theirs) {
   /** The usual names, which work for every file. */
@@ -31,6 +31,29 @@ public record FieldNames(Map<String, String> theirs) {
   static final List<String> TIMES = List.of("call", "return", RESULT);
 
   private static final List<String> TYPES = List.of("invoke", "ok", "fail", "info");
+
+  /** The operations of the built-in models, for which a recorder may have other names. */
+  static final List<String> OPERATIONS =
+      List.of(
+          "read",
+          "write",
+          "cas",
+          "get",
+          "put",
+          "delete",
+          "append",
+          "add",
+          "remove",
+          "contains",
+          "increment",
+          "decrement",
+          "enqueue",
+          "dequeue",
+          "push",
+          "pop",
+          "acquire",
+          "release",
+          "txn");
 
   /** Names that have only one meaning in a history. */
   private static final Map<String, List<String>> SIMILAR =
@@ -78,9 +101,10 @@ public record FieldNames(Map<String, String> theirs) {
       String[] both = one.split("=", 2);
       String part = both[0].strip();
       boolean known = PARTS.contains(part) || TIMES.contains(part) || TYPES.contains(part);
-      if (both.length < 2 || both[1].isBlank() || !known) {
+      if (both.length < 2 || both[1].isBlank() || !(known || OPERATIONS.contains(part))) {
         throw new IllegalArgumentException(
-            "\"%s\": expected NAME=FIELD with a name among %s, or TYPE=WORD with a type among %s"
+            ("\"%s\": expected NAME=FIELD with a name among %s, TYPE=WORD with a type among %s, or"
+                    + " OPERATION=WORD, such as enqueue=offer")
                 .formatted(one, String.join(", ", PARTS) + ", call, return, result", types()));
       }
       if (theirs.put(part, both[1].strip()) != null) {
@@ -132,7 +156,7 @@ public record FieldNames(Map<String, String> theirs) {
     Map<String, String> byName = new HashMap<>();
     Map<String, String> byPart = new HashMap<>();
     theirs.forEach((part, name) -> {
-      if (!TYPES.contains(part)) {
+      if (PARTS.contains(part) || TIMES.contains(part)) {
         byName.put(name, part);
         byPart.put(part, name);
       }
@@ -177,6 +201,20 @@ public record FieldNames(Map<String, String> theirs) {
     return Optional.ofNullable(WORDS.get(plain.startsWith(":") ? plain.substring(1) : plain));
   }
 
+  /** The usual name of an operation; empty if the word is no name, and the user gave it none. */
+  Optional<String> operation(@Nullable Object word) {
+    String text = String.valueOf(word);
+    for (String usual : theirs.isEmpty() ? List.<String>of() : OPERATIONS) {
+      if (text.equals(theirs.get(usual))) {
+        return Optional.of(usual);
+      }
+    }
+    if (!(word instanceof String) || text.isBlank()) {
+      return Optional.empty();
+    }
+    return Optional.of(text);
+  }
+
   /** Whether each record is a whole operation, with the times of its call and its return. */
   boolean hasCallTimes(Collection<String> fields) {
     return theirs.containsKey("call")
@@ -197,7 +235,7 @@ public record FieldNames(Map<String, String> theirs) {
       }
     }
     String plain = name.toLowerCase(Locale.ROOT);
-    return theirs.containsKey(plain) ? "" : plain;
+    return theirs.containsKey(plain) && TIMES.contains(plain) ? "" : plain;
   }
 
   /**

@@ -16,10 +16,35 @@ final class HistoryPostProcessor {
    */
   static Columns of(ColumnsBuilder columns, InvalidInputHandler problems, List<String> notes) {
     Columns recorded = asRecorded(columns, problems);
+    MisplacedValues.find(columns).ifPresent(problems::warn);
     if (!columns.hasKeys && IndependentTuples.takeApart(columns)) {
       notes.add(IndependentTuples.TAKEN_APART);
     }
+    failRefusedSwaps(columns, problems);
     return recorded;
+  }
+
+  /**
+   * Some recorders write {@code ok} for each cas that was answered, and the answer as its value.
+   */
+  private static void failRefusedSwaps(ColumnsBuilder columns, InvalidInputHandler problems) {
+    int cas = columns.fs.find(columns.values.find("cas"));
+    int refused = columns.values.find(false);
+    int count = 0;
+    for (int operation = 0;
+        cas >= 0 && refused != Values.NONE && operation < columns.size;
+        operation++) {
+      if (columns.f[operation] == cas
+          && columns.outcome[operation] == Columns.OK
+          && columns.result[operation] == refused) {
+        columns.outcome[operation] = Columns.FAIL;
+        count++;
+      }
+    }
+    if (count > 0) {
+      problems.warn(
+          "a cas that is ok and returned false counts as failed (%,d of them)".formatted(count));
+    }
   }
 
   /** Completes a history whose values need no conversion. */

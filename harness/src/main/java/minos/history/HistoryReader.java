@@ -19,6 +19,7 @@ import java.util.zip.ZipException;
  */
 public final class HistoryReader {
   private static final int PEEK_BYTES = 1 << 16;
+  private static final int HEAD_BYTES = 100;
 
   private HistoryReader() {}
 
@@ -136,13 +137,19 @@ public final class HistoryReader {
     if (SessionTextReader.isFormat(begin)) {
       return loaded(SessionTextReader.load(in, problems), HistoryFormat.EDN, problems, notes);
     }
+    if (new String(begin, 0, Math.min(begin.length, HEAD_BYTES), StandardCharsets.ISO_8859_1)
+        .stripLeading()
+        .matches("(?is)<(!doctype )?html.*")) {
+      return loaded(
+          JsonDocumentReader.page(in, problems, names), HistoryFormat.JSON_LINES, problems, notes);
+    }
     Optional<CsvHeader> table = CsvHeader.find(begin, names);
-    HistoryFormat format = table.isPresent() ? HistoryFormat.CSV : format(begin, problems.file());
+    HistoryFormat format = table.isPresent() ? HistoryFormat.CSV : format(begin);
     ColumnsBuilder columns =
         switch (format) {
           case JSON_LINES -> loadJson(in, JsonShape.of(begin, names), problems, names);
-          case EDN, KV -> EdnHistoryReader.load(in, problems, notes);
-          case JEPSEN_LOG -> JepsenLogReader.load(in, problems, notes);
+          case EDN, KV -> EdnHistoryReader.load(in, problems, names, notes);
+          case JEPSEN_LOG -> JepsenLogReader.load(in, problems, names, notes);
           case CSV -> CsvHistoryReader.load(in, table.orElseThrow(), problems, names);
         };
     return loaded(columns, format, problems, notes);
@@ -173,50 +180,26 @@ public final class HistoryReader {
     };
   }
 
-  /** Detects the format by the first character that is neither blank nor in a comment. */
-  private static HistoryFormat format(byte[] begin, String name) throws MalformedHistoryException {
-    long line = 1;
-    int lineStart = 0;
+  /**
+   * Detects the format by the first character that is not blank. A log may begin with anything, so
+   * all that is neither JSON nor EDN is read as one.
+   */
+  private static HistoryFormat format(byte[] begin) {
     int at = 0;
     while (at < begin.length && (begin[at] <= ' ' || begin[at] == ',') && begin[at] >= 0) {
-      if (begin[at++] == '\n') {
-        line++;
-        lineStart = at;
-      }
+      at++;
     }
     if (at == begin.length) {
       return begin.length == 0 ? HistoryFormat.JSON_LINES : HistoryFormat.EDN;
     }
     char first = (char) begin[at];
-    if (first == '{') {
-      return isJson(begin, at + 1) ? HistoryFormat.JSON_LINES : HistoryFormat.EDN;
-    }
-    if (first == '[' && isArray(begin, at + 1)) {
+    if ((first == '{' && isJson(begin, at + 1)) || (first == '[' && isArray(begin, at + 1))) {
       return HistoryFormat.JSON_LINES;
     }
-    if ("[(;#".indexOf(first) >= 0) {
-      return HistoryFormat.EDN;
-    }
-    if (first == 'I'
-        || first == ':'
-        || Character.isDigit(first)
-        || JepsenLogReader.isLine(firstLine(begin))) {
-      return HistoryFormat.JEPSEN_LOG;
-    }
-    throw new MalformedHistoryException(
-        name,
-        line,
-        at - lineStart + 1,
-        "unknown format; expected JSON lines, EDN of Jepsen or Knossos, a Jepsen log, or CSV"
-            + " with columns process, type and f");
-  }
-
-  private static String firstLine(byte[] begin) {
-    int end = 0;
-    while (end < begin.length && begin[end] != '\n') {
-      end++;
-    }
-    return new String(begin, 0, end, StandardCharsets.UTF_8);
+    return "{[(;#".indexOf(first) < 0
+            || JepsenLogReader.hasFirstEvent(new String(begin, StandardCharsets.ISO_8859_1))
+        ? HistoryFormat.JEPSEN_LOG
+        : HistoryFormat.EDN;
   }
 
   /** Whether an object begins as in JSON: with a quoted name, not a keyword. */

@@ -30,15 +30,32 @@ public final class IndependentTuples {
     Values values = columns.values;
     DenseNumbering keys = new DenseNumbering();
     for (int operation = 0; operation < columns.size; operation++) {
-      int object = values.first(columns.argument[operation]);
+      int argument = nested(columns, operation, columns.argument[operation]);
+      int result = nested(columns, operation, columns.result[operation]);
+      int object = values.first(argument);
       columns.key[operation] = keys.of(object);
-      columns.argument[operation] = values.second(columns.argument[operation]);
-      if (values.first(columns.result[operation]) == object) {
-        columns.result[operation] = values.second(columns.result[operation]);
+      columns.argument[operation] = values.second(argument);
+      if (values.first(result) == object) {
+        columns.result[operation] = values.second(result);
       }
     }
     columns.keys = keys;
     return true;
+  }
+
+  /**
+   * The value of an operation, with {@code [key, old, new]} of a cas as {@code [key, [old, new]]}.
+   */
+  private static int nested(ColumnsBuilder columns, int operation, int value) {
+    Values values = columns.values;
+    int pair = values.withoutLast(value);
+    return pair != Values.NONE && values.first(pair) != Values.NONE && isCas(columns, operation)
+        ? values.ofPair(values.first(pair), values.ofPair(values.second(pair), values.last(value)))
+        : value;
+  }
+
+  private static boolean isCas(ColumnsBuilder columns, int operation) {
+    return "cas".equals(columns.values.get((int) columns.fs.key(columns.f[operation])));
   }
 
   /** Whether the history has no keys, and every invocation has a value {@code [key, value]}. */
@@ -64,13 +81,13 @@ public final class IndependentTuples {
    */
   private static boolean isTuple(ColumnsBuilder columns, int operation) {
     Values values = columns.values;
-    int argument = columns.argument[operation];
+    int argument = nested(columns, operation, columns.argument[operation]);
     int object = values.first(argument);
     if (object == Values.NONE || !isKey(values.get(object))) {
       return false;
     }
     boolean hasPair = values.first(values.second(argument)) != Values.NONE;
-    return hasPair || !"cas".equals(values.get((int) columns.fs.key(columns.f[operation])));
+    return hasPair || !isCas(columns, operation);
   }
 
   /** Whether a value is a list of steps, such as {@code [["r", 1, nil], ["append", 2, 3]]}. */

@@ -2,9 +2,11 @@ package minos.history;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Handles invalid input: throws an exception, or skips the input with a warning if the user allows
@@ -17,6 +19,7 @@ final class InvalidInputHandler {
   private final boolean lenient;
   private final List<String> warnings = new ArrayList<>();
   private final Map<MissingEventKind, Long> omissions = new EnumMap<>(MissingEventKind.class);
+  private final Set<String> remarks = new HashSet<>();
   private long skipped;
 
   /** Completions before the first invocation, which are fine if there is no invocation at all. */
@@ -78,6 +81,9 @@ final class InvalidInputHandler {
    */
   void reportOutOfOrder(long line, long column, String what, ColumnsBuilder columns)
       throws MalformedHistoryException {
+    if (isRemark(columns)) {
+      return;
+    }
     MalformedHistoryException malformed = new MalformedHistoryException(file, line, column, what);
     Optional<MissingEventKind> kept = columns.keepEarlyCompletion();
     if (kept.isPresent()) {
@@ -105,6 +111,30 @@ final class InvalidInputHandler {
     } else {
       report(malformed, omission);
     }
+  }
+
+  /**
+   * Whether the rejected event is a remark of a client: an {@code info} without a value, under a
+   * name that no operation has. Warns of the first one of each name.
+   */
+  private boolean isRemark(ColumnsBuilder columns) {
+    RejectedEvent event = columns.refused;
+    if (event == null
+        || event.type() != Op.Type.INFO
+        || event.value() != Values.NIL
+        || columns.fs.find(event.name()) >= 0) {
+      return false;
+    }
+    String name = String.valueOf(columns.values.get(event.name()));
+    if (FieldNames.OPERATIONS.contains(name)) {
+      return false;
+    }
+    if (remarks.add(name)) {
+      warn(
+          "the info events of %s have no invocation and no value, so they were left out"
+              .formatted(TextExcerpt.of(name)));
+    }
+    return true;
   }
 
   /**

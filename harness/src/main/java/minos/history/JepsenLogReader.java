@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import minos.history.EdnReader.Word;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Reads {@code history.txt} and {@code jepsen.log} of a Jepsen run: one event per line, such as
  * {@code 3 :invoke :write 4}, with tabs between its parts; a failed operation ends with its error.
  * In a log each event follows a {@link JepsenLogPrefix}, and other lines may stand between them.
+ * Any lines may stand before the first event.
  */
 final class JepsenLogReader implements LineReader.LineConsumer {
   private static final Pattern TYPE = Pattern.compile("^\\S+\\s+:(invoke|ok|fail|info)(\\s|$)");
@@ -22,11 +24,27 @@ final class JepsenLogReader implements LineReader.LineConsumer {
   private static final String EXPECTED =
       "expected an event, such as \"INFO  jepsen.util - 0 :invoke :read nil\"";
 
+  private static final String UNKNOWN_FORMAT =
+      "unknown format; expected JSON lines, EDN of Jepsen or Knossos, a Jepsen log, or CSV"
+          + " with columns process, type and f";
+
+  /** A line with an event, with or without the prefix of a log. */
+  private static final Pattern EVENT =
+      Pattern.compile(
+          "(?m)(^|jepsen\\.util[ :-]*)[ \t]*(\\d+|:nemesis)[ \t]+:(invoke|ok|fail|info)[ \t]+:");
+
+  /** The beginning of an event in EDN or JSON. */
+  private static final Pattern OTHER_EVENT =
+      Pattern.compile("(?m)^[\\[( \t]*(#[\\w.]+ ?)?\\{.*(:process |\"process\")");
+
+  private static final Pattern COMMENT = Pattern.compile("#|;|//");
+
   private final ColumnsBuilder columns = new ColumnsBuilder();
   private final EdnNameConflicts spellings = new EdnNameConflicts(columns.values);
   private final EdnValueConverter values = new EdnValueConverter(columns.values, spellings);
   private final FastJepsenLogParser plain = new FastJepsenLogParser(columns, spellings);
   private final InvalidInputHandler problems;
+  private final FieldNames names;
   private long line;
 
   /** The time of the first event that has one. */
@@ -44,18 +62,23 @@ final class JepsenLogReader implements LineReader.LineConsumer {
   /**
    * The first skipped line that is no event; it is reported only if the whole file has no event.
    */
-  private @Nullable MalformedHistoryException notAnEvent;
+  private long notAnEvent;
 
-  private JepsenLogReader(InvalidInputHandler problems) {
+  private JepsenLogReader(InvalidInputHandler problems, FieldNames names) {
+    this.names = names;
     this.problems = problems;
   }
 
-  static ColumnsBuilder load(InputStream in, InvalidInputHandler problems, List<String> notes)
+  static ColumnsBuilder load(
+      InputStream in, InvalidInputHandler problems, FieldNames names, List<String> notes)
       throws IOException, MalformedHistoryException {
-    JepsenLogReader log = new JepsenLogReader(problems);
+    JepsenLogReader log = new JepsenLogReader(problems, names);
     LineReader.each(in, problems.file(), log);
-    if (log.notAnEvent != null && log.columns.isEmpty()) {
-      problems.report(log.notAnEvent, MissingEventKind.NOTHING);
+    if (log.notAnEvent > 0 && log.columns.isEmpty()) {
+      if (!log.isLog) {
+        throw new MalformedHistoryException(problems.file(), log.notAnEvent, 1, UNKNOWN_FORMAT);
+      }
+      problems.report(log.notAnEvent, 1, EXPECTED, MissingEventKind.NOTHING);
     }
     long words = log.values.words() + log.plain.words();
     if (words > 0) {
@@ -64,13 +87,10 @@ final class JepsenLogReader implements LineReader.LineConsumer {
     return log.columns;
   }
 
-  /** Whether a line has the form of such a log, with or without a prefix. */
-  static boolean isLine(String text) {
-    return TYPE.matcher(text).find()
-        || text.contains("jepsen.util")
-        || text.contains("[jepsen ")
-        || text.startsWith(":nemesis\t")
-        || LOG_LEVEL.matcher(text).find();
+  /** Whether the first event in a text is one of such a log. */
+  static boolean hasFirstEvent(String text) {
+    Matcher other = OTHER_EVENT.matcher(text);
+    return EVENT.matcher(text).region(0, other.find() ? other.start() : text.length()).find();
   }
 
   @Override
@@ -96,13 +116,22 @@ final class JepsenLogReader implements LineReader.LineConsumer {
     read(bytes, from, length);
   }
 
-  private void read(byte[] bytes, int from, int length)
+  private void read(byte[] bytes, int start, int all)
       throws IOException, MalformedHistoryException {
-    if (JsonLines.isBlank(bytes, from, length)) {
+    if (JsonLines.isBlank(bytes, start, all)) {
       return;
     }
+    int from = start;
+    while (bytes[from] == ' ' || bytes[from] == '\t') {
+      from++;
+    }
+    int length = all - (from - start);
     JepsenLogPrefix prefix = JepsenLogPrefix.of(bytes, from, length);
-    isLog |= prefix.length() > 0 && prefix.nanos() != JepsenLogPrefix.UNDATED;
+    isLog |= prefix.length() > 0 && (prefix.nanos() != JepsenLogPrefix.UNDATED || notAnEvent > 0);
+    if (!names.theirs().isEmpty()) {
+      readSlowly(bytes, from, length, prefix);
+      return;
+    }
     switch (plain.parse(bytes, from + prefix.length(), length - prefix.length(), time(prefix))) {
       case ADDED -> hadError = false;
       case OUT_OF_PLACE -> problems.reportOutOfOrder(line, 1, plain.objection(), columns);
@@ -119,12 +148,13 @@ final class JepsenLogReader implements LineReader.LineConsumer {
       return;
     }
     String whole = new String(bytes, from, length, StandardCharsets.UTF_8);
-    isLog |= prefix.length() == 0 && LOG_LEVEL.matcher(whole).find();
+    isLog |= (prefix.length() == 0 || columns.isEmpty()) && LOG_LEVEL.matcher(whole).find();
     boolean belongs = text.startsWith(":nemesis") || text.matches("\\d+\\s+:\\w.*");
-    if (belongs || !(isLog || hadError)) {
+    boolean isBeforeEvents = columns.isEmpty() && columns.early.isEmpty();
+    if (belongs || !(isLog || hadError || isBeforeEvents || COMMENT.matcher(text).lookingAt())) {
       malformed(new MalformedHistoryException(problems.file(), line, 1, EXPECTED), text);
-    } else if (notAnEvent == null) {
-      notAnEvent = new MalformedHistoryException(problems.file(), line, 1, EXPECTED);
+    } else if (notAnEvent == 0) {
+      notAnEvent = line;
     }
   }
 
@@ -202,7 +232,9 @@ final class JepsenLogReader implements LineReader.LineConsumer {
         time(prefix),
         process,
         type,
-        f instanceof Word word ? word.name() : String.valueOf(values.loose(f)),
+        f instanceof Word word
+            ? names.operation(word.name()).orElse(word.name())
+            : String.valueOf(values.loose(f)),
         null,
         value,
         error == null ? Map.of() : Map.of("error", error));

@@ -7,9 +7,11 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import minos.history.EventFieldsParser.FieldMalformed;
+import minos.history.porcupine.PorcupinePage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +75,38 @@ final class JsonDocumentReader {
     return records.columns();
   }
 
+  /** Reads the whole operations in the HTML page of porcupine. */
+  static ColumnsBuilder page(InputStream in, InvalidInputHandler problems, FieldNames names)
+      throws IOException, MalformedHistoryException {
+    String page = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    int start =
+        PorcupinePage.dataStart(page)
+            .orElseThrow(() ->
+                new MalformedHistoryException(
+                    problems.file(),
+                    1,
+                    1,
+                    "an HTML page without a history; only those of porcupine have one"));
+    long line = 1 + page.substring(0, start).chars().filter(c -> c == '\n').count();
+    OperationHistoryBuilder records = new OperationHistoryBuilder();
+    OperationRecordParser fields = new OperationRecordParser(FieldNames.USUAL, records);
+    try (JsonParser json = JsonOpParser.JSON.createParser(page.substring(start))) {
+      json.nextToken();
+      PorcupinePage.records(JsonOpParser.value(json), word -> names.operation(word).orElse(word))
+          .forEach(fields::add);
+    } catch (JsonProcessingException e) {
+      throw new MalformedHistoryException(
+          problems.file(),
+          line,
+          1,
+          "the data of the page are not JSON: " + JsonOpParser.problem(e));
+    } catch (IllegalArgumentException e) {
+      throw new MalformedHistoryException(problems.file(), line, 1, String.valueOf(e.getMessage()));
+    }
+    fields.finish(problems);
+    return records.columns();
+  }
+
   /** Reads sessions of transactions; each is an array. */
   static ColumnsBuilder sessions(InputStream in, JsonShape shape, InvalidInputHandler problems)
       throws IOException, MalformedHistoryException {
@@ -80,6 +114,7 @@ final class JsonDocumentReader {
     SessionJsonReader sessions = new SessionJsonReader(transactions);
     new JsonDocumentReader(problems, json -> sessions.add(JsonOpParser.value(json)))
         .read(in, shape.within());
+    transactions.readZeroAsInitial();
     return transactions.columns();
   }
 

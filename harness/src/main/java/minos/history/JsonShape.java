@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.io.JsonEOFException;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -43,6 +44,25 @@ record JsonShape(Kind kind, String within) {
    * @param begin the first bytes of the file
    */
   static JsonShape of(byte[] begin, FieldNames names) {
+    return of(begin, names, isEvent(begin, names) ? List.of() : CONTAINERS);
+  }
+
+  /** Whether the first object is an event or operation, whose arrays then are only fields. */
+  private static boolean isEvent(byte[] begin, FieldNames names) {
+    try (JsonParser json = JsonOpParser.JSON.createParser(begin)) {
+      Set<String> fields = json.nextToken() == JsonToken.START_OBJECT ? fields(json) : Set.of();
+      Map<String, String> parts = names.partsOf(fields);
+      return fields.stream()
+              .map(parts::get)
+              .filter(part -> "process".equals(part) || "f".equals(part) || "type".equals(part))
+              .count()
+          >= 2;
+    } catch (IOException | IllegalArgumentException e) {
+      return false;
+    }
+  }
+
+  private static JsonShape of(byte[] begin, FieldNames names, List<String> containers) {
     Set<String> fields = new HashSet<>();
     long line = 1;
     boolean isArray = false;
@@ -60,7 +80,7 @@ record JsonShape(Kind kind, String within) {
         fields.add(name);
         int depth = json.getParsingContext().getNestingDepth();
         boolean hasArray = json.nextToken() == JsonToken.START_ARRAY;
-        if (hasArray && CONTAINERS.contains(name)) {
+        if (hasArray && containers.contains(name)) {
           JsonShape within = ofArray(json, name, names);
           if (within.kind != Kind.NONE) {
             return within;
@@ -105,6 +125,11 @@ record JsonShape(Kind kind, String within) {
     if (first != JsonToken.START_OBJECT) {
       return NONE;
     }
+    return new JsonShape(names.hasCallTimes(fields(json)) ? Kind.OPERATIONS : Kind.EVENTS, within);
+  }
+
+  /** The names in an object that has just begun. */
+  private static Set<String> fields(JsonParser json) throws IOException {
     Set<String> fields = new HashSet<>();
     try {
       for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
@@ -115,6 +140,6 @@ record JsonShape(Kind kind, String within) {
     } catch (JsonEOFException e) {
       // The fields so far are enough.
     }
-    return new JsonShape(names.hasCallTimes(fields) ? Kind.OPERATIONS : Kind.EVENTS, within);
+    return fields;
   }
 }

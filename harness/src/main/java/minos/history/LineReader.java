@@ -36,6 +36,7 @@ final class LineReader {
       for (int i = filled; i < end; i++) {
         if (buffer[i] == '\n') {
           requireShort(i - start, name, lines);
+          start += markLength(buffer, start, i);
           taker.whole(buffer, start, i - start);
           start = i + 1;
           lines++;
@@ -51,8 +52,21 @@ final class LineReader {
     }
     if (filled > 0) {
       requireShort(filled, name, lines);
-      taker.last(buffer, 0, filled);
+      int start = markLength(buffer, 0, filled);
+      if (start < filled) {
+        taker.last(buffer, start, filled - start);
+      }
     }
+  }
+
+  /** The length of the byte-order mark at a position; 0 if there is none. */
+  static int markLength(byte[] bytes, int at, int end) {
+    return at + 2 < end
+            && bytes[at] == (byte) 0xef
+            && bytes[at + 1] == (byte) 0xbb
+            && bytes[at + 2] == (byte) 0xbf
+        ? 3
+        : 0;
   }
 
   /** Rejects a line that is too long for an event, since the file is probably of another kind. */

@@ -27,6 +27,7 @@ final class OperationHistoryBuilder {
    * An operation with its start and end time.
    *
    * @param type how it ended; nothing is known of the end of an {@link Op.Type#INFO}
+   * @param further fields without a known meaning; the invocation keeps them
    */
   record Recorded(
       int process,
@@ -36,7 +37,8 @@ final class OperationHistoryBuilder {
       @Nullable Object result,
       Op.Type type,
       long call,
-      long end) {
+      long end,
+      Map<String, Object> further) {
     Recorded {
       if (type != Op.Type.INFO && end < call) {
         throw new IllegalArgumentException(
@@ -49,6 +51,27 @@ final class OperationHistoryBuilder {
 
   void add(Recorded operation) {
     operations.add(operation);
+  }
+
+  int size() {
+    return operations.size();
+  }
+
+  /** Makes the outcome of the operation with this number unknown. */
+  void doubt(int number) {
+    Recorded was = operations.get(number);
+    operations.set(
+        number,
+        new Recorded(
+            was.process(),
+            was.f(),
+            was.key(),
+            was.argument(),
+            null,
+            Op.Type.INFO,
+            was.call(),
+            was.call(),
+            was.further()));
   }
 
   /**
@@ -66,7 +89,8 @@ final class OperationHistoryBuilder {
             operation.result(),
             operation.type(),
             Math.multiplyExact(operation.call(), factor),
-            Math.multiplyExact(operation.end(), factor)));
+            Math.multiplyExact(operation.end(), factor),
+            operation.further()));
   }
 
   /** Returns the history, with its events ordered by time. */
@@ -99,7 +123,7 @@ final class OperationHistoryBuilder {
               operation.f(),
               operation.key(),
               event.ends() ? operation.result() : operation.argument(),
-              Map.of()));
+              event.ends() ? Map.of() : operation.further()));
     }
     return columns;
   }

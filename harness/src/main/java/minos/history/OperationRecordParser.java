@@ -1,13 +1,17 @@
 package minos.history;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.Locale;
+import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import minos.history.OperationHistoryBuilder.Recorded;
+import minos.history.porcupine.RecordedOutput;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,8 +20,25 @@ import org.jspecify.annotations.Nullable;
  * output hold is up to the recorder: fields with the usual names, or the requests of etcd's tests.
  */
 final class OperationRecordParser {
-  /** Fields of an output that are false if the operation failed. */
-  private static final Set<String> REFUSALS = Set.of("ok", "success");
+  /** The names of the two arguments of a compare-and-set, if each has a field. */
+  private static final List<List<String>> SWAPS =
+      List.of(
+          List.of("old", "new"),
+          List.of("from", "to"),
+          List.of("expected", "new"),
+          List.of("expected", "value"),
+          List.of("old", "value"),
+          List.of("oldvalue", "newvalue"),
+          List.of("arg1", "arg2"));
+
+  /** The error of MIT 6.5840 for a key that does not exist, which is an answer. */
+  private static final String NO_KEY = "ErrNoKey";
+
+  /** The errors that answer a put with a version. */
+  private static final Set<String> VERSION_ANSWERS = Set.of("", NO_KEY, "ErrVersion", "ErrMaybe");
+
+  /** In nanoseconds since 1970, this is after the year 2250; recorders take about 2^63. */
+  private static final double END_OF_TIME = 9e18;
 
   private final FieldNames names;
   private final OperationHistoryBuilder records;
@@ -25,13 +46,40 @@ final class OperationRecordParser {
   private final EtcdRequestTranslator etcd = new EtcdRequestTranslator();
   private final TimestampParser times = new TimestampParser();
 
+  /** By name, the operations besides cas whose output has {@code ok} as false. */
+  private final Map<String, List<Integer>> unconfirmed = new TreeMap<>();
+
+  /** The names of the operations of which some output has {@code ok} as true. */
+  private final Set<String> confirmed = new HashSet<>();
+
+  private long errors;
+  private String firstError = "";
+
   OperationRecordParser(FieldNames names, OperationHistoryBuilder records) {
     this.names = names;
     this.records = records;
   }
 
-  /** Warns of results that cannot be checked. */
+  /** Settles the outcomes that depend on other records, and reports how outputs were read. */
   void finish(InvalidInputHandler problems) {
+    unconfirmed.forEach((f, operations) -> {
+      // Where the recorder sets the flag for some, false may mean failed, timed out or not found.
+      boolean isSet = confirmed.contains(f);
+      if (isSet) {
+        operations.forEach(records::doubt);
+      }
+      problems.warn(
+          "\"ok\" is false in %s output of %s, which fails only a cas; %s"
+              .formatted(
+                  isSet ? "some" : "every",
+                  f,
+                  isSet ? "their outcome counts as unknown" : "they count as successful"));
+    });
+    if (errors > 0) {
+      problems.warn(
+          "the outcome of operations with an error counts as unknown (%,d, the first: %s)"
+              .formatted(errors, TextExcerpt.of(firstError)));
+    }
     if (etcd.earlierReads() > 0) {
       problems.warn(
           "%,d reads of an earlier revision: only the current revision in their results is checked"
@@ -45,52 +93,139 @@ final class OperationRecordParser {
    * @throws IllegalArgumentException if it has none; says what was expected
    */
   void add(Map<String, @Nullable Object> record) {
-    Map<String, @Nullable Object> parts = parts(record);
+    Map<String, @Nullable Object> further = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    Map<String, @Nullable Object> parts = parts(record, further);
     int process = process(parts.get("process"));
-    if (times.becomeSeconds(parts.get("call"), parts.get("return"))) {
+    Object returned = isMissing(parts.get("return")) ? null : parts.get("return");
+    if (times.becomeSeconds(parts.get("call"), returned)) {
       scaleTimes();
     }
     long call = time("call", parts.get("call"));
-    OptionalLong end =
-        isMissing(parts.get("return"))
-            ? OptionalLong.empty()
-            : OptionalLong.of(time("return", parts.get("return")));
-    if (EtcdRequestTranslator.isRequest(parts.get("input"))) {
-      etcd.operation(parts.get("input"), parts.get("output"))
-          .ifPresent(operation ->
-              records.add(
-                  new Recorded(
-                      process,
-                      operation.f(),
-                      null,
-                      operation.argument(),
-                      operation.result(),
-                      end.isEmpty() ? Op.Type.INFO : operation.type(),
-                      call,
-                      end.orElse(call))));
+    long end = returned == null ? call : time("return", returned);
+    if (!EtcdRequestTranslator.isRequest(parts.get("input"))) {
+      Op.Type type = type(parts.get("type"), returned != null);
+      Exchange said = exchange(name(parts.get("f"), record), parts, further, type);
+      records.add(
+          new Recorded(
+              process,
+              said.f(),
+              parts.get("key"),
+              said.argument(),
+              said.result(),
+              said.type(),
+              call,
+              end,
+              RecordedOutput.withoutZeros(further)));
       return;
     }
-    if (!(parts.get("f") instanceof String f) || f.isBlank()) {
-      throw new IllegalArgumentException(
-          "no field contains the name of the operation, such as \"read\"; name it with --fields"
-              + " f=NAME (the record has "
-              + String.join(", ", record.keySet())
-              + "). Its values must be names of operations, not numbers");
+    etcd.operation(parts.get("input"), parts.get("output"))
+        .ifPresent(operation ->
+            records.add(
+                new Recorded(
+                    process,
+                    operation.f(),
+                    null,
+                    operation.argument(),
+                    operation.result(),
+                    returned == null ? Op.Type.INFO : operation.type(),
+                    call,
+                    end,
+                    Map.of())));
+  }
+
+  /** What a client asked and what came of it. */
+  private record Exchange(
+      String f, @Nullable Object argument, @Nullable Object result, Op.Type type) {}
+
+  private String name(@Nullable Object f, Map<String, @Nullable Object> record) {
+    return names
+        .operation(f)
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                f instanceof Number
+                    ? "the operation is the number %s; say what the numbers mean, for example with --fields get=0,put=1"
+                        .formatted(f)
+                    : "no field contains the name of the operation, such as \"read\"; name it with --fields f=NAME (the record has %s)"
+                        .formatted(String.join(", ", record.keySet()))));
+  }
+
+  /**
+   * Interprets input and output.
+   *
+   * @param further loses the fields that are used, and receives the unused ones of the output
+   * @param recorded the outcome according to the record's type and times
+   */
+  private Exchange exchange(
+      String f,
+      Map<String, @Nullable Object> parts,
+      Map<String, @Nullable Object> further,
+      Op.Type recorded) {
+    Map<String, @Nullable Object> beside = new TreeMap<>(further);
+    beside.keySet().removeIf(name -> !RecordedOutput.isOutcome(name));
+    further.keySet().removeIf(RecordedOutput::isOutcome);
+    RecordedOutput output = RecordedOutput.of(parts.get("output"), beside);
+    Object argument = argument(f, parts.get("value"), further);
+    Object result =
+        parts.containsKey("result")
+            ? parts.get("result")
+            : parts.containsKey("output") ? output.result() : argument;
+    Op.Type type = recorded == Op.Type.OK && output.isUnknown() ? Op.Type.INFO : recorded;
+    boolean hasVersion =
+        further.containsKey("version")
+            && (f.equals("put") || f.equals("get"))
+            && parts.get("output") instanceof Map<?, ?> fields
+            && fields.keySet().stream()
+                .anyMatch(name -> "err".equalsIgnoreCase(String.valueOf(name)));
+    Object expected = hasVersion ? further.remove("version") : null;
+    further.putAll(output.further());
+    boolean isAnswer =
+        hasVersion
+            ? VERSION_ANSWERS.contains(output.error())
+            : output.error().isEmpty() || (output.error().equals(NO_KEY) && f.equals("get"));
+    if (type == Op.Type.OK && !isAnswer) {
+      firstError = errors++ == 0 ? output.error() : firstError;
+      type = Op.Type.INFO;
     }
-    Op.Type type =
-        isRefusal(f, parts.get("output"), parts.get("result"))
-            ? Op.Type.FAIL
-            : type(parts.get("type"), end.isPresent());
-    records.add(
-        new Recorded(
-            process,
-            f,
-            parts.get("key"),
-            parts.get("value"),
-            parts.containsKey("result") ? parts.get("result") : parts.get("value"),
-            type,
-            call,
-            end.orElse(call)));
+    if (hasVersion) {
+      Object found = Objects.requireNonNullElse(further.remove("version"), 0);
+      return f.equals("put")
+          ? new Exchange(
+              f,
+              Arrays.asList(expected, argument),
+              output.error().isEmpty() ? "OK" : output.error(),
+              type)
+          : new Exchange(f, null, Arrays.asList(found, result), type);
+    }
+    if (f.equals("cas")) {
+      boolean isRefused = !output.flag().orElse(!Boolean.FALSE.equals(result));
+      return new Exchange(
+          f, argument, argument, type == Op.Type.OK && isRefused ? Op.Type.FAIL : type);
+    }
+    if (type == Op.Type.OK && output.flag().isPresent()) {
+      if (output.flag().get()) {
+        confirmed.add(f);
+      } else {
+        unconfirmed.computeIfAbsent(f, unused -> new ArrayList<>()).add(records.size());
+      }
+    }
+    return new Exchange(f, argument, result, type);
+  }
+
+  /** The argument; that of a compare-and-set may be in two fields. */
+  private static @Nullable Object argument(
+      String f, @Nullable Object value, Map<String, @Nullable Object> further) {
+    if (!f.equals("cas")) {
+      return value == null ? further.remove("arg1") : value;
+    }
+    for (List<String> both : value instanceof List ? List.<List<String>>of() : SWAPS) {
+      boolean isValue = both.getLast().equals("value");
+      if (further.containsKey(both.getFirst())
+          && (isValue || further.containsKey(both.getLast()))) {
+        return Arrays.asList(
+            further.remove(both.getFirst()), isValue ? value : further.remove(both.getLast()));
+      }
+    }
+    return value;
   }
 
   private Op.Type type(@Nullable Object word, boolean hasEnd) {
@@ -118,21 +253,11 @@ final class OperationRecordParser {
     }
   }
 
+  /** Whether there is no time, or the end of time, with which recorders say that none came. */
   private static boolean isMissing(@Nullable Object time) {
-    return time == null || (time instanceof String text && text.isBlank());
-  }
-
-  /**
-   * Whether the store answered that it did not execute the operation, for example because a cas
-   * found another value.
-   */
-  private static boolean isRefusal(String f, @Nullable Object output, @Nullable Object result) {
-    return (f.equals("cas") && Boolean.FALSE.equals(result))
-        || (output instanceof Map<?, ?> map
-            && map.entrySet().stream()
-                .anyMatch(field ->
-                    REFUSALS.contains(String.valueOf(field.getKey()).toLowerCase(Locale.ROOT))
-                        && Boolean.FALSE.equals(field.getValue())));
+    return time == null
+        || (time instanceof String text && (text.isBlank() || text.equals("" + Long.MAX_VALUE)))
+        || (time instanceof Number number && number.doubleValue() >= END_OF_TIME);
   }
 
   private long time(String part, @Nullable Object value) {
@@ -165,10 +290,12 @@ final class OperationRecordParser {
   }
 
   /**
-   * Returns the fields of a record by their meaning, including those inside its input and the
-   * result inside its output.
+   * Returns the fields of a record by their meaning, including those inside its input.
+   *
+   * @param further receives the fields without a meaning
    */
-  private Map<String, @Nullable Object> parts(Map<String, @Nullable Object> record) {
+  private Map<String, @Nullable Object> parts(
+      Map<String, @Nullable Object> record, Map<String, @Nullable Object> further) {
     Map<String, @Nullable Object> parts = new HashMap<>();
     Map<String, @Nullable Object> flat = new LinkedHashMap<>();
     record.forEach((name, value) -> {
@@ -179,11 +306,7 @@ final class OperationRecordParser {
               value instanceof Map<?, ?> map ? map : Map.of("value", value == null ? "" : value),
               flat);
         }
-        case "output" -> {
-          parts.put("output", value);
-          parts.put("result", result(value));
-        }
-        case "call", "return", "result" -> parts.put(names.timeOf(name), value);
+        case "output", "call", "return", "result" -> parts.put(names.timeOf(name), value);
         default -> flat.put(name, value);
       }
     });
@@ -192,6 +315,8 @@ final class OperationRecordParser {
       String part = meanings.get(name);
       if (part != null) {
         parts.put(part, value);
+      } else {
+        further.put(name, value);
       }
     });
     return parts;
@@ -199,18 +324,5 @@ final class OperationRecordParser {
 
   private static void put(Map<?, ?> from, Map<String, @Nullable Object> into) {
     from.forEach((name, value) -> into.putIfAbsent(String.valueOf(name), value));
-  }
-
-  /** The result in an output: its value or only field, else the output itself. */
-  private static @Nullable Object result(@Nullable Object output) {
-    if (!(output instanceof Map<?, ?> map)) {
-      return output;
-    }
-    for (Map.Entry<?, ?> field : map.entrySet()) {
-      if ("value".equalsIgnoreCase(String.valueOf(field.getKey()))) {
-        return field.getValue();
-      }
-    }
-    return map.size() == 1 ? map.values().iterator().next() : output;
   }
 }

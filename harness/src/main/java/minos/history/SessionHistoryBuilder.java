@@ -1,8 +1,10 @@
 package minos.history;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,23 @@ final class SessionHistoryBuilder {
    */
   void add(long session, List<List<@Nullable Object>> steps, Op.Type end) {
     sessions.computeIfAbsent(session, unused -> new ArrayList<>()).add(new Recorded(steps, end));
+  }
+
+  /** Lets a read of 0 find the initial value, unless 0 was written to its key. */
+  void readZeroAsInitial() {
+    List<List<@Nullable Object>> zeros =
+        sessions.values().stream()
+            .flatMap(List::stream)
+            .flatMap(one -> one.steps().stream())
+            .filter(step -> step.get(2) instanceof Number value && value.longValue() == 0)
+            .toList();
+    Set<@Nullable Object> written = new HashSet<>();
+    zeros.stream()
+        .filter(step -> !"r".equals(step.get(0)))
+        .forEach(step -> written.add(step.get(1)));
+    zeros.stream()
+        .filter(step -> !written.contains(step.get(1)))
+        .forEach(step -> step.set(2, null));
   }
 
   /** Number of transactions. */

@@ -7,30 +7,31 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads two text formats in which recorders write sessions of transactions. PolySI has a line for
- * each access, {@code r(key,value,session,transaction)}; there, all keys hold 0 at first. dbcop has
- * transactions such as {@code [x:=1 y==2 z==?]}, and dashes between sessions.
+ * each access, {@code r(key,value,session,transaction)}. dbcop has transactions such as {@code
+ * [x:=1 y==2 z==?]}, and dashes between sessions. All keys hold 0 at first.
  */
 final class SessionTextReader {
   private static final Pattern ACCESS =
-      Pattern.compile("([rw])\\((\\d{1,18}),(\\d{1,18}),(\\d{1,18}),(\\d{1,18})\\)");
+      Pattern.compile("([rw])\\((\\d{1,18}),(\\d{1,18}),(\\d{1,18}),(-1|\\d{1,18})\\)");
   private static final Pattern TRANSACTION = Pattern.compile("\\[([^\\[\\]]+)\\](!?)");
   private static final Pattern STEP = Pattern.compile("(\\w+)(:=|==)(\\d{1,18}|\\?)");
+
+  /** The number that Plume gives to all transactions that aborted. */
+  private static final long ABORTED = -1;
 
   private final SessionHistoryBuilder transactions = new SessionHistoryBuilder();
   private final Map<Long, Long> sessionOf = new LinkedHashMap<>();
   private final Map<Long, List<List<@Nullable Object>>> accesses = new LinkedHashMap<>();
-  private final Set<@Nullable Object> zeroWritten = new HashSet<>();
+
   private final InvalidInputHandler problems;
   private long session;
 
@@ -60,6 +61,7 @@ final class SessionTextReader {
       reader.read(line.strip(), ++number);
     }
     reader.addAccesses();
+    reader.transactions.readZeroAsInitial();
     return reader.transactions.columns();
   }
 
@@ -84,26 +86,12 @@ final class SessionTextReader {
     accesses
         .computeIfAbsent(transaction, unused -> new ArrayList<>())
         .add(Arrays.asList(access.group(1), key, value));
-    if (value == 0 && access.group(1).equals("w")) {
-      zeroWritten.add(key);
-    }
   }
 
-  /**
-   * Combines the accesses into transactions, and adds these. A read of 0 found the initial value,
-   * unless 0 was written.
-   */
+  /** Combines the accesses into transactions, and adds these. */
   private void addAccesses() {
-    for (Map.Entry<Long, List<List<@Nullable Object>>> transaction : accesses.entrySet()) {
-      for (List<@Nullable Object> step : transaction.getValue()) {
-        boolean isZeroRead = "r".equals(step.get(0)) && Long.valueOf(0).equals(step.get(2));
-        if (isZeroRead && !zeroWritten.contains(step.get(1))) {
-          step.set(2, null);
-        }
-      }
-      transactions.add(
-          sessionOf.getOrDefault(transaction.getKey(), 0L), transaction.getValue(), true);
-    }
+    accesses.forEach((number, steps) ->
+        transactions.add(sessionOf.getOrDefault(number, 0L), steps, number != ABORTED));
   }
 
   private void transactions(String line, long number) throws MalformedHistoryException {

@@ -73,6 +73,17 @@ final class TextInput {
     return c;
   }
 
+  /** Skips a byte-order mark, which stands within a file where two files were joined. */
+  boolean skipsByteOrderMark() throws IOException {
+    if (peek() != 0xef || peekSecond() != 0xbb || (at + 2 >= filled && !fill())) {
+      return false;
+    }
+    int length = LineReader.markLength(buffer, at, filled);
+    at += length;
+    lineBegin += length;
+    return length > 0;
+  }
+
   /**
    * Skips to the next line that begins like an element of EDN, after an error. After a syntax error
    * the depth of brackets is unknown.

@@ -203,9 +203,14 @@ public final class Values {
   }
 
   private int findList(List<?> list) {
-    int[] elements = list.stream().mapToInt(this::find).toArray();
-    if (Arrays.stream(elements).anyMatch(element -> element == NONE)) {
-      return NONE;
+    // A loop, since a stream needs too much of the stack for deeply nested lists.
+    int[] elements = new int[list.size()];
+    int size = 0;
+    for (Object element : list) {
+      elements[size] = find(element);
+      if (elements[size++] == NONE) {
+        return NONE;
+      }
     }
     if (elements.length < 2) {
       int empty = found(LIST, EMPTY);
