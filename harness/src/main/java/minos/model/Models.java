@@ -60,6 +60,15 @@ public final class Models {
             new VersionedRegister(),
             "a register whose values have versions: [version, value], as in Jepsen's tests of"
                 + " etcd"),
+        new Described(
+            new VersionedKeyValue(),
+            "a key whose put takes effect only at the version that it names, as in MIT 6.5840"),
+        new Described(
+            new OldValueStore(OneValue.Deed.WRITE, initial),
+            "a key-value whose put returns the value that it replaced"),
+        new Described(
+            new OldValueStore(OneValue.Deed.APPEND, initial),
+            "a key-value whose append returns the text before it"),
         new Described(new Mutex(), "a lock with acquire and release; any process may release it"),
         new Described(
             new FencedLock(), "a lock with fencing tokens: each acquire returns a greater number"),
@@ -83,6 +92,7 @@ public final class Models {
   public static boolean begins(Model<?> model, @Nullable Object initial) {
     return switch (model) {
       case OneValue one -> true;
+      case OldValueStore store -> true;
       case MultiRegister registers -> true;
       case Counter counter -> initial == null || initial instanceof Long;
       default -> initial == null;

@@ -89,7 +89,13 @@ public final class MultiRegister implements Model<Map<String, Object>> {
     }
     List<Step> steps = new ArrayList<>(said.size());
     for (Object one : said) {
-      steps.add(step(one));
+      // A read whose result is unknown may be ["r", name].
+      if (call.known()
+          || !(one instanceof List<?> parts
+              && parts.size() == 2
+              && String.valueOf(parts.getFirst()).matches("r|read"))) {
+        steps.add(step(one));
+      }
     }
     return steps;
   }

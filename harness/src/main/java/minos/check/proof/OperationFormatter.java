@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Formats operations and values for users, such as {@code process 3 read 2 (ops 1801-1807)}. */
 final class OperationFormatter {
   private static final int NAMED_MAX = 4;
+  private static final int DEPTH_MAX = 20;
   private static final int ELEMENTS_MAX = 24;
   private static final int TEXT_MAX = 200;
 
@@ -181,19 +182,20 @@ final class OperationFormatter {
    * the number 1.
    */
   static String value(@Nullable Object value) {
-    return cut(unambiguous(value));
+    return cut(unambiguous(value, DEPTH_MAX));
   }
 
-  private static String unambiguous(@Nullable Object value) {
+  private static String unambiguous(@Nullable Object value, int depth) {
     return switch (value) {
       case null -> "nil";
       case String text ->
           PLAIN.matcher(text).matches() && !WORDS.contains(text) ? text : '"' + text + '"';
+      case List<?> many when depth == 0 -> "[...]";
       case List<?> many -> {
         String some =
             many.stream()
                 .limit(ELEMENTS_MAX)
-                .map(OperationFormatter::unambiguous)
+                .map(element -> unambiguous(element, depth - 1))
                 .collect(Collectors.joining(", "));
         int more = many.size() - ELEMENTS_MAX;
         yield "[" + some + (more > 0 ? ", ... %d more]".formatted(more) : "]");

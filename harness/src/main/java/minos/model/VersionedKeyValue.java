@@ -1,0 +1,77 @@
+package minos.model;
+
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The value of one key in the labs of MIT 6.5840 since 2025. {@code put} of {@code [version,
+ * value]} takes effect only if the key has that version, and raises it by one; it returns {@code
+ * OK}, {@code ErrVersion}, {@code ErrNoKey}, or {@code ErrMaybe} if the client cannot tell. {@code
+ * get} returns {@code [version, value]}, which is {@code [0, ""]} at first.
+ */
+public record VersionedKeyValue() implements Model<VersionedRegister.State> {
+  @Override
+  public String name() {
+    return "versioned-key-value";
+  }
+
+  @Override
+  public VersionedRegister.State initial() {
+    return new VersionedRegister.State(0, Optional.empty());
+  }
+
+  @Override
+  public Optional<VersionedRegister.State> step(VersionedRegister.State state, Call call) {
+    return switch (call.f()) {
+      case "put" -> put(state, call);
+      case "get" ->
+          !call.known() || versioned(call, call.result()).equals(state)
+              ? Optional.of(state)
+              : Optional.empty();
+      default -> throw CollectionModelFunctions.unknown(this, "get and put", call);
+    };
+  }
+
+  private static Optional<VersionedRegister.State> put(VersionedRegister.State state, Call call) {
+    VersionedRegister.State asked = versioned(call, call.argument());
+    boolean matches = asked.version() == state.version();
+    boolean isPossible =
+        switch (call.known() ? String.valueOf(call.result()) : "ErrMaybe") {
+          case "OK" -> matches;
+          case "ErrVersion" -> !matches;
+          case "ErrNoKey" -> !matches && state.version() == 0;
+          case "ErrMaybe" -> true;
+          default ->
+              throw new IllegalArgumentException(
+                  "a put with a version returns OK, ErrVersion, ErrNoKey or ErrMaybe, not "
+                      + call.result());
+        };
+    return isPossible
+        ? Optional.of(
+            matches ? new VersionedRegister.State(state.version() + 1, asked.value()) : state)
+        : Optional.empty();
+  }
+
+  private static VersionedRegister.State versioned(Call call, @Nullable Object value) {
+    if (value instanceof List<?> both
+        && both.size() == 2
+        && both.getFirst() instanceof Long version) {
+      return new VersionedRegister.State(version, OldValueStore.held(both.getLast()));
+    }
+    throw new IllegalArgumentException(
+        "%s with a version has [version, value], not %s".formatted(call.f(), value));
+  }
+
+  @Override
+  public boolean onlyReads(Call call) {
+    return call.f().equals("get")
+        || (call.known()
+            && ("ErrVersion".equals(call.result()) || "ErrNoKey".equals(call.result())));
+  }
+
+  @Override
+  public String describe(VersionedRegister.State state) {
+    return new VersionedRegister().describe(state);
+  }
+}
