@@ -6,6 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import minos.check.Checker;
+import minos.check.aggregate.kafka.KafkaCheck;
+import minos.check.aggregate.visibility.AdyaG2Check;
+import minos.check.aggregate.visibility.CausalRegisterCheck;
+import minos.check.aggregate.visibility.CausalReverseCheck;
+import minos.check.aggregate.visibility.DirtyReadCheck;
+import minos.check.aggregate.visibility.MonotonicCheck;
+import minos.check.aggregate.visibility.SubkeyOrderCheck;
 
 /**
  * All aggregate checks, by name. A check with the name of a Jepsen checker returns the verdict of
@@ -79,6 +86,7 @@ public final class AggregateChecks {
     ofObjects(all);
     ofNodes(all);
     ofWholeHistories(all);
+    ofVisibility(all);
     return all;
   }
 
@@ -191,6 +199,49 @@ public final class AggregateChecks {
                 + " :strict if there are any",
             List.of(STRICT),
             (part, options) -> OutcomeChecks.exceptions(part, options.contains(STRICT))));
+  }
+
+  private static void ofVisibility(Map<String, Entry> all) {
+    all.put(
+        "monotonic",
+        new Entry(
+            "values that only rise are never seen to fall",
+            true,
+            List.of(),
+            (part, options) -> MonotonicCheck.of(part)));
+    all.put(
+        "adya-g2",
+        new Entry(
+            "of two inserts that each look for the other's row, at most one succeeds",
+            true,
+            List.of(),
+            (part, options) -> AdyaG2Check.of(part)));
+    all.put(
+        "causal",
+        new Entry(
+            "each operation on a register sees the one that it is linked to",
+            true,
+            List.of(),
+            (part, options) -> CausalRegisterCheck.of(part)));
+    all.put(
+        "causal-reverse",
+        new Entry(
+            "a read that finds a write also finds those that completed before that write began",
+            true,
+            List.of(STRICT),
+            (part, options) -> CausalReverseCheck.of(part, options.contains(STRICT))));
+    all.put(
+        "sequential",
+        whole(
+            "a read that finds a subkey also finds those that were written before it",
+            List.of(),
+            (part, options) -> SubkeyOrderCheck.of(part)));
+    all.put(
+        "dirty-read",
+        whole(
+            "no read finds a write that failed or is missing in the end",
+            List.of(STRICT),
+            (part, options) -> DirtyReadCheck.of(part, options.contains(STRICT))));
   }
 
   /** A check that treats the history as one object. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,8 +104,13 @@ final class BankCheck {
     return switch (part.result(read)) {
       case null -> Map.of();
       case Map<?, ?> balances -> balances;
+      case List<?> balances -> {
+        Map<Integer, @Nullable Object> byPlace = new TreeMap<>();
+        balances.forEach(balance -> byPlace.put(byPlace.size(), balance));
+        yield byPlace;
+      }
       case Object other ->
-          throw part.wrong(read, "a read of bank returns a map of balances, not " + other);
+          throw part.wrong(read, "a read of bank returns a map or list of balances, not " + other);
     };
   }
 

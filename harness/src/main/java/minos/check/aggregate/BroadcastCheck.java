@@ -5,25 +5,23 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
  * Checks that every node has all broadcast messages, or all added elements, in the end. All
  * elements whose addition was acknowledged, or that some read found, must be on every node in the
- * end, as {@code read-all} finds it after all faults were healed. No read may find an element
- * twice, or one that nobody sent. Earlier reads may lack elements.
+ * end, as the {@link FinalReads} find it after all faults were healed. No read may find an element
+ * that nobody sent, or one twice, which only Maelstrom allows. Earlier reads may lack elements.
  */
 final class BroadcastCheck {
   private static final List<String> ADDS = List.of("broadcast", "add");
   private static final List<String> KNOWN =
-      List.of("broadcast", "add", "read", ReadAllResultParser.READ_ALL);
+      List.of("broadcast", "add", "read", FinalReads.READ_ALL);
 
   private final ObjectHistory part;
   private final AddOperationFinder added;
   private final CheckFindings tally = new CheckFindings();
   private final List<Integer> reads = new ArrayList<>();
-  private Optional<Integer> last = Optional.empty();
 
   /** For each element, the operation whose completion first proves that the element was added. */
   private final Map<Object, Integer> knownBy = new HashMap<>();
@@ -43,25 +41,28 @@ final class BroadcastCheck {
   private void operation(int operation) {
     if (ADDS.contains(part.f(operation))) {
       added.add(operation);
-    } else if (part.isOk(operation) && part.f(operation).equals(ReadAllResultParser.READ_ALL)) {
-      last = Optional.of(operation);
-    } else if (part.isOk(operation) && part.list(operation).isPresent()) {
+    } else if (part.isOk(operation)
+        && part.f(operation).equals("read")
+        && part.list(operation).isPresent()) {
       reads.add(operation);
     }
   }
 
   private void judge() {
     added.elements().forEach((element, of) -> of.done().ifPresent(add -> known(element, add)));
+    List<FinalReads.Held> last = FinalReads.of(part);
+    boolean mayRepeat = !last.isEmpty() && !FinalReads.areOneOperation(part);
     for (int read : reads) {
-      added.refuse(read, part.list(read).orElseThrow(), tally);
-      part.list(read).orElseThrow().forEach(element -> known(element, read));
+      List<?> list = part.list(read).orElseThrow();
+      added.refuse(read, mayRepeat ? list.stream().distinct().toList() : list, tally);
+      list.forEach(element -> known(element, read));
     }
     if (last.isEmpty()) {
       tally.unsure("Not checked: no final read of all nodes completed.");
     } else if (knownBy.isEmpty()) {
       tally.unsure("Not checked: no message was acknowledged or read.");
     } else {
-      ReadAllResultParser.held(part, last.get()).forEach(held -> judge(last.get(), held));
+      last.forEach(this::judge);
     }
   }
 
@@ -72,11 +73,15 @@ final class BroadcastCheck {
         (one, other) -> part.completed(one) <= part.completed(other) ? one : other);
   }
 
-  private void judge(int read, ReadAllResultParser.Held held) {
-    if (!(held.value() instanceof List<?> list)) {
+  private void judge(FinalReads.Held held) {
+    int read = held.read();
+    boolean isOneNode = part.f(read).equals("read");
+    if (!((isOneNode && held.value() == null ? List.of() : held.value()) instanceof List<?> list)) {
       throw part.wrong(read, held.node() + " has no list, but " + held.value());
     }
-    added.refuse(read, list, tally);
+    if (!isOneNode) {
+      added.refuse(read, list, tally);
+    }
     Set<Object> found = new HashSet<>(list);
     List<Map.Entry<Object, Integer>> missing =
         knownBy.entrySet().stream()

@@ -1,6 +1,7 @@
 package minos.check.aggregate;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import minos.check.Counterexample;
@@ -10,7 +11,7 @@ import minos.check.proof.Certificate;
 import minos.history.Operation;
 
 /** The findings of one check: violations, open questions, and notes. */
-final class CheckFindings {
+public final class CheckFindings {
   private final boolean strict;
   private final List<String> wrong = new ArrayList<>();
   private final List<String> unsure = new ArrayList<>();
@@ -20,21 +21,21 @@ final class CheckFindings {
   private Optional<Counterexample> shown = Optional.empty();
 
   /** Creates the findings of a check without options. */
-  CheckFindings() {
+  public CheckFindings() {
     this(true);
   }
 
   /**
    * @param strict whether a {@link #finding} is a violation
    */
-  CheckFindings(boolean strict) {
+  public CheckFindings(boolean strict) {
     this.strict = strict;
   }
 
   /**
    * @param sentence a whole sentence
    */
-  void wrong(String sentence) {
+  public void wrong(String sentence) {
     wrong.add(sentence);
   }
 
@@ -42,7 +43,7 @@ final class CheckFindings {
    * @param refused the operation that cannot be right beside the others
    * @param core all operations that contradict each other, in order of invocation
    */
-  void wrong(String sentence, Operation refused, List<Operation> core) {
+  public void wrong(String sentence, Operation refused, List<Operation> core) {
     if (shown.isEmpty()) {
       shown =
           Optional.of(
@@ -52,8 +53,19 @@ final class CheckFindings {
     wrong.add(sentence);
   }
 
+  /**
+   * Adds a violation by the numbers of its operations.
+   *
+   * @param refused the operation that cannot be right beside the others
+   */
+  public void wrong(String sentence, ObjectHistory part, int refused, int... others) {
+    int[] core = Arrays.copyOf(others, others.length + 1);
+    core[others.length] = refused;
+    wrong(sentence, part.operation(refused), part.sorted(core));
+  }
+
   /** Adds a deviation that only the strict form of the check reports as a violation. */
-  void finding(String sentence, Operation refused, List<Operation> core) {
+  public void finding(String sentence, Operation refused, List<Operation> core) {
     if (strict) {
       wrong(sentence, refused, core);
     } else {
@@ -62,12 +74,12 @@ final class CheckFindings {
     }
   }
 
-  void unsure(String sentence) {
+  public void unsure(String sentence) {
     unsure.add(sentence);
   }
 
   /** Adds a note that does not change the verdict. */
-  void note(String sentence) {
+  public void note(String sentence) {
     notes.add(sentence);
   }
 

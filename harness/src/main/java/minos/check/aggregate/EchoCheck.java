@@ -1,7 +1,9 @@
 package minos.check.aggregate;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Checks that each {@code echo} returns the payload that it sent. */
 final class EchoCheck {
@@ -18,7 +20,7 @@ final class EchoCheck {
             return;
           }
           judged[0]++;
-          if (!Objects.equals(part.argument(operation), part.result(operation))) {
+          if (!isEchoed(part.argument(operation), part.result(operation))) {
             tally.wrong(
                 "%s sent %s, but got %s back."
                     .formatted(
@@ -30,6 +32,21 @@ final class EchoCheck {
     if (judged[0] == 0) {
       tally.unsure("Not checked: no echo came back.");
     }
+    long unanswered =
+        part.operations().filter(echo -> part.hasEnded(echo) && !part.isOk(echo)).count();
+    if (judged[0] > 0 && unanswered > 0) {
+      tally.note(
+          "%,d of the echoes got no answer or an error. Maelstrom counts that as a violation."
+              .formatted(unanswered));
+    }
     return tally;
+  }
+
+  /** Maelstrom records the whole reply, whose field {@code echo} has the payload. */
+  private static boolean isEchoed(@Nullable Object sent, @Nullable Object reply) {
+    return Objects.equals(sent, reply)
+        || (reply instanceof Map<?, ?> body
+            && body.containsKey("echo")
+            && Objects.equals(sent, body.get("echo")));
   }
 }

@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks that every node has the sum of all additions in the end. The counter begins at 0, and
  * additions may be negative. A read may be stale, but must be between the sum of all negative and
- * that of all positive additions begun by then. In the end, as {@code read-all} finds it, each node
- * has the sum of all acknowledged additions and of any of those of unknown outcome.
+ * that of all positive additions begun by then. In the end, as the {@link FinalReads} find it, each
+ * node has the sum of all acknowledged additions and of any of those of unknown outcome.
  */
 final class EventualCounterCheck {
-  private static final List<String> KNOWN = List.of("add", "read", ReadAllResultParser.READ_ALL);
+  private static final List<String> KNOWN = List.of("add", "read", FinalReads.READ_ALL);
 
   /** A larger addition of unknown outcome counts as an addition of this size. */
   private static final long SPAN_MAX = 1 << 22;
@@ -36,18 +36,18 @@ final class EventualCounterCheck {
   static CheckFindings of(ObjectHistory part) {
     EventualCounterCheck counter = new EventualCounterCheck(part);
     part.each("eventual-counter", KNOWN, counter::addInTheEnd);
-    int last = -1;
+
     for (int event : part.events()) {
       int operation = event >> 1;
       boolean ends = (event & 1) == 1;
       if (part.f(operation).equals("add")) {
         counter.begin(operation, ends);
       } else if (ends && part.isOk(operation)) {
-        last = part.f(operation).equals(ReadAllResultParser.READ_ALL) ? operation : last;
+
         counter.withinBounds(operation);
       }
     }
-    counter.inTheEnd(last);
+    counter.inTheEnd(FinalReads.of(part));
     return counter.tally;
   }
 
@@ -77,7 +77,7 @@ final class EventualCounterCheck {
   }
 
   private void withinBounds(int read) {
-    if (part.f(read).equals(ReadAllResultParser.READ_ALL)) {
+    if (part.f(read).equals(FinalReads.READ_ALL)) {
       return;
     }
     long found = number(read, part.result(read));
@@ -89,17 +89,17 @@ final class EventualCounterCheck {
     }
   }
 
-  private void inTheEnd(int last) {
-    if (last < 0) {
+  private void inTheEnd(List<FinalReads.Held> last) {
+    if (last.isEmpty()) {
       tally.unsure("Not checked: no final read of all nodes completed.");
       return;
     }
-    for (ReadAllResultParser.Held held : ReadAllResultParser.held(part, last)) {
-      long found = number(last, held.value());
+    for (FinalReads.Held held : last) {
+      long found = number(held.read(), held.value());
       long above = found - certain - doubtfulLeast;
       if (above < 0 || above >= doubtful.bitLength() || !doubtful.testBit((int) above)) {
         wrong(
-            last,
+            held.read(),
             "%s has %,d in the end, but the acknowledged additions sum up to %,d%s."
                 .formatted(held.node(), found, certain, inDoubt()));
       }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param events twice the operation, plus one for its end
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
-record ObjectHistory(Columns columns, int[] events) {
+public record ObjectHistory(Columns columns, int[] events) {
   private static final int SHOWN_MAX = 8;
 
   /** Splits a history into one part for each object, in the order in which they first appear. */
@@ -37,12 +37,12 @@ record ObjectHistory(Columns columns, int[] events) {
   }
 
   /** All operations in order of invocation. */
-  IntStream operations() {
+  public IntStream operations() {
     return Arrays.stream(events).filter(event -> (event & 1) == 0).map(event -> event >> 1);
   }
 
   /** The successful operations with this name, in the order in which they ended. */
-  List<Integer> okByEnd(String f) {
+  public List<Integer> okByEnd(String f) {
     return Arrays.stream(events)
         .filter(event -> (event & 1) == 1)
         .map(event -> event >> 1)
@@ -51,50 +51,62 @@ record ObjectHistory(Columns columns, int[] events) {
         .toList();
   }
 
-  String f(int operation) {
+  public String f(int operation) {
     return columns.fAt(columns.f(operation));
   }
 
-  boolean isOk(int operation) {
+  public boolean isOk(int operation) {
     return columns.isOk(operation);
   }
 
-  boolean isFailed(int operation) {
+  public boolean isFailed(int operation) {
     return columns.isFailed(operation);
   }
 
   /** Whether the outcome is unknown. */
-  boolean isUnknown(int operation) {
+  public boolean isUnknown(int operation) {
     return !isOk(operation) && !isFailed(operation);
   }
 
   /** Whether the history contains the end of the operation: ok, fail or info. */
-  boolean hasEnded(int operation) {
+  public boolean hasEnded(int operation) {
     return completed(operation) != Columns.NEVER;
   }
 
-  @Nullable Object argument(int operation) {
+  public @Nullable Object argument(int operation) {
     return columns.values().get(columns.argument(operation));
   }
 
-  @Nullable Object result(int operation) {
+  public @Nullable Object result(int operation) {
     return columns.values().get(columns.result(operation));
   }
 
-  int invoked(int operation) {
+  /** A further field of the completion, or else of the invocation; null if neither has it. */
+  public @Nullable Object field(int operation, String name) {
+    Object atEnd =
+        hasEnded(operation) ? columns.furtherFields(completed(operation)).get(name) : null;
+    return atEnd != null ? atEnd : columns.furtherFields(invoked(operation)).get(name);
+  }
+
+  /** The operations with these numbers, in order of invocation. */
+  public List<Operation> sorted(int... operations) {
+    return Arrays.stream(operations).sorted().distinct().mapToObj(this::operation).toList();
+  }
+
+  public int invoked(int operation) {
     return columns.invoked(operation);
   }
 
-  int completed(int operation) {
+  public int completed(int operation) {
     return columns.completed(operation);
   }
 
-  Operation operation(int operation) {
+  public Operation operation(int operation) {
     return columns.operation(operation);
   }
 
   /** Formats an operation, such as {@code process 3's read (ops 12-17)}. */
-  String describe(int operation) {
+  public String describe(int operation) {
     Operation found = columns.operation(operation);
     long begun = found.invocation().index();
     String end = found.completion().map(Op::index).map(index -> "-" + index).orElse("");
@@ -106,7 +118,7 @@ record ObjectHistory(Columns columns, int[] events) {
    *
    * @throws IllegalArgumentException if the check does not know the name of one
    */
-  void each(String check, List<String> known, Consumer<Integer> each) {
+  public void each(String check, List<String> known, Consumer<Integer> each) {
     operations()
         .forEach(operation -> {
           if (!known.contains(f(operation))) {
@@ -118,13 +130,13 @@ record ObjectHistory(Columns columns, int[] events) {
         });
   }
 
-  IllegalArgumentException wrong(int operation, String why) {
+  public IllegalArgumentException wrong(int operation, String why) {
     return new IllegalArgumentException(
         "at index %d, %s".formatted(columns.operation(operation).invocation().index(), why));
   }
 
   /** The element that an operation adds. */
-  Object element(int operation) {
+  public Object element(int operation) {
     Object element = argument(operation);
     if (element == null) {
       throw wrong(operation, f(operation) + " takes a value, not nil");
@@ -133,7 +145,7 @@ record ObjectHistory(Columns columns, int[] events) {
   }
 
   /** The list that an operation returned; empty if it returned nil. */
-  Optional<List<?>> list(int operation) {
+  public Optional<List<?>> list(int operation) {
     return switch (result(operation)) {
       case null -> Optional.empty();
       case List<?> list -> Optional.of(list);
@@ -145,7 +157,7 @@ record ObjectHistory(Columns columns, int[] events) {
    * Formats a number of elements with the first few of them, such as {@code 3 elements (4, 17,
    * 21)}.
    */
-  static String some(List<?> elements) {
+  public static String some(List<?> elements) {
     String shown =
         String.join(", ", elements.stream().limit(SHOWN_MAX).map(String::valueOf).toList());
     return "%,d %s (%s%s)"

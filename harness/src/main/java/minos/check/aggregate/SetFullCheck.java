@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * if the set must be linearizable. Takes near-linear time.
  */
 final class SetFullCheck {
-  private static final List<String> KNOWN = List.of("add", "read");
+  private static final List<String> KNOWN = List.of("add", "broadcast", "read");
   private static final int NEVER = -1;
 
   private final ObjectHistory part;

@@ -1,6 +1,7 @@
 package minos.check.aggregate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.List;
@@ -87,7 +88,7 @@ class EventualChecksTest {
     Verdict verdict = check(check, events);
 
     assertEquals(expected, verdict.validity(), () -> verdict.reasons().toString());
-    assertEquals(expected == Validity.VALID, verdict.reasons().isEmpty());
+    assertTrue(expected == Validity.VALID || !verdict.reasons().isEmpty());
   }
 
   @Test

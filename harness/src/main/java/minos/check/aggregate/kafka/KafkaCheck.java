@@ -1,0 +1,272 @@
+package minos.check.aggregate.kafka;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import minos.check.aggregate.CheckFindings;
+import minos.check.aggregate.ObjectHistory;
+import minos.check.aggregate.OperationGraph;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks append-only logs, as in Kafka. {@code send} appends a message to a log and returns its
+ * offset. {@code poll} returns the next messages of the logs that the client has chosen with {@code
+ * assign} or {@code subscribe}, and {@code poll-all} all logs from their beginning; a {@code txn}
+ * sends and polls. Offsets may have gaps, and reads may lag behind, but no client may miss a
+ * message or receive one again.
+ */
+public final class KafkaCheck {
+  /** The field of an assign after which the client reads its logs from their beginning. */
+  public static final String REWINDS = "seek-to-beginning?";
+
+  /** The field of an operation during which the client's logs were assigned anew. */
+  public static final String REBALANCES = "rebalance-log";
+
+  private static final String ASSIGN = "assign";
+  private static final String SUBSCRIBE = "subscribe";
+
+  /** The names of all operations. */
+  public static final List<String> OPERATIONS =
+      List.of(
+          KafkaSteps.SEND,
+          KafkaSteps.POLL,
+          KafkaSteps.POLL_ALL,
+          KafkaSteps.TXN,
+          ASSIGN,
+          SUBSCRIBE,
+          "crash",
+          "debug-topic-partitions");
+
+  private final ObjectHistory part;
+  private final KafkaSteps steps;
+  private final CheckFindings findings = new CheckFindings();
+  private final Map<String, KafkaLog> logs = new TreeMap<>();
+
+  /** The last messages that each process has sent and polled, by log. */
+  private final Map<Integer, Map<String, KafkaSteps.Message>> lastSent = new HashMap<>();
+
+  private final Map<Integer, Map<String, KafkaSteps.Message>> lastPolled = new HashMap<>();
+
+  /** Leads from each transaction that sent a message to those that polled it. */
+  private final OperationGraph deliveries;
+
+  /** Whether the broker moves logs between clients, which then go on from the committed offset. */
+  private final boolean hasGroups;
+
+  private KafkaCheck(ObjectHistory part) {
+    this.part = part;
+    steps = new KafkaSteps(part);
+    hasGroups = has(SUBSCRIBE);
+    deliveries = new OperationGraph(has(KafkaSteps.TXN) ? part.columns().size() : 0);
+  }
+
+  private boolean has(String f) {
+    return part.operations().anyMatch(operation -> part.f(operation).equals(f));
+  }
+
+  public static CheckFindings of(ObjectHistory part) {
+    KafkaCheck check = new KafkaCheck(part);
+    part.each(
+        "kafka",
+        OPERATIONS,
+        operation -> check.steps.of(operation).forEach(message -> check.log(message).add(message)));
+    part.operations().filter(part::isOk).forEach(check::follow);
+    check.checkCycles();
+    check.checkLost();
+    return check.findings;
+  }
+
+  private KafkaLog log(KafkaSteps.Message message) {
+    return logs.computeIfAbsent(message.log(), name -> new KafkaLog(part, findings));
+  }
+
+  /** Follows the position of an operation's client in each log. */
+  private void follow(int operation) {
+    int process = part.columns().process(operation);
+    String f = part.f(operation);
+    Map<String, KafkaSteps.Message> sent =
+        lastSent.computeIfAbsent(process, none -> new HashMap<>());
+    Map<String, KafkaSteps.Message> polled =
+        f.equals(KafkaSteps.POLL_ALL) || hasGroups
+            ? new HashMap<>()
+            : lastPolled.computeIfAbsent(process, none -> new HashMap<>());
+    if (rewinds(operation)) {
+      polled.clear();
+    } else if (f.equals(ASSIGN) && part.argument(operation) instanceof List<?> assigned) {
+      polled.keySet().retainAll(assigned.stream().map(String::valueOf).collect(Collectors.toSet()));
+    }
+    boolean isRebalanced =
+        part.field(operation, REBALANCES) instanceof List<?> changes && !changes.isEmpty();
+    for (KafkaSteps.Message message : steps.of(operation)) {
+      if (!message.isSent()) {
+        checkSender(message);
+        KafkaSteps.Message before = polled.put(message.log(), message);
+        if (before != null && !isRebalanced) {
+          checkOrder(before, message);
+        }
+      } else if (message.offset().isPresent()) {
+        checkSend(sent.put(message.log(), message), message);
+      }
+    }
+  }
+
+  private boolean rewinds(int operation) {
+    return Boolean.TRUE.equals(part.field(operation, REWINDS));
+  }
+
+  private void checkSend(KafkaSteps.@Nullable Message before, KafkaSteps.Message message) {
+    if (before != null && before.at() >= message.at()) {
+      findings.wrong(
+          "%s received offset %d in log %s, but an earlier message of the same client has offset %d."
+              .formatted(
+                  part.describe(message.operation()), message.at(), message.log(), before.at()),
+          part,
+          message.operation(),
+          before.operation());
+    }
+  }
+
+  private void checkSender(KafkaSteps.Message message) {
+    int poll = message.operation();
+    Optional<Integer> send = log(message).sender(message.text());
+    if (send.isEmpty()) {
+      findings.wrong(returned(message) + ", which nobody sent.", part, poll);
+    } else if (part.isFailed(send.get())) {
+      findings.wrong(
+          "%s, although %s had failed.".formatted(returned(message), part.describe(send.get())),
+          part,
+          poll,
+          send.get());
+    } else if (send.get() == poll) {
+      findings.wrong(
+          returned(message) + ", which it had sent itself and not yet committed.", part, poll);
+    } else if (part.f(poll).equals(KafkaSteps.TXN)) {
+      deliveries.edge(send.get(), poll);
+    }
+  }
+
+  private String returned(KafkaSteps.Message message) {
+    return "%s returned %s from log %s"
+        .formatted(part.describe(message.operation()), message.text(), message.log());
+  }
+
+  /** Checks that a client receives the messages of a log in order and misses none. */
+  private void checkOrder(KafkaSteps.Message before, KafkaSteps.Message message) {
+    if (before.at() >= message.at()) {
+      findings.wrong(
+          returnedAfter(before, message) + ".", part, message.operation(), before.operation());
+      return;
+    }
+    KafkaSteps.Message next = log(message).after(before.at());
+    if (next.at() < message.at()) {
+      findings.wrong(
+          "%s, and skipped the message at offset %d, which is known from %s."
+              .formatted(
+                  returnedAfter(before, message), next.at(), part.describe(next.operation())),
+          part,
+          message.operation(),
+          next.operation());
+    }
+  }
+
+  private String returnedAfter(KafkaSteps.Message before, KafkaSteps.Message message) {
+    return "%s returned offset %d of log %s after offset %d"
+        .formatted(part.describe(message.operation()), message.at(), message.log(), before.at());
+  }
+
+  private void checkCycles() {
+    List<Integer> cycle = deliveries.cycle();
+    if (!cycle.isEmpty()) {
+      findings.wrong(
+          "Each of these polled a message of the one before it, and the first one of the last (G1c): %s."
+              .formatted(cycle.stream().map(part::describe).collect(Collectors.joining(", "))),
+          part,
+          Collections.max(cycle),
+          cycle.stream().mapToInt(Integer::intValue).toArray());
+    }
+  }
+
+  /** Checks that somebody received every message that was acknowledged before the final read. */
+  private void checkLost() {
+    if (logs.values().stream().allMatch(KafkaLog::isEmpty)) {
+      findings.unsure("Not checked: no message was acknowledged or read.");
+      return;
+    }
+    boolean isOfJepsen = part.operations().anyMatch(steps::isOfJepsen);
+    OptionalInt last = finalRead();
+    int open = 0;
+    for (KafkaLog log : logs.values()) {
+      List<KafkaSteps.Message> unseen = log.unseen();
+      open += unseen.size();
+      if (last.isPresent()) {
+        checkLost(
+            unseen.stream()
+                .filter(one -> part.completed(one.operation()) < part.invoked(last.getAsInt()))
+                .toList(),
+            last.getAsInt());
+      } else if (isOfJepsen) {
+        checkPassed(unseen.stream().filter(log::isPassed).toList());
+      }
+    }
+    if (last.isEmpty() && !isOfJepsen) {
+      findings.unsure("Not checked for lost messages: no final read of all logs completed.");
+    } else if (last.isEmpty() && open > 0) {
+      findings.note(
+          "No final read returned messages, so it is open whether the last %,d would have arrived."
+              .formatted(open));
+    }
+  }
+
+  /**
+   * The operation with which the last read of all logs began. In Jepsen that is an assign, if the
+   * polls after it got any messages; those of Maelstrom 0.2.3 never do.
+   */
+  private OptionalInt finalRead() {
+    int lastPoll =
+        part.operations()
+            .filter(one ->
+                part.isOk(one) && steps.of(one).stream().anyMatch(message -> !message.isSent()))
+            .max()
+            .orElse(0);
+    return part.operations()
+        .filter(one ->
+            part.isOk(one)
+                && (part.f(one).equals(KafkaSteps.POLL_ALL) || (rewinds(one) && one < lastPoll)))
+        .max();
+  }
+
+  private void checkLost(List<KafkaSteps.Message> lost, int finalRead) {
+    if (!lost.isEmpty()) {
+      int send = lost.getFirst().operation();
+      findings.wrong(
+          "%s. For example, %s was acknowledged before %s."
+              .formatted(neverReceived(lost), part.describe(send), part.describe(finalRead)),
+          part,
+          finalRead,
+          send);
+    }
+  }
+
+  private void checkPassed(List<KafkaSteps.Message> lost) {
+    if (!lost.isEmpty()) {
+      int send = lost.getFirst().operation();
+      findings.wrong(
+          "%s, although later ones arrived. The first was acknowledged to %s."
+              .formatted(neverReceived(lost), part.describe(send)),
+          part,
+          send);
+    }
+  }
+
+  private static String neverReceived(List<KafkaSteps.Message> lost) {
+    return "Nobody ever received %s of log %s"
+        .formatted(
+            ObjectHistory.some(lost.stream().map(KafkaSteps.Message::text).toList()),
+            lost.getFirst().log());
+  }
+}

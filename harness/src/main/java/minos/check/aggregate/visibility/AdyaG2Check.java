@@ -1,0 +1,32 @@
+package minos.check.aggregate.visibility;
+
+import java.util.List;
+import minos.check.aggregate.CheckFindings;
+import minos.check.aggregate.ObjectHistory;
+
+/**
+ * Checks Jepsen's test of Adya's anomaly G2: two transactions each {@code insert} a row for a key
+ * if they find none, into different tables. At most one of them may succeed.
+ */
+public final class AdyaG2Check {
+  private AdyaG2Check() {}
+
+  public static CheckFindings of(ObjectHistory part) {
+    part.each("adya-g2", List.of("insert"), operation -> {});
+    if (part.operations()
+        .anyMatch(insert -> part.columns().keyAt(part.columns().key(insert)) == null)) {
+      throw part.wrong(0, "an insert takes [key, [id, id]], not " + part.argument(0));
+    }
+    CheckFindings findings = new CheckFindings();
+    List<Integer> inserts = part.okByEnd("insert");
+    if (inserts.size() > 1) {
+      findings.wrong(
+          "%s and %s both succeeded, so neither saw the row of the other (G2)."
+              .formatted(part.describe(inserts.get(0)), part.describe(inserts.get(1))),
+          part,
+          inserts.get(1),
+          inserts.get(0));
+    }
+    return findings;
+  }
+}

@@ -1,0 +1,49 @@
+package minos.check.aggregate.visibility;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import minos.check.aggregate.CheckFindings;
+import minos.check.aggregate.ObjectHistory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks Jepsen's workload {@code sequential}. A write inserts the subkeys of a key one after
+ * another; a read returns {@code [key, subkeys]}, which it has read in the opposite order. So after
+ * the first subkey that it finds, it must find all others.
+ */
+public final class SubkeyOrderCheck {
+  private SubkeyOrderCheck() {}
+
+  public static CheckFindings of(ObjectHistory part) {
+    part.each("sequential", List.of("write", "read"), operation -> {});
+    CheckFindings findings = new CheckFindings();
+    List<Integer> reads = part.okByEnd("read");
+    for (int read : reads) {
+      List<?> subkeys =
+          subkeys(part.result(read))
+              .orElseThrow(() ->
+                  part.wrong(read, "a read returns [key, subkeys], not " + part.result(read)));
+      if (subkeys.stream().dropWhile(Objects::isNull).anyMatch(Objects::isNull)) {
+        findings.wrong(
+            "%s found %s: it missed a subkey that was written before one that it had already found."
+                .formatted(part.describe(read), subkeys),
+            part,
+            read);
+      }
+    }
+    if (reads.isEmpty()) {
+      findings.unsure("Not checked: no read completed.");
+    }
+    return findings;
+  }
+
+  /** The subkeys in the result of a read; empty if it has another shape. */
+  public static Optional<List<?>> subkeys(@Nullable Object result) {
+    return result instanceof List<?> pair
+            && pair.size() == 2
+            && pair.getLast() instanceof List<?> subkeys
+        ? Optional.of(subkeys)
+        : Optional.empty();
+  }
+}
