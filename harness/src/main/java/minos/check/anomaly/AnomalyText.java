@@ -1,6 +1,7 @@
 package minos.check.anomaly;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -61,7 +62,32 @@ record AnomalyText(Transactions transactions) {
             + more.stream().map(transactions::describe).collect(Collectors.joining(", "));
   }
 
+  /**
+   * Explains that a read lacks the write of a transaction that it had seen. Ends without a full
+   * stop.
+   */
+  String ofMissed(int read, int seen, String how) {
+    StepColumns steps = transactions.steps();
+    return "%s read %s as %s, without the write of %s, %s"
+        .formatted(
+            transactions.describe(steps.transaction(read)),
+            transactions.key(steps.key(read)),
+            value(transactions.values().get(steps.value(read))),
+            transactions.describe(seen),
+            how);
+  }
+
   private String because(Cycle.Link link, int next, String one, String other) {
+    if (link.kinds() == DependencyGraph.SEEN) {
+      StepColumns steps = transactions.steps();
+      return "%s had seen %s, but read %s as %s, which %s wrote, although both wrote that key"
+          .formatted(
+              transactions.describe(steps.transaction(link.key())),
+              one,
+              transactions.key(steps.key(link.key())),
+              value(transactions.values().get(steps.value(link.key()))),
+              other);
+    }
     if ((link.kinds() & (DependencyGraph.WW | DependencyGraph.WR | DependencyGraph.RW)) == 0) {
       return (link.kinds() & DependencyGraph.REALTIME) != 0
           ? "%s had completed before %s began".formatted(one, other)
@@ -88,29 +114,23 @@ record AnomalyText(Transactions transactions) {
 
   private String wr(Cycle.Link link, int reader, String one, String other) {
     String key = String.valueOf(transactions.key(link.key()));
-    Object read =
-        transactions.get(reader).steps().stream()
-            .filter(step -> step.reads() && step.key() == link.key())
-            .filter(step -> saw(step, link.transaction()))
-            .findFirst()
-            .map(MicroOp::value)
-            .orElse(null);
-    return read instanceof List<?> list && transactions.areLists()
-        ? "%s read %s as %s, with %s, which %s appended"
-            .formatted(other, key, list, list.getLast(), one)
-        : "%s read %s as %s, which %s wrote".formatted(other, key, value(read), one);
-  }
-
-  /** Whether the transaction wrote the value that was read. */
-  private boolean saw(MicroOp read, int writer) {
-    Object last = read.value();
-    if (transactions.areLists()) {
-      last = read.list().isEmpty() ? null : read.list().getLast();
+    for (MicroOp step : transactions.get(reader).steps()) {
+      boolean isRead = step.reads() && step.key() == link.key();
+      List<?> found =
+          transactions.areLists() ? step.list() : Collections.singletonList(step.value());
+      for (Object value : isRead ? found.reversed() : List.of()) {
+        if (transactions
+            .writer(link.key(), value)
+            .filter(write -> write.transaction() == link.transaction())
+            .isPresent()) {
+          return transactions.areLists()
+              ? "%s read %s as %s, with %s, which %s appended"
+                  .formatted(other, key, found, value, one)
+              : "%s read %s as %s, which %s wrote".formatted(other, key, value(value), one);
+        }
+      }
     }
-    return transactions
-        .writer(read.key(), last)
-        .filter(write -> write.transaction() == writer)
-        .isPresent();
+    throw new IllegalStateException("a dependency without its read");
   }
 
   private String rw(

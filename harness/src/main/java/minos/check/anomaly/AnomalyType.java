@@ -42,8 +42,22 @@ record AnomalyType(Kind kind, Order order) {
     FUTURE_READ("future-read", Level.READ_COMMITTED),
     /** A cycle of transactions, each of which overwrote or read a write of the one before it. */
     G1C("G1c", Level.READ_COMMITTED),
-    INTERNAL("internal", Level.SNAPSHOT_ISOLATION),
-    LOST_UPDATE("lost-update", Level.SNAPSHOT_ISOLATION),
+    INTERNAL("internal", Level.READ_ATOMIC),
+    LOST_UPDATE("lost-update", Level.CURSOR_STABILITY),
+    /** A cycle in which each overwritten read is of a key that its transaction then wrote. */
+    G_CURSOR("G-cursor", Level.CURSOR_STABILITY),
+    /** Cursor stability is violated, whatever the order of the writes was. */
+    NO_CURSOR_ORDER("no-order", Level.CURSOR_STABILITY),
+    /** A transaction sees another one, but misses one of its writes. */
+    FRACTURED_READ("fractured-read", Level.READ_ATOMIC),
+    /** A transaction misses a write that it depends on through others. */
+    CAUSALITY_VIOLATION("causality-violation", Level.CAUSAL),
+    /**
+     * A cycle that shows that some transaction read no prefix of the commits, such as a long fork.
+     */
+    G_PREFIX("G-prefix", Level.PREFIX),
+    /** Prefix consistency is violated, whatever the order of the writes was. */
+    NO_PREFIX_ORDER("no-order", Level.PREFIX),
     /** Read skew: a cycle with one read whose value was then overwritten. */
     G_SINGLE("G-single", Level.SNAPSHOT_ISOLATION),
     /** A cycle with several reads of values that were then overwritten, no two of them adjacent. */
@@ -76,7 +90,7 @@ record AnomalyType(Kind kind, Order order) {
    * G1c-realtime}.
    */
   String name() {
-    return switch (order) {
+    return switch (kind == Kind.CAUSALITY_VIOLATION ? Order.NONE : order) {
       case NONE -> kind.label;
       case SESSION -> kind.label + "-process";
       case REALTIME -> kind.label + "-realtime";

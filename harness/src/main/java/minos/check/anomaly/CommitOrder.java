@@ -65,9 +65,9 @@ record CommitOrder(int @Nullable [] events, OrderSearch.@Nullable Contradiction 
    */
   private static List<UnorderedWrites> keys(Level level, DependencyFinder.Result dependencies) {
     return switch (level) {
-      case READ_UNCOMMITTED, READ_COMMITTED -> List.of();
+      case READ_UNCOMMITTED, READ_COMMITTED, READ_ATOMIC, CAUSAL -> List.of();
       case SNAPSHOT_ISOLATION -> dependencies.unordered();
-      case REPEATABLE_READ, SERIALIZABLE ->
+      case CURSOR_STABILITY, PREFIX, REPEATABLE_READ, SERIALIZABLE ->
           dependencies.unordered().stream()
               .filter(key -> Arrays.stream(key.readers()).anyMatch(readers -> readers.length > 0))
               .toList();
@@ -88,11 +88,9 @@ record CommitOrder(int @Nullable [] events, OrderSearch.@Nullable Contradiction 
     if (keys(isolation.level(), dependencies).isEmpty()) {
       return Optional.empty();
     }
-    DependencyFinder.Result all =
-        isolation.order() == Isolation.Order.REALTIME
-            ? dependencies
-            : DependencyFinder.of(transactions, Isolation.Order.REALTIME);
     Isolation inTime = new Isolation(isolation.level(), Isolation.Order.REALTIME);
+    DependencyFinder.Result all =
+        isolation.equals(inTime) ? dependencies : DependencyFinder.of(transactions, inTime);
     Set<FilteredDependencyGraph> stronger = new LinkedHashSet<>();
     stronger.add(FilteredDependencyGraph.of(all.graph(), Isolation.STRICT_SERIALIZABLE));
     stronger.add(FilteredDependencyGraph.of(all.graph(), inTime));
@@ -104,7 +102,7 @@ record CommitOrder(int @Nullable [] events, OrderSearch.@Nullable Contradiction 
             keys(view.apart() ? isolation.level() : Level.SERIALIZABLE, all);
         CommitOrder order = search(transactions, view, keys, transactions.size(), isOver);
         if (order.events != null) {
-          boolean needsSnapshots = isolation.level() == Level.SNAPSHOT_ISOLATION && !view.apart();
+          boolean needsSnapshots = isolation.level().hasSnapshots() && !view.apart();
           return Optional.of(needsSnapshots ? withSnapshots(order.events) : order.events);
         }
       }

@@ -12,7 +12,8 @@ import minos.check.anomaly.Isolation.Order;
 /**
  * Replays transactions in a given order and applies the commit test of an isolation level to each
  * (Crooks et al. 2017). Independent of how the order was found: no history is valid unless this
- * accepts an order for it.
+ * accepts an order for it. Read atomic and causal consistency have no such test: here they are held
+ * to that of serializability, and {@link VisibilityCheck} decides the rest.
  */
 final class CommitOrderCheck {
   private static final int NOBODY = -1;
@@ -106,11 +107,11 @@ final class CommitOrderCheck {
   /**
    * Whether all transactions pass the test.
    *
-   * @param events transactions in order of commit; at snapshot isolation each twice: 2n when
+   * @param events transactions in order of commit; at levels with snapshots each twice: 2n when
    *     transaction n takes its snapshot, 2n + 1 when it commits; aborted ones are ignored
    */
   boolean pass(int[] events) {
-    boolean twice = isolation.level() == Level.SNAPSHOT_ISOLATION;
+    boolean twice = isolation.level().hasSnapshots();
     for (int event : events) {
       int number = twice ? event >> 1 : event;
       if (!committed[number]) {
@@ -139,15 +140,17 @@ final class CommitOrderCheck {
               latest.getOrDefault(transactions.process(number), NOBODY) == processBefore[number];
           case REALTIME -> completed >= completedBefore[number];
         };
-    return inOrder && (isolation.level() == Level.READ_UNCOMMITTED || areReadsRight(number));
+    return inOrder
+        && (isolation.level() == Level.READ_UNCOMMITTED
+            || areReadsRight(number, isolation.level().readsAnyVersion()));
   }
 
-  private boolean areReadsRight(int number) {
-    boolean anyVersion = isolation.level() == Level.READ_COMMITTED;
+  private boolean areReadsRight(int number, boolean mayBeOld) {
     int first = steps.start(number);
     for (int step = first; step < steps.start(number + 1); step++) {
       if (steps.reads(step)) {
         int[] own = own(first, step);
+        boolean anyVersion = mayBeOld && !isCursor(step);
         boolean isRight =
             transactions.areLists()
                 ? isListRight(steps.value(step), steps.key(step), own, anyVersion)
@@ -158,6 +161,13 @@ final class CommitOrderCheck {
       }
     }
     return true;
+  }
+
+  /** Whether cursor stability holds a key from this read until the transaction writes it. */
+  private boolean isCursor(int read) {
+    return isolation.level() == Level.CURSOR_STABILITY
+        && steps.isWrittenAgain(read)
+        && steps.writesBefore(read) == 0;
   }
 
   /**
@@ -209,7 +219,10 @@ final class CommitOrderCheck {
   }
 
   private boolean commits(int number) {
-    if (begun[number] == 0) {
+    boolean mayOverlap = isolation.level() == Level.PREFIX;
+    // A list that was read with own appends shows where they are in the end.
+    if (begun[number] == 0
+        || (mayOverlap && transactions.areLists() && !areReadsRight(number, true))) {
       return false;
     }
     commits++;
@@ -219,7 +232,7 @@ final class CommitOrderCheck {
       if (steps.reads(step)) {
         continue;
       }
-      if (written[key] >= begun[number] && written[key] < commits) {
+      if (!mayOverlap && written[key] >= begun[number] && written[key] < commits) {
         return false; // somebody else wrote it after the snapshot
       }
       written[key] = commits;
@@ -250,7 +263,7 @@ final class CommitOrderCheck {
   private void publish(int key) {
     if (transactions.areLists()) {
       lists.publish(key);
-    } else if (isolation.level() == Level.READ_COMMITTED) {
+    } else if (isolation.level().readsAnyVersion()) {
       known.add(pair(key, registers[key]));
     }
   }

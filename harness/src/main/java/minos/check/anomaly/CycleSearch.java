@@ -55,7 +55,10 @@ final class CycleSearch {
       if (cycles.size() == most) {
         break;
       }
-      shortest(component).map(Cycle::simple).ifPresent(cycles::add);
+      // Where writes overlap, a part of the cycle may be allowed by itself.
+      shortest(component)
+          .map(cycle -> view.letsWritesOverlap() ? cycle : cycle.simple())
+          .ifPresent(cycles::add);
     }
     return cycles;
   }

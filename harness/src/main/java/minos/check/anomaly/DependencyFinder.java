@@ -37,6 +37,14 @@ abstract class DependencyFinder {
   /** For each transaction, its reads and writes by key. */
   final List<Collection<TransactionKeyEffect>> accesses;
 
+  /** Whether a read must be current only if its transaction then writes the key. */
+  private boolean isOfCursors;
+
+  /**
+   * Whether a transaction may commit after one that its snapshot lacks and that wrote the same key.
+   */
+  boolean letsWritesOverlap;
+
   DependencyFinder(Transactions transactions) {
     this.transactions = transactions;
     graph = new DependencyGraph.Builder(transactions.size());
@@ -58,11 +66,14 @@ abstract class DependencyFinder {
       List<UnorderedWrites> unordered,
       Set<Integer> seen) {}
 
-  static Result of(Transactions transactions, Order order) {
+  static Result of(Transactions transactions, Isolation isolation) {
+    Order order = isolation.order();
     DependencyFinder dependencies =
         transactions.areLists()
             ? new ListDependencyFinder(transactions)
             : new RegisterDependencyFinder(transactions, order);
+    dependencies.isOfCursors = isolation.level() == Isolation.Level.CURSOR_STABILITY;
+    dependencies.letsWritesOverlap = isolation.level() == Isolation.Level.PREFIX;
     dependencies.contradictions();
     dependencies.lostUpdates();
     dependencies.ofData();
@@ -77,6 +88,11 @@ abstract class DependencyFinder {
   }
 
   abstract void ofData();
+
+  /** Whether a transaction must come before those that overwrote what it found. */
+  boolean isBound(TransactionKeyEffect access) {
+    return access.finds() && (!isOfCursors || access.writes());
+  }
 
   /** Whether the transaction certainly committed. */
   boolean happened(RecordedTransaction transaction) {
@@ -125,7 +141,9 @@ abstract class DependencyFinder {
             .ifPresent(words ->
                 found.add(
                     FoundAnomaly.of(
-                        AnomalyType.Kind.INTERNAL,
+                        isOfCursors && access.updatesTwoVersions()
+                            ? AnomalyType.Kind.G_CURSOR
+                            : AnomalyType.Kind.INTERNAL,
                         where(transaction.number()) + " " + words.formatted(keyName(access.key())),
                         transaction.number())));
       }

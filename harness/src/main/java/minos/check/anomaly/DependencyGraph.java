@@ -22,6 +22,12 @@ final class DependencyGraph {
 
   static final int DATA = WW | WR | RW;
 
+  /**
+   * A third transaction saw the first one, but read a key that it wrote from the second. In place
+   * of a key, such an edge has the step of that read.
+   */
+  static final int SEEN = WW | RW;
+
   /** Both transactions belong to one process, in this order. */
   static final int PROCESS = 8;
 

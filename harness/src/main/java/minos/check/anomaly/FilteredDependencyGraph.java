@@ -16,18 +16,25 @@ record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean apart) 
    */
   private static final int ONLY_WRITES_IN_TIME = 1 << 10;
 
+  /**
+   * A flag beside the kinds of edges: a write only has to commit after the one that it overwrites.
+   */
+  private static final int WRITES_OVERLAP = 1 << 11;
+
   /** Shows the edges that matter for an isolation level: a cycle of them violates it. */
   static FilteredDependencyGraph of(DependencyGraph graph, Isolation isolation) {
     int order = kinds(isolation.order());
     return switch (isolation.level()) {
       case READ_UNCOMMITTED ->
           new FilteredDependencyGraph(graph, DependencyGraph.WW | order, false);
-      case READ_COMMITTED ->
+      case READ_COMMITTED, READ_ATOMIC, CAUSAL ->
           new FilteredDependencyGraph(
               graph, DependencyGraph.WW | DependencyGraph.WR | order, false);
+      case PREFIX ->
+          new FilteredDependencyGraph(graph, DependencyGraph.DATA | order | WRITES_OVERLAP, true);
       case SNAPSHOT_ISOLATION ->
           new FilteredDependencyGraph(graph, DependencyGraph.DATA | order, true);
-      case REPEATABLE_READ, SERIALIZABLE ->
+      case CURSOR_STABILITY, REPEATABLE_READ, SERIALIZABLE ->
           new FilteredDependencyGraph(graph, DependencyGraph.DATA | order, false);
     };
   }
@@ -47,6 +54,11 @@ record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean apart) 
         ? this
         : new FilteredDependencyGraph(
             graph, kinds | DependencyGraph.REALTIME | ONLY_WRITES_IN_TIME, apart);
+  }
+
+  /** Whether two transactions that write one key may run at the same time. */
+  boolean letsWritesOverlap() {
+    return (kinds & WRITES_OVERLAP) != 0;
   }
 
   int states() {
@@ -73,7 +85,8 @@ record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean apart) 
       return 2 * target + afterRw;
     }
     boolean isRw = (edgeKinds & DependencyGraph.RW) != 0;
-    return isRw && afterRw == 1 ? NONE : 2 * target + (isRw ? 1 : 0);
+    boolean leadsToCommit = isRw || (letsWritesOverlap() && (edgeKinds & DependencyGraph.WW) != 0);
+    return isRw && afterRw == 1 ? NONE : 2 * target + (leadsToCommit ? 1 : 0);
   }
 
   /** The state at which a transaction begins and takes its snapshot. */

@@ -18,6 +18,14 @@ public record Isolation(Level level, Order order) {
   public enum Level {
     READ_UNCOMMITTED("read-uncommitted"),
     READ_COMMITTED("read-committed"),
+    /** Read committed without lost updates. */
+    CURSOR_STABILITY("cursor-stability"),
+    /** A transaction sees all writes of another one, or none (Bailis et al. 2014). */
+    READ_ATOMIC("read-atomic"),
+    /** A transaction also sees all that those it sees had seen; only with {@link Order#SESSION}. */
+    CAUSAL("causal"),
+    /** Snapshot isolation in which concurrent transactions may write the same key. */
+    PREFIX("prefix"),
     SNAPSHOT_ISOLATION("snapshot-isolation"),
     /**
      * Repeatable read, which is the same as serializable here, since there are no reads by
@@ -33,11 +41,30 @@ public record Isolation(Level level, Order order) {
     }
 
     /**
-     * Whether this level is at least as strong as the other; false for snapshot isolation and
-     * repeatable read, in both directions.
+     * Whether this level is at least as strong as the other; false in both directions for snapshot
+     * isolation and repeatable read, and for cursor stability and the levels that allow lost
+     * updates.
      */
     boolean isAtLeast(Level other) {
-      return compareTo(other) >= 0 && !(this == REPEATABLE_READ && other == SNAPSHOT_ISOLATION);
+      boolean allowsLostUpdates = isOfVisibility() || this == PREFIX;
+      return compareTo(other) >= 0
+          && !(this == REPEATABLE_READ && other == SNAPSHOT_ISOLATION)
+          && !(allowsLostUpdates && other == CURSOR_STABILITY);
+    }
+
+    /** Whether the level says only which transactions each one must see. */
+    boolean isOfVisibility() {
+      return this == READ_ATOMIC || this == CAUSAL;
+    }
+
+    /** Whether a transaction reads at one moment and commits at a later one. */
+    boolean hasSnapshots() {
+      return this == PREFIX || this == SNAPSHOT_ISOLATION;
+    }
+
+    /** Whether reads may find any committed version. */
+    boolean readsAnyVersion() {
+      return this == READ_COMMITTED || this == CURSOR_STABILITY;
     }
 
     /** Whether this is one of the weakest levels that forbid what the other level forbids. */
@@ -66,6 +93,9 @@ public record Isolation(Level level, Order order) {
    * strong-session-snapshot-isolation}.
    */
   public String name() {
+    if (level == Level.CAUSAL && order == Order.SESSION) {
+      return level.label;
+    }
     return equals(STRICT_SERIALIZABLE) ? "strict-serializable" : order.prefix + level.label;
   }
 
@@ -75,11 +105,19 @@ public record Isolation(Level level, Order order) {
         switch (level) {
           case READ_UNCOMMITTED -> "transactions: no cycles of writes (G0)";
           case READ_COMMITTED -> "also no aborted, intermediate or cyclic reads (G1)";
-          case SNAPSHOT_ISOLATION -> "also no read skew, long forks or lost updates";
+          case CURSOR_STABILITY -> "read-committed without lost updates (G-cursor)";
+          case READ_ATOMIC ->
+              "read-committed, and a transaction sees all writes of another one or none";
+          case CAUSAL ->
+              "read-atomic, and a transaction sees all that its process and those it reads from had"
+                  + " seen";
+          case PREFIX ->
+              "each transaction reads the state after some commit: no read skew or long forks";
+          case SNAPSHOT_ISOLATION -> "prefix without lost updates";
           case REPEATABLE_READ -> "also no write skew or other cycles of reads by key (G2-item)";
           case SERIALIZABLE -> "as if transactions ran one after another";
         };
-    return switch (order) {
+    return switch (level == Level.CAUSAL ? Order.NONE : order) {
       case NONE -> excluded;
       case SESSION -> level.label + ", and the transactions of each process commit in its order";
       case REALTIME -> level.label + ", and transactions commit in real-time order";
@@ -91,10 +129,24 @@ public record Isolation(Level level, Order order) {
     List<Isolation> all = new ArrayList<>();
     for (Order order : Order.values()) {
       for (Level level : Level.values()) {
-        all.add(new Isolation(level, order));
+        if (isOffered(level, order)) {
+          all.add(new Isolation(level, order));
+        }
       }
     }
     return all;
+  }
+
+  /**
+   * Causal consistency includes the order of each process; no store promises the weak levels in
+   * real time.
+   */
+  private static boolean isOffered(Level level, Order order) {
+    return switch (level) {
+      case CAUSAL -> order == Order.SESSION;
+      case CURSOR_STABILITY, READ_ATOMIC, PREFIX -> order != Order.REALTIME;
+      default -> true;
+    };
   }
 
   public static Optional<Isolation> named(String name) {

@@ -80,7 +80,7 @@ final class ListDependencyFinder extends DependencyFinder {
         (step, own) ->
             of(keys, step.key()).reads.add(new Read(transaction.number(), step.list(), own)));
     for (TransactionKeyEffect access : accesses.get(transaction.number())) {
-      if (access.finds()) {
+      if (isBound(access)) {
         Base base = new Base(transaction.number(), access.foundList().size());
         of(keys, access.key()).bases.add(base);
       }
@@ -241,6 +241,14 @@ final class ListDependencyFinder extends DependencyFinder {
   private void ofReads(Key key, Appends order) {
     key.reads.forEach(read -> last(order, read));
     for (Base base : key.bases) {
+      if (letsWritesOverlap && base.size() > 0) {
+        // A read that ends with own appends has no other edge to the snapshot.
+        graph.edge(
+            order.at(base.size() - 1).transaction(),
+            base.transaction(),
+            DependencyGraph.WR,
+            order.key);
+      }
       if (base.size() < order.size()) {
         graph.edge(
             base.transaction(), order.at(base.size()).transaction(), DependencyGraph.RW, order.key);

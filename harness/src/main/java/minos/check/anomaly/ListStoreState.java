@@ -71,6 +71,10 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
         longest = value;
       }
     }
+    if (lengths[longest] > end - byKey.start(key)) {
+      isImpossible = true; // more elements than appends, and more versions than there is space for
+      return;
+    }
     int empty = size;
     size += lengths[longest] + 2;
     for (int at = byKey.start(key); at < end; at++) {

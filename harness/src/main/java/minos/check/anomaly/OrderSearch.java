@@ -238,7 +238,7 @@ final class OrderSearch {
     }
     Arrays.sort(byCommit);
     List<Choice> choices = new ArrayList<>();
-    if (view.apart()) {
+    if (view.apart() && !view.letsWritesOverlap()) {
       for (int at = 1; at < size; at++) {
         int one = key.writers()[(int) byCommit[at - 1]];
         int other = key.writers()[(int) byCommit[at]];
@@ -262,7 +262,7 @@ final class OrderSearch {
                   view.begin(reader),
                   view.end(other),
                   view.end(other),
-                  view.begin(writer)));
+                  view.letsWritesOverlap() ? view.end(writer) : view.begin(writer)));
         }
       }
     }

@@ -110,7 +110,7 @@ final class ReadToWriteAssignments {
   }
 
   private void matchRegisters(RecordedTransaction transaction, Isolation isolation) {
-    boolean readsOneVersion = isolation.level().isAtLeast(Isolation.Level.SNAPSHOT_ISOLATION);
+    boolean readsOneVersion = isolation.level().isAtLeast(Isolation.Level.READ_ATOMIC);
     Map<MicroOp, Slot> earlier = new HashMap<>();
     List<MicroOp> steps = transaction.steps();
     for (int at = 0; at < steps.size(); at++) {

@@ -58,7 +58,7 @@ final class RegisterDependencyFinder extends DependencyFinder {
     }
     for (RecordedTransaction transaction : transactions.all()) {
       for (TransactionKeyEffect access : accesses.get(transaction.number())) {
-        if (access.finds()) {
+        if (isBound(access)) {
           finds(access, transaction.number(), Objects.requireNonNull(keys.get(access.key())));
         }
       }

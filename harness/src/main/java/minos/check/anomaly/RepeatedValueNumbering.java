@@ -106,7 +106,11 @@ final class RepeatedValueNumbering {
             .filter(step -> step.writes(read.key()))
             .<@Nullable Object>map(MicroOp::value)
             .toList();
-    if (isolation.level() == Level.READ_COMMITTED) {
+    boolean isCursor =
+        isolation.level() == Level.CURSOR_STABILITY
+            && own.isEmpty()
+            && reader.steps().stream().anyMatch(step -> step.writes(read.key()));
+    if (isolation.level().readsAnyVersion() && !isCursor) {
       for (Object name : own) {
         if (name instanceof NumberedValue named && Objects.equals(named.value(), read.value())) {
           return one(name);

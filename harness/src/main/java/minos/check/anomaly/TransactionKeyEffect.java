@@ -22,6 +22,7 @@ final class TransactionKeyEffect {
   private @Nullable Object now;
   private int writtenSince;
   private @Nullable String contradiction;
+  private boolean changedBeforeWrite;
 
   private TransactionKeyEffect(int key) {
     this.key = key;
@@ -87,6 +88,7 @@ final class TransactionKeyEffect {
   }
 
   private void contradict(@Nullable Object read, String expected) {
+    changedBeforeWrite |= written.isEmpty();
     if (contradiction == null) {
       contradiction =
           "read %s as %s, but its own earlier reads and writes imply %s"
@@ -123,6 +125,11 @@ final class TransactionKeyEffect {
 
   boolean writes() {
     return !written.isEmpty();
+  }
+
+  /** Whether the transaction read two values of the key and then wrote it. */
+  boolean updatesTwoVersions() {
+    return changedBeforeWrite && writes();
   }
 
   /**

@@ -87,6 +87,9 @@ final class TransactionParser {
 
   /** Adds a step, unless it is a read whose result is unknown. */
   private void add(int operation, boolean committed, int step) {
+    if (!committed && values.first(step) != Values.NONE && isRead(values.first(step))) {
+      return; // ["r", key], as some recorders invoke a read
+    }
     int access = values.isList(step) ? values.withoutLast(step) : Values.NONE;
     int key = access == Values.NONE ? Values.NONE : values.second(access);
     if (key == Values.NONE || key == Values.NIL) {
@@ -94,7 +97,7 @@ final class TransactionParser {
     }
     int name = values.first(access);
     int value = values.last(step);
-    boolean isRead = name == reads[0] || name == reads[1];
+    boolean isRead = isRead(name);
     if (isRead) {
       hasCommittedReads |= committed;
     } else if (name == append) {
@@ -109,6 +112,10 @@ final class TransactionParser {
     if (!isRead || (committed && (value != Values.NIL || isNilKnown))) {
       steps.add(isRead, number, value);
     }
+  }
+
+  private boolean isRead(int name) {
+    return name == reads[0] || name == reads[1];
   }
 
   private IllegalArgumentException wrong(int operation, String why) {

@@ -36,7 +36,7 @@ final class UniqueValueHistoryChecker {
     this.transactions = transactions;
     this.isolation = isolation;
     this.isOver = isOver;
-    dependencies = DependencyFinder.of(transactions, isolation.order());
+    dependencies = DependencyFinder.of(transactions, isolation);
   }
 
   static IsolationResult of(
@@ -44,7 +44,12 @@ final class UniqueValueHistoryChecker {
     if (isStrictlySerializable(transactions, isolation)) {
       return new IsolationResult.Valid();
     }
-    return new UniqueValueHistoryChecker(transactions, isolation, isOver).check();
+    Optional<IsolationResult> byVisibility =
+        isolation.level().isOfVisibility()
+            ? VisibilityCheck.of(transactions, isolation, isOver)
+            : Optional.empty();
+    return byVisibility.orElseGet(
+        () -> new UniqueValueHistoryChecker(transactions, isolation, isOver).check());
   }
 
   /** Whether an order in real time is found easily, as in most histories of ordinary databases. */
@@ -57,7 +62,7 @@ final class UniqueValueHistoryChecker {
     for (int transaction : order.get()) {
       placed.set(transaction);
     }
-    boolean needsSnapshots = isolation.level() == Level.SNAPSHOT_ISOLATION;
+    boolean needsSnapshots = isolation.level().hasSnapshots();
     int[] events = needsSnapshots ? CommitOrder.withSnapshots(order.get()) : order.get();
     return new CommitOrderCheck(transactions, isolation, placed::get).pass(events);
   }
@@ -116,17 +121,19 @@ final class UniqueValueHistoryChecker {
                       graph, DependencyGraph.WW | DependencyGraph.WR | kinds, false),
                   DependencyGraph.WR),
               new CycleSearch(
-                  new FilteredDependencyGraph(graph, DependencyGraph.DATA | kinds, true),
+                  ownKind().isPresent()
+                      ? FilteredDependencyGraph.of(graph, new Isolation(isolation.level(), order))
+                      : new FilteredDependencyGraph(graph, DependencyGraph.DATA | kinds, true),
                   DependencyGraph.RW),
               new CycleSearch(
                   new FilteredDependencyGraph(graph, DependencyGraph.DATA | kinds, false),
                   DependencyGraph.RW));
-      for (CycleSearch search : searches) {
+      for (CycleSearch search : ownKind().isPresent() ? searches.subList(0, 3) : searches) {
         if (isOver.getAsBoolean()) {
           return found;
         }
         for (Cycle cycle : search.cycles(CYCLES_MAX)) {
-          AnomalyType anomaly = cycle.anomaly();
+          AnomalyType anomaly = anomaly(cycle);
           List<AnomalyType> before =
               known.computeIfAbsent(Set.copyOf(cycle.transactions()), none -> new ArrayList<>());
           if (before.stream().noneMatch(worse -> worse.covers(anomaly))) {
@@ -139,6 +146,22 @@ final class UniqueValueHistoryChecker {
       }
     }
     return found;
+  }
+
+  /** The name for cycles with overwritten reads, at levels that forbid only some of Adya's. */
+  private Optional<AnomalyType.Kind> ownKind() {
+    return switch (isolation.level()) {
+      case CURSOR_STABILITY -> Optional.of(AnomalyType.Kind.G_CURSOR);
+      case PREFIX -> Optional.of(AnomalyType.Kind.G_PREFIX);
+      default -> Optional.empty();
+    };
+  }
+
+  private AnomalyType anomaly(Cycle cycle) {
+    return ownKind()
+        .filter(kind -> cycle.links().stream().anyMatch(Cycle.Link::isRw))
+        .map(kind -> new AnomalyType(kind, cycle.anomaly().order()))
+        .orElseGet(cycle::anomaly);
   }
 
   /** The nodes that are in any cycle, which are few. */
@@ -171,7 +194,7 @@ final class UniqueValueHistoryChecker {
     DependencyFinder.Result known =
         level.order() == isolation.order()
             ? dependencies
-            : DependencyFinder.of(transactions, level.order());
+            : DependencyFinder.of(transactions, level);
     return CommitOrder.search(transactions, level, known, Integer.MAX_VALUE, isOver);
   }
 
@@ -201,9 +224,12 @@ final class UniqueValueHistoryChecker {
 
   private void add(List<FoundAnomaly> found, Isolation level, OrderSearch.Contradiction why) {
     AnomalyType.Kind kind =
-        level.level() == Level.SNAPSHOT_ISOLATION
-            ? AnomalyType.Kind.NO_SNAPSHOT_ORDER
-            : AnomalyType.Kind.NO_SERIAL_ORDER;
+        switch (level.level()) {
+          case CURSOR_STABILITY -> AnomalyType.Kind.NO_CURSOR_ORDER;
+          case PREFIX -> AnomalyType.Kind.NO_PREFIX_ORDER;
+          case SNAPSHOT_ISOLATION -> AnomalyType.Kind.NO_SNAPSHOT_ORDER;
+          default -> AnomalyType.Kind.NO_SERIAL_ORDER;
+        };
     AnomalyType anomaly = new AnomalyType(kind, level.order());
     if (found.stream().noneMatch(worse -> worse.anomaly().covers(anomaly))) {
       found.add(

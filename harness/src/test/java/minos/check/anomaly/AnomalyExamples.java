@@ -7,6 +7,7 @@ import static minos.check.anomaly.TransactionScript.write;
 
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * For each anomaly, a history that shows it and no other. Keys begin with "p". Keys begin with "p".
@@ -131,13 +132,11 @@ enum AnomalyExamples {
   INTERNAL(
       "internal",
       () -> new TransactionScript().ok(0, 3, append("px", 1), reads("px")),
-      "snapshot-isolation",
-      "repeatable-read"),
+      "read-atomic"),
   INTERNAL_OF_A_REGISTER(
       "internal",
       () -> new TransactionScript().ok(0, 3, write("px", 1), read("px", null)),
-      "snapshot-isolation",
-      "repeatable-read"),
+      "read-atomic"),
   FUTURE_READ(
       "future-read",
       () -> new TransactionScript().ok(0, 3, read("px", 1), write("px", 1)),
@@ -153,16 +152,14 @@ enum AnomalyExamples {
               .ok(0, 2, reads("px"), append("px", 1))
               .ok(0, 2, reads("px"), append("px", 2))
               .ok(3, 4, reads("px", 1, 2)),
-      "snapshot-isolation",
-      "repeatable-read"),
+      "cursor-stability"),
   LOST_UPDATE_OF_A_REGISTER(
       "lost-update",
       () ->
           new TransactionScript()
               .ok(0, 2, read("px", null), write("px", 1))
               .ok(0, 2, read("px", null), write("px", 2)),
-      "snapshot-isolation",
-      "repeatable-read"),
+      "cursor-stability"),
   G_SINGLE(
       "G-single",
       () ->
@@ -272,6 +269,29 @@ enum AnomalyExamples {
 
   TransactionScript play() {
     return play.get();
+  }
+
+  /**
+   * Whether the example violates a model, by its label or under the name that a weaker level has
+   * for it.
+   */
+  boolean violates(Isolation isolation) {
+    Stream<String> weaker =
+        switch (this) {
+          case G_SINGLE, G_SINGLE_OF_REGISTERS, G_SINGLE_BY_AN_UPDATE -> Stream.of("read-atomic");
+          case G_SINGLE_PROCESS -> Stream.of("strong-session-read-atomic");
+          case G_NONADJACENT -> Stream.of("prefix");
+          default -> Stream.empty();
+        };
+    return hasLabelAt(isolation)
+        || weaker.map(name -> Isolation.named(name).orElseThrow()).anyMatch(isolation::isAtLeast);
+  }
+
+  /** Whether the check of a model reports the example with its label. */
+  boolean hasLabelAt(Isolation isolation) {
+    return rulesOut.stream()
+        .map(name -> Isolation.named(name).orElseThrow())
+        .anyMatch(isolation::isAtLeast);
   }
 
   List<String> rulesOut() {

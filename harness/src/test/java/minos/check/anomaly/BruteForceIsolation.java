@@ -3,9 +3,12 @@ package minos.check.anomaly;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.check.anomaly.Isolation.Level;
 import minos.history.Op;
@@ -79,6 +82,14 @@ final class BruteForceIsolation {
     return switch (isolation.level()) {
       case READ_UNCOMMITTED -> follows(act, now);
       case READ_COMMITTED -> follows(act, now) && readsCommitted(act);
+      case CURSOR_STABILITY -> follows(act, now) && readsCommitted(act) && updatesLatest(act);
+      case READ_ATOMIC, CAUSAL ->
+          follows(act, now) && readsCommitted(act) && appendsLast(act) && seesSome(act);
+      case PREFIX ->
+          readsCommitted(act)
+              && appendsLast(act)
+              && IntStream.rangeClosed(0, now)
+                  .anyMatch(snapshot -> follows(act, snapshot) && reads(act, snapshot));
       case SNAPSHOT_ISOLATION -> {
         for (int snapshot = 0; snapshot <= now; snapshot++) {
           if (follows(act, snapshot) && reads(act, snapshot) && !conflicts(act, snapshot)) {
@@ -111,7 +122,11 @@ final class BruteForceIsolation {
 
   /** Whether all reads found the same state, with the transaction's own writes. */
   private boolean reads(TransactionScript.Act act, int state) {
-    Map<Object, List<Object>> mine = states.get(state);
+    return reads(act, states.get(state));
+  }
+
+  private boolean reads(TransactionScript.Act act, Map<Object, List<Object>> state) {
+    Map<Object, List<Object>> mine = state;
     for (List<?> step : act.sequence()) {
       if (isRead(step)) {
         if (says(act, step) && !found(step).equals(held(mine, step.get(1)))) {
@@ -146,6 +161,94 @@ final class BruteForceIsolation {
       }
     }
     return true;
+  }
+
+  /** Whether each list that the transaction read with its own appends is what its commit leaves. */
+  private boolean appendsLast(TransactionScript.Act act) {
+    Map<Object, List<Object>> mine = states.getLast();
+    Set<Object> appended = new HashSet<>();
+    for (List<?> step : lists ? act.sequence() : List.<List<?>>of()) {
+      if (!isRead(step)) {
+        mine = with(mine, step);
+        appended.add(step.get(1));
+      } else if (appended.contains(step.get(1))
+          && says(act, step)
+          && !found(step).equals(held(mine, step.get(1)))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Whether each read before the transaction's first write of a key found the latest value. */
+  private boolean updatesLatest(TransactionScript.Act act) {
+    return act.sequence().stream()
+        .filter(step -> !isRead(step))
+        .map(write -> write.get(1))
+        .allMatch(key ->
+            act.sequence().stream()
+                .filter(step -> step.get(1).equals(key))
+                .takeWhile(BruteForceIsolation::isRead)
+                .allMatch(
+                    read -> !says(act, read) || found(read).equals(held(states.getLast(), key))));
+  }
+
+  /**
+   * Whether the transaction can have seen some of the committed ones, so that it read the state
+   * that these make in their order (Cerone et al. 2015), and all later ones can have done so, too.
+   */
+  private boolean seesSome(TransactionScript.Act act) {
+    List<TransactionScript.Act> order =
+        Stream.concat(commits.stream().map(acts::get), Stream.of(act)).toList();
+    return haveViews(order, new ArrayList<>());
+  }
+
+  /**
+   * @param views for each of the first transactions of the order, a bit for each one that it sees
+   */
+  private boolean haveViews(List<TransactionScript.Act> order, List<Integer> views) {
+    int next = views.size();
+    if (next == order.size()) {
+      return true;
+    }
+    for (int view = 0; view < 1 << next; view++) {
+      if (isView(order, views, view)) {
+        views.add(view);
+        boolean fits = haveViews(order, views);
+        views.removeLast();
+        if (fits || isolation.level() == Level.READ_ATOMIC) {
+          return fits;
+        }
+      }
+    }
+    return false;
+  }
+
+  private boolean isView(List<TransactionScript.Act> order, List<Integer> views, int view) {
+    TransactionScript.Act act = order.get(views.size());
+    Map<Object, List<Object>> state = Map.of();
+    for (int at = 0; at < views.size(); at++) {
+      boolean isSeen = (view >> at & 1) == 1;
+      boolean isOwn =
+          isolation.order() == Isolation.Order.SESSION && order.get(at).process() == act.process();
+      if (isSeen ? isolation.level() == Level.CAUSAL && (views.get(at) & ~view) != 0 : isOwn) {
+        return false;
+      }
+      state = isSeen ? after(state, order.get(at)) : state;
+      // Equal elements must not hide that a list has lost some from its middle.
+      for (List<?> step : lists && isSeen ? order.get(at).sequence() : List.<List<?>>of()) {
+        boolean isReadLater =
+            act.sequence().stream()
+                .anyMatch(
+                    read -> isRead(read) && says(act, read) && read.get(1).equals(step.get(1)));
+        if (!isRead(step)
+            && isReadLater
+            && !held(state, step.get(1)).equals(held(states.get(at + 1), step.get(1)))) {
+          return false;
+        }
+      }
+    }
+    return reads(act, state);
   }
 
   /** Whether another transaction wrote the same key after a state. */

@@ -32,25 +32,21 @@ class IsolationCheckerTest {
   /** Each anomaly alone, and the weakest models that it violates. */
   static Stream<Arguments> anomalies() {
     return Stream.of(AnomalyExamples.values())
-        .map(anomaly -> Arguments.of(anomaly.label(), anomaly.play(), anomaly.rulesOut()));
+        .map(anomaly -> Arguments.of(anomaly.label(), anomaly, anomaly.rulesOut()));
   }
 
   @ParameterizedTest(name = "with a {0} breaks {2}")
   @MethodSource("anomalies")
   void breaks_the_models_that_bar_its_anomaly_and_no_others(
-      String anomaly, TransactionScript play, List<String> weakest) {
+      String anomaly, AnomalyExamples example, List<String> weakest) {
     for (Isolation isolation : Isolation.all()) {
-      Verdict verdict = check(isolation, play);
-      boolean broken =
-          weakest.stream()
-              .map(name -> Isolation.named(name).orElseThrow())
-              .anyMatch(isolation::isAtLeast);
+      Verdict verdict = check(isolation, example.play());
 
       assertEquals(
-          broken ? Validity.INVALID : Validity.VALID,
+          example.violates(isolation) ? Validity.INVALID : Validity.VALID,
           verdict.validity(),
           () -> isolation.name() + ": " + verdict.reasons());
-      if (broken) {
+      if (example.hasLabelAt(isolation)) {
         assertTrue(
             verdict.reasons().stream().anyMatch(reason -> reason.startsWith(anomaly + ": ")),
             () -> isolation.name() + ": " + verdict.reasons());

@@ -56,15 +56,13 @@ class PlantedAnomalyTest {
 
       for (Isolation isolation : Isolation.all()) {
         Verdict verdict = new IsolationChecker(isolation).check(play.history(random), AMPLE);
-        boolean broken =
-            anomaly.rulesOut().stream()
-                .map(name -> Isolation.named(name).orElseThrow())
-                .anyMatch(isolation::isAtLeast);
         assertEquals(
-            broken ? Validity.INVALID : Validity.VALID,
+            anomaly.violates(isolation) ? Validity.INVALID : Validity.VALID,
             verdict.validity(),
             () -> isolation.name() + verdict.reasons());
-        verdict.counterexample().ifPresent(found -> assertPlanted(anomaly, verdict));
+        if (anomaly.hasLabelAt(isolation)) {
+          assertPlanted(anomaly, verdict);
+        }
       }
     }
   }

@@ -50,8 +50,8 @@ class SmallTransactionsTest {
             .by(0, 0, 1, reads("x"), append("y", 1))
             .by(0, 2, 3, append("x", 2), reads("y"));
 
-    assertBroken(overwritten, "strong-read-uncommitted", "snapshot-isolation", "repeatable-read");
-    assertBroken(ofOneProcess, "strong-session-snapshot-isolation", "repeatable-read");
+    assertBroken(overwritten, "strong-read-uncommitted", "cursor-stability");
+    assertBroken(ofOneProcess, "strong-session-read-atomic", "repeatable-read");
   }
 
   @Test
@@ -86,7 +86,7 @@ class SmallTransactionsTest {
             .by(0, 2, 3, write("x", 2))
             .by(0, 4, 5, read("x", 1));
 
-    assertBroken(stale, "strong-session-snapshot-isolation", "strong-session-repeatable-read");
+    assertBroken(stale, "strong-session-read-atomic");
   }
 
   @Test
@@ -135,7 +135,7 @@ class SmallTransactionsTest {
             .ok(1, 8, write("x", 2), write("y", 2))
             .ok(2, 9, read("x", 1), read("y", 2));
 
-    assertBroken(mixed, "snapshot-isolation", "repeatable-read");
+    assertBroken(mixed, "read-atomic");
     assertEquals(
         List.of(
             "no-order: process 2's txn (ops 2-5) read y as process 1's txn (ops 1-4) wrote it;"
@@ -178,6 +178,27 @@ class SmallTransactionsTest {
       assertEquals(Validity.VALID, check(isolation, play, null, NilReads.ANY).validity());
     }
     assertBroken(play, "strong-snapshot-isolation", "strong-repeatable-read");
+  }
+
+  @Test
+  void see_at_causal_what_those_they_read_from_had_seen() {
+    TransactionScript registers =
+        new TransactionScript()
+            .by(0, 0, 9, write("x", 1))
+            .by(1, 0, 9, read("x", 1), write("y", 2))
+            .by(2, 0, 9, read("y", 2), read("x", null));
+    TransactionScript lists =
+        new TransactionScript()
+            .by(0, 0, 9, append("x", 1))
+            .by(1, 0, 9, reads("x", 1), append("y", 2))
+            .by(3, 0, 9, append("y", 3))
+            .by(2, 0, 9, reads("y", 2, 3), reads("x"));
+
+    assertBroken(registers, "causal", "prefix");
+    assertBroken(lists, "causal", "prefix");
+    Verdict verdict =
+        check(Isolation.named("causal").orElseThrow(), registers, null, NilReads.ABSENT);
+    assertEquals(3, verdict.counterexample().orElseThrow().core().size());
   }
 
   /** Asserts that exactly these levels and all stronger ones are violated. */

@@ -99,7 +99,8 @@ final class SqlConnection implements StoreConnection {
     return switch (isolation.level()) {
       case READ_UNCOMMITTED -> Connection.TRANSACTION_READ_UNCOMMITTED;
       case READ_COMMITTED -> Connection.TRANSACTION_READ_COMMITTED;
-      case SNAPSHOT_ISOLATION, REPEATABLE_READ -> Connection.TRANSACTION_REPEATABLE_READ;
+      case CURSOR_STABILITY, READ_ATOMIC, CAUSAL, PREFIX, SNAPSHOT_ISOLATION, REPEATABLE_READ ->
+          Connection.TRANSACTION_REPEATABLE_READ;
       case SERIALIZABLE -> Connection.TRANSACTION_SERIALIZABLE;
     };
   }
