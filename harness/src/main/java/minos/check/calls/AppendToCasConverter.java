@@ -1,16 +1,17 @@
 package minos.check.calls;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import minos.history.Columns;
 import minos.history.DenseNumbering;
 import minos.history.Values;
@@ -21,13 +22,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Turns appends to a text into compare-and-sets, so that the fast algorithm for registers applies.
  *
- * <p>If each part is appended only once, and no part begins another one, then a text can be taken
- * apart in only one way: into what was written and what was appended to it. So an append that some
- * read has seen replaced one known text by another. An append that no read has seen left a text
- * that nobody finds, as a write of a value that nobody reads.
+ * <p>Each part must be appended only once, and each text that was found must come apart in only one
+ * way: into what was written and what was appended to it. Then an append that some read has seen
+ * replaced one known text by another. An append that no read has seen left a text that nobody
+ * finds, as a write of a value that nobody reads.
  */
 final class AppendToCasConverter {
   private static final long NOTHING = -1;
+  private static final int NO_NUMBER = -1;
 
   private final OneValue model;
   private final List<Optional<Deed>> deeds;
@@ -35,10 +37,17 @@ final class AppendToCasConverter {
   private final Columns columns;
 
   /** The number of each part, which is a text that was written or appended. */
-  private final NavigableMap<String, Integer> parts = new TreeMap<>();
+  private final Map<String, Integer> parts = new HashMap<>();
 
   private final Set<String> appended = new HashSet<>();
-  private int longestPart;
+  private final Set<Integer> lengths = new TreeSet<>();
+
+  /**
+   * Whether the object can be nil, and whether it can be the empty text; appends treat them alike.
+   */
+  private boolean mayBeNil;
+
+  private boolean mayBeBlank;
 
   /** The number of each text, by its last part and the number of the text before that part. */
   private final DenseNumbering texts = new DenseNumbering();
@@ -82,15 +91,16 @@ final class AppendToCasConverter {
 
   private boolean hasDistinctParts() {
     Set<String> written = new HashSet<>();
-    boolean known = model.initial().map(value -> isPart(value, written)).orElse(true);
+    boolean known = isWritten(model.initial().orElse(null), written);
     for (int call = 0; call < calls.size() && known; call++) {
       int argument = argument(call);
       Optional<Deed> deed = deed(call);
       known =
           deed.isPresent()
               && switch (deed.get()) {
-                case READ, DELETE -> true;
-                case WRITE -> argument == Values.NIL || isPart(text(argument), written);
+                case READ -> true;
+                case DELETE -> isWritten(null, written);
+                case WRITE -> isWritten(columns.values().get(argument), written);
                 case APPEND -> {
                   String part = text(argument);
                   yield part != null && !appended.contains(part) && isPart(part, appended);
@@ -102,12 +112,18 @@ final class AppendToCasConverter {
     return known
         && !appended.isEmpty()
         && appended.stream().noneMatch(written::contains)
-        && noneBeginsAnother();
+        && !(mayBeNil && mayBeBlank);
   }
 
   private boolean isSwap(int pair, Set<String> written) {
     int next = columns.values().second(pair);
-    return next == Values.NIL || (next != Values.NONE && isPart(text(next), written));
+    return next != Values.NONE && isWritten(columns.values().get(next), written);
+  }
+
+  private boolean isWritten(@Nullable Object value, Set<String> written) {
+    mayBeNil |= value == null;
+    mayBeBlank |= "".equals(value);
+    return value == null || "".equals(value) || isPart(value, written);
   }
 
   private @Nullable String text(int value) {
@@ -120,25 +136,14 @@ final class AppendToCasConverter {
     }
     all.add(text);
     parts.putIfAbsent(text, parts.size());
-    longestPart = Math.max(longestPart, text.length());
+    lengths.add(text.length());
     return true;
   }
 
   /**
-   * Whether no part begins with another one; in sorted order, only neighbours have to be compared.
+   * Takes apart all texts that were found; false if one is ambiguous, or some part was appended to
+   * two texts.
    */
-  private boolean noneBeginsAnother() {
-    String last = null;
-    for (String part : parts.keySet()) {
-      if (last != null && part.startsWith(last)) {
-        return false;
-      }
-      last = part;
-    }
-    return true;
-  }
-
-  /** Takes apart all texts that were found; false if some part was appended to two texts. */
   private boolean takesTextsApart() {
     Set<Integer> values = new HashSet<>();
     for (int call = 0; call < calls.size(); call++) {
@@ -150,9 +155,9 @@ final class AppendToCasConverter {
     }
     List<Integer> inOrder = new ArrayList<>();
     for (int value : values) {
-      if (value == Values.NIL) {
+      if (value == Values.NIL ? mayBeNil : mayBeBlank && "".equals(text(value))) {
         found.put(value, empty);
-      } else if (text(value) != null) {
+      } else if (text(value) != null && !"".equals(text(value))) {
         inOrder.add(value);
       }
     }
@@ -166,40 +171,63 @@ final class AppendToCasConverter {
     private String last = "";
 
     /**
-     * For each part of the last text, the position where it ends and the number of the text up to
-     * there.
+     * For each position of the last text, in how many ways the text up to there comes apart; at
+     * most 2.
      */
-    private final List<int[]> ends = new ArrayList<>(List.of(new int[] {0, empty}));
+    private byte[] ways = {1};
 
-    /** Takes a text apart; false if some part was appended to two texts. */
+    /** For each position, where the part begins that ends there. */
+    private int[] partBegins = {0};
+
+    /** For each position, the number of the text up to there, if it was needed already. */
+    private int[] numbers = {empty};
+
+    /** Takes a text apart; false if that is ambiguous, or some part was appended to two texts. */
     boolean takesApart(int value) {
       String text = String.valueOf(text(value));
-      if (text.isEmpty()) {
-        return true; // nobody can have found it: nothing writes the empty text
+      if (text.length() >= ways.length) {
+        ways = Arrays.copyOf(ways, 2 * text.length());
+        partBegins = Arrays.copyOf(partBegins, ways.length);
+        numbers = Arrays.copyOf(numbers, ways.length);
       }
-      int same = sameBeginning(text);
-      while (ends.getLast()[0] > same) {
-        ends.removeLast();
+      for (int end = sameBeginning(text) + 1; end <= text.length(); end++) {
+        findParts(text, end);
       }
       last = text;
-      int at = ends.getLast()[0];
-      while (at < text.length()) {
-        String part = partAt(text, at);
-        boolean isAppended = part != null && appended.contains(part);
-        if (part == null || (at > 0 && !isAppended)) {
-          return true; // nobody can have found this text
-        }
+      if (ways[text.length()] != 1) {
+        return ways[text.length()] == 0; // nobody can have found this text
+      }
+      Deque<Integer> ends = new ArrayDeque<>();
+      for (int end = text.length(); numbers[end] == NO_NUMBER; end = partBegins[end]) {
+        ends.push(end);
+      }
+      for (int end : ends) {
+        String part = text.substring(partBegins[end], end);
         int number = parts.getOrDefault(part, 0);
-        int start = ends.getLast()[1];
-        Integer other = isAppended ? before.putIfAbsent(number, start) : null;
+        int start = numbers[partBegins[end]];
+        Integer other = appended.contains(part) ? before.putIfAbsent(number, start) : null;
         if (other != null && other != start) {
           return false;
         }
-        at += part.length();
-        ends.add(new int[] {at, after(start, number)});
+        numbers[end] = after(start, number);
       }
-      found.put(value, ends.getLast()[1]);
+      found.put(value, numbers[text.length()]);
       return true;
+    }
+
+    private void findParts(String text, int end) {
+      ways[end] = 0;
+      numbers[end] = NO_NUMBER;
+      for (int length : lengths) {
+        int begin = end - length;
+        if (begin >= 0 && ways[begin] > 0) {
+          String part = text.substring(begin, end);
+          if (begin == 0 ? parts.containsKey(part) : appended.contains(part)) {
+            ways[end] = (byte) Math.min(2, ways[end] + ways[begin]);
+            partBegins[end] = begin;
+          }
+        }
+      }
     }
 
     private int sameBeginning(String text) {
@@ -209,12 +237,6 @@ final class AppendToCasConverter {
         same++;
       }
       return same;
-    }
-
-    private @Nullable String partAt(String text, int at) {
-      String rest = text.substring(at, Math.min(text.length(), at + longestPart));
-      String part = parts.floorKey(rest);
-      return part != null && rest.startsWith(part) ? part : null;
     }
   }
 
@@ -236,10 +258,10 @@ final class AppendToCasConverter {
           finds[call] = says ? found(result, call) : RegisterTransitions.ANY;
         }
         case DELETE -> leaves[call] = empty;
-        case WRITE -> leaves[call] = written(argument);
+        case WRITE -> leaves[call] = written(text(argument));
         case SWAP -> {
           finds[call] = found(columns.values().first(argument), call);
-          leaves[call] = written(columns.values().second(argument));
+          leaves[call] = written(text(columns.values().second(argument)));
         }
         case APPEND -> {
           int part = parts.getOrDefault(String.valueOf(text(argument)), 0);
@@ -249,17 +271,14 @@ final class AppendToCasConverter {
         }
       }
     }
-    int initial =
-        model.initial().map(text -> after(empty, parts.getOrDefault(text, 0))).orElse(empty);
+    int initial = written(model.initial().orElse(null));
     int[] names = new int[texts.size()];
     Arrays.fill(names, Values.NIL);
     return new RegisterCalls(calls, finds, leaves, names, initial, model.describe(model.initial()));
   }
 
-  private int written(int value) {
-    return value == Values.NIL
-        ? empty
-        : after(empty, parts.getOrDefault(String.valueOf(text(value)), 0));
+  private int written(@Nullable Object text) {
+    return text == null || "".equals(text) ? empty : after(empty, parts.getOrDefault(text, 0));
   }
 
   private int found(int value, int call) {

@@ -28,6 +28,7 @@ import minos.check.special.SpecializedAlgorithms;
 import minos.check.special.ZoneCheck;
 import minos.check.special.ZoneRefutation;
 import minos.history.Columns;
+import minos.history.Operation;
 import minos.model.Elements;
 import minos.model.FencedLock;
 import minos.model.OneValue;
@@ -40,6 +41,7 @@ import minos.model.OneValue;
 record ObjectCheck(
     CallsByObject layout, int key, SearchBudget effort, Linearizability.Options manner) {
   private static final int SHORT = 256;
+  private static final int STEPS_TO_EXPLAIN = 1_000;
 
   /**
    * @param name of the verdict
@@ -143,7 +145,7 @@ record ObjectCheck(
   /**
    * Checks an object with appends to a text by means of the equivalent calls on a register. An
    * explanation for people has to name appends, so the search looks for it; if that takes too long,
-   * the verdict has none.
+   * the verdict only names the operations.
    */
   private Verdict byTexts(String name, RegisterCalls texts) {
     if (mustObserve() && !texts.observes()) {
@@ -159,9 +161,32 @@ record ObjectCheck(
     if (isValid) {
       return Verdict.valid(name);
     }
-    Verdict searched = bySearch(name);
-    boolean isProven = zones.isPresent() && searched.validity() == Validity.UNKNOWN;
-    return isProven ? invalid(name) : searched;
+    if (zones.isEmpty()) {
+      return bySearch(name);
+    }
+    if (manner.brief()) {
+      return invalid(name);
+    }
+    SearchBudget attempt = effort.attempt(STEPS_TO_EXPLAIN + 2L * judged.calls().size());
+    Verdict searched = new ObjectCheck(layout, key, attempt, manner).bySearch(name);
+    return searched.validity() == Validity.INVALID
+        ? searched
+        : Verdict.invalid(name, ofTexts(judged, zones.get()));
+  }
+
+  private Counterexample ofTexts(CallsByObject.SearchInput judged, ZoneCheck zones) {
+    ZoneRefutation.Refuted found =
+        ZoneRefutation.refuted(judged, zones, zones.contradiction().orElseThrow(), effort);
+    Operation refused = judged.calls().operation(found.refused().call());
+    String sentence =
+        "no order: the texts that were read show the order of the appends, and process %d's %s (ops %d-%d) does not fit it."
+            .formatted(
+                refused.process(),
+                refused.f(),
+                refused.invocation().index(),
+                refused.completion().orElseThrow().index());
+    List<Operation> core = found.core().stream().mapToObj(judged.calls()::operation).toList();
+    return new Counterexample(refused, List.of(), new Certificate.Told("no order", core, sentence));
   }
 
   private Verdict byElements(String name, ElementwiseSetSearch parts) {

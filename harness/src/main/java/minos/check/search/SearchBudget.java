@@ -14,6 +14,7 @@ public final class SearchBudget {
   private final long begun;
   private final long memoryBytes;
   private final int threads;
+  private long configurationsMax = Long.MAX_VALUE;
   private long configurations;
   private int steps;
   private boolean timeIsUp;
@@ -41,7 +42,16 @@ public final class SearchBudget {
   /** Creates the limits for one of several parts of the search, on one thread. */
   SearchBudget part(int parts) {
     long left = nanos - (budget.nanoClock().getAsLong() - begun);
-    return new SearchBudget(left, budget, memoryBytes / parts);
+    SearchBudget part = new SearchBudget(left, budget, memoryBytes / parts);
+    part.configurationsMax = configurationsMax - configurations;
+    return part;
+  }
+
+  /** Creates the limits for an attempt that gives up early, as if its time were up. */
+  public SearchBudget attempt(long mostConfigurations) {
+    SearchBudget attempt = part(1);
+    attempt.configurationsMax = mostConfigurations;
+    return attempt;
   }
 
   /** Adds what a part of the search has used. */
@@ -94,6 +104,7 @@ public final class SearchBudget {
   }
 
   private void look() {
-    timeIsUp = budget.nanoClock().getAsLong() - begun >= nanos;
+    timeIsUp =
+        configurations > configurationsMax || budget.nanoClock().getAsLong() - begun >= nanos;
   }
 }

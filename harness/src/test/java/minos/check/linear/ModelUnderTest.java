@@ -84,6 +84,8 @@ record ModelUnderTest<S>(
     all.add(register("key-value", new KeyValue(), false, "get", "put", "cas", "delete"));
     all.add(texts("key-value with append", new KeyValue()));
     all.add(texts("key-value with append, not empty at first", new KeyValue("a")));
+    all.add(
+        distinctTexts("key-value with append of distinct texts, \"\" at first", new KeyValue("")));
     all.add(distinctTexts("key-value with append of distinct texts", new KeyValue()));
     all.add(
         distinctTexts(
@@ -101,6 +103,7 @@ record ModelUnderTest<S>(
     all.add(counter("counter by ones", List.of("increment", "read")));
     all.add(counter("counter", List.of("add", "increment", "decrement", "read")));
     all.add(versionedRegister());
+    all.addAll(StoresWithResults.all());
     all.add(etcd());
     all.add(mutex());
     all.add(fencedLock());
