@@ -1,12 +1,22 @@
 package minos.check.weaker;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.IntStream;
 import minos.history.Columns;
+import minos.model.Access;
 import minos.model.Call;
 import minos.model.Model;
+import minos.model.OneValue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The operations of each process, in the order in which the process performed them. Failed
@@ -17,8 +27,15 @@ final class OperationsByProcess<S> {
   private final Columns columns;
   private final Call[] calls;
   private final boolean[] onlyReads;
+
+  /** Equal calls have the same kind. */
+  private final int[] kinds;
+
+  private final Map<Call, Integer> kindOf = new HashMap<>();
+  private boolean areRegisters;
   private final List<int[]> programs = new ArrayList<>();
   private int size;
+  private int required;
 
   /**
    * @throws IllegalArgumentException if the model does not know an operation; names it
@@ -28,6 +45,8 @@ final class OperationsByProcess<S> {
     this.columns = columns;
     calls = new Call[columns.size()];
     onlyReads = new boolean[columns.size()];
+    kinds = new int[columns.size()];
+    areRegisters = model instanceof OneValue;
     Map<Integer, List<Integer>> byProcess = new LinkedHashMap<>();
     for (int operation = 0; operation < columns.size(); operation++) {
       if (columns.isFailed(operation)) {
@@ -39,6 +58,7 @@ final class OperationsByProcess<S> {
             .computeIfAbsent(columns.process(operation), none -> new ArrayList<>())
             .add(operation);
         size++;
+        required += isOk(operation) ? 1 : 0;
       }
     }
     byProcess
@@ -61,6 +81,8 @@ final class OperationsByProcess<S> {
           e);
     }
     calls[operation] = call;
+    kinds[operation] = kindOf.computeIfAbsent(call, fresh -> kindOf.size());
+    areRegisters &= model.access(call).isPresent();
   }
 
   Model<S> model() {
@@ -70,6 +92,11 @@ final class OperationsByProcess<S> {
   /** Number of operations. */
   int size() {
     return size;
+  }
+
+  /** The number of ok operations; an order must contain all of them. */
+  int required() {
+    return required;
   }
 
   /** For each process, its operations. */
@@ -87,6 +114,60 @@ final class OperationsByProcess<S> {
 
   Call call(int operation) {
     return calls[operation];
+  }
+
+  int kind(int operation) {
+    return kinds[operation];
+  }
+
+  /** Whether each object holds one value, and each operation has an {@link #access}. */
+  boolean areRegisters() {
+    return areRegisters;
+  }
+
+  Optional<Access> access(int operation) {
+    return areRegisters ? model.access(calls[operation]) : Optional.empty();
+  }
+
+  /**
+   * An operation on a register that needs a value which no write leaves: it is not the initial one,
+   * or the process has already seen another one.
+   */
+  OptionalInt firstUnfounded() {
+    Set<List<Object>> left = new HashSet<>();
+    programs.stream()
+        .flatMapToInt(Arrays::stream)
+        .forEach(one ->
+            access(one)
+                .filter(Access::leaves)
+                .ifPresent(write -> left.add(version(one, write.left()))));
+    return programs.stream()
+        .flatMapToInt(program -> {
+          Set<Integer> changed = new HashSet<>();
+          for (int one : program) {
+            Access access = access(one).filter(unused -> isOk(one)).orElse(Access.NONE);
+            boolean isInitial = Optional.ofNullable(access.found()).equals(model.initial());
+            if (access.finds()
+                && !left.contains(version(one, access.found()))
+                && (!isInitial || changed.contains(object(one)))) {
+              return IntStream.of(one);
+            }
+            if (access.leaves() || (access.finds() && !isInitial)) {
+              changed.add(object(one));
+            }
+          }
+          return IntStream.empty();
+        })
+        .min();
+  }
+
+  /** Stands for a value of an operation's object. */
+  List<Object> version(int operation, @Nullable Object value) {
+    return List.of(object(operation), Optional.ofNullable(value));
+  }
+
+  int began(int operation) {
+    return columns.invoked(operation);
   }
 
   boolean isOk(int operation) {

@@ -1,24 +1,34 @@
 package minos.check.weaker;
 
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import minos.check.Budget;
 import minos.check.Checker;
+import minos.check.Limits;
 import minos.check.Validity;
 import minos.check.Verdict;
+import minos.check.linear.Linearizability;
 import minos.history.Columns;
 import minos.history.Operation;
-import minos.model.Call;
 import minos.model.Model;
 
 /**
  * Checks sequential consistency: whether one order of all operations on all objects keeps the order
  * of each process and explains every result (Lamport 1979). Real time does not matter. Unlike
  * linearizability, this cannot be checked object by object, and the search takes exponential time
- * in the number of processes at worst; if it exceeds the budget, the verdict is unknown.
+ * in the number of processes at worst; if it exceeds the budget, the verdict is unknown. So two
+ * cheaper checks come first: linearizability, which implies it, and {@link
+ * RegistersAsTransactions}.
  */
 public final class SequentialConsistency implements Checker {
+  static final String NO_ORDER =
+      "No order of all operations keeps the order of each process and explains every result.";
+
   private static final String NAME = "sequential";
+
+  private static final int STEPS_A_TURN = 1024;
+  private static final int TURNS_WITHOUT_MEMORY = 100;
 
   private final Model<?> model;
 
@@ -47,46 +57,90 @@ public final class SequentialConsistency implements Checker {
           ? Verdict.unknown(NAME, "Not checked: the history has no client operations.")
           : Verdict.valid(NAME);
     }
-    InterleavingSearch<S> search = new InterleavingSearch<>(programs, budget);
-    return switch (search.run()) {
-      case FOUND -> Verdict.valid(NAME);
-      case NONE -> refused(history, programs, search);
-      case STOPPED ->
-          Verdict.unknown(
-              NAME,
-              "%s. %,d configurations were tried; of %,d operations at most %,d were put in order."
-                  .formatted(
-                      search.whyStopped(),
-                      search.configurations(),
-                      search.required(),
-                      search.furthest()));
-    };
+    OptionalInt unfounded = programs.firstUnfounded();
+    if (unfounded.isPresent()) {
+      return Verdict.invalid(
+          NAME,
+          "%s Nobody wrote the value that %s needs, and it cannot have been the initial one by then."
+              .formatted(NO_ORDER, describe(history, programs, unfounded.getAsInt())));
+    }
+    long begun = budget.nanoClock().getAsLong();
+    Budget quarter = within(budget, budget.time().dividedBy(4));
+    if (Linearizability.ofRecorded(model).brief().check(history, quarter).validity()
+        == Validity.VALID) {
+      return Verdict.valid(NAME);
+    }
+    return RegistersAsTransactions.check(
+            NAME, programs, history, within(budget, budget.time().dividedBy(2)))
+        .orElseGet(() ->
+            search(
+                programs,
+                history,
+                within(budget, budget.time().minusNanos(budget.nanoClock().getAsLong() - begun))));
+  }
+
+  private static Budget within(Budget budget, Duration time) {
+    return new Budget(new Limits(time, budget.limits().memoryBytes()), budget.nanoClock());
+  }
+
+  /** Decides by the two searches alone, which take turns. */
+  static <S> Verdict search(OperationsByProcess<S> programs, Columns history, Budget budget) {
+    long begun = budget.nanoClock().getAsLong();
+    InterleavingSearch<S> complete =
+        new InterleavingSearch<>(programs, budget.limits().memoryBytes());
+    CommitTimeSearch<S> guessing = new CommitTimeSearch<>(programs);
+    String why = "The check ran out of time; raise --check-budget";
+    // If one search has no memory left, the other goes on for a while.
+    int turnsLeft = TURNS_WITHOUT_MEMORY;
+    do {
+      InterleavingSearch.Outcome outcome = complete.run(STEPS_A_TURN);
+      if (outcome == InterleavingSearch.Outcome.NONE) {
+        return refused(history, programs, complete);
+      }
+      if (outcome == InterleavingSearch.Outcome.FOUND || guessing.run(STEPS_A_TURN * 4)) {
+        return Verdict.valid(NAME);
+      }
+      if (complete.isOutOfMemory() && --turnsLeft == 0) {
+        why = "The check ran out of memory; raise --check-memory";
+      }
+    } while (turnsLeft > 0 && budget.nanoClock().getAsLong() - begun < budget.time().toNanos());
+    return Verdict.unknown(
+        NAME,
+        "%s, or test with fewer processes. %,d configurations were tried; of %,d operations at most %,d were put in order."
+            .formatted(
+                why,
+                complete.configurations(),
+                programs.required(),
+                Math.max(complete.furthest(), guessing.furthest())));
+  }
+
+  private static String describe(Columns history, OperationsByProcess<?> programs, int number) {
+    Operation operation = history.operation(number);
+    return "process %d's %s%s with value %s (ops %d-%d)"
+        .formatted(
+            operation.process(),
+            operation.f(),
+            operation.key() == null ? "" : " of key " + operation.key(),
+            programs.call(number).result(),
+            operation.invocation().index(),
+            operation.completion().orElseThrow().index());
   }
 
   private static <S> Verdict refused(
       Columns history, OperationsByProcess<S> programs, InterleavingSearch<S> search) {
-    List<String> stuck = new ArrayList<>();
-    for (int operation : search.stuck()) {
-      Operation next = history.operation(operation);
-      Call call = programs.call(operation);
-      stuck.add(
-          "process %d's %s%s with value %s (ops %d-%d) finds the state %s"
-              .formatted(
-                  next.process(),
-                  next.f(),
-                  next.key() == null ? "" : " of key " + next.key(),
-                  call.result(),
-                  next.invocation().index(),
-                  next.completion().orElseThrow().index(),
-                  search.stateAtFurthest(operation)));
-    }
+    List<String> stuck =
+        search.stuck().stream()
+            .map(one ->
+                describe(history, programs, one.operation()) + " finds the state " + one.state())
+            .toList();
     return new Verdict(
         Validity.INVALID,
         NAME,
         List.of(
-            "No order of all operations keeps the order of each process and explains every result."
-                + " The longest legal beginning of such an order has %,d of %,d operations; after it, %s."
-                    .formatted(search.furthest(), search.required(), String.join(", and ", stuck))),
+            NO_ORDER
+                + " The longest beginning of such an order that may lead on has %,d of %,d operations; after it, %s."
+                    .formatted(
+                        search.furthest(), programs.required(), String.join(", and ", stuck))),
         List.of());
   }
 }
