@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.cli.BadArguments;
+import minos.model.FifoQueue;
 import minos.report.VerdictLine;
 
 /**
@@ -20,18 +21,15 @@ final class AmbiguousModelCheck {
    *
    * @param isDecided whether the verdict is that of a single model
    */
-  record Result(
-      CheckOptions.ChosenChecker choice,
-      HistoryChecker.CheckResult checkResult,
-      boolean isDecided) {
-    Result(CheckOptions.ChosenChecker choice, HistoryChecker.CheckResult checkResult) {
+  record Result(ChosenChecker choice, HistoryChecker.CheckResult checkResult, boolean isDecided) {
+    Result(ChosenChecker choice, HistoryChecker.CheckResult checkResult) {
       this(choice, checkResult, true);
     }
   }
 
   /** Checks a history with one model. */
   interface SingleModelCheck {
-    HistoryChecker.CheckResult check(CheckOptions.ChosenChecker choice)
+    HistoryChecker.CheckResult check(ChosenChecker choice)
         throws BadArguments, HistoryChecker.CheckersDisagree;
   }
 
@@ -39,11 +37,16 @@ final class AmbiguousModelCheck {
    * @param choices one for each model, the most likely first; the others are checked without
    *     explanations
    */
-  static Result check(List<CheckOptions.ChosenChecker> choices, SingleModelCheck check)
+  static Result check(List<ChosenChecker> choices, SingleModelCheck check)
       throws BadArguments, HistoryChecker.CheckersDisagree {
-    CheckOptions.ChosenChecker first = choices.getFirst();
+    ChosenChecker first = choices.getFirst();
     List<Result> all = new ArrayList<>(List.of(new Result(first, check.check(first))));
-    for (CheckOptions.ChosenChecker other : choices.subList(1, choices.size())) {
+    // Enqueue and dequeue mean FIFO; another order matters only if it explains a violation.
+    if (first.model().name().equals(new FifoQueue().name())
+        && validity(all.getFirst()) == Validity.VALID) {
+      return all.getFirst();
+    }
+    for (ChosenChecker other : choices.subList(1, choices.size())) {
       if (all.getLast().checkResult().verdict().validity() == Validity.UNKNOWN) {
         break;
       }
@@ -59,7 +62,7 @@ final class AmbiguousModelCheck {
     return decision.checkResult().verdict().validity();
   }
 
-  private static Result undecided(List<Result> all, List<CheckOptions.ChosenChecker> choices) {
+  private static Result undecided(List<Result> all, List<ChosenChecker> choices) {
     List<String> names = choices.stream().map(choice -> choice.model().name()).toList();
     String asEach =
         all.stream()

@@ -1,7 +1,6 @@
 package minos.cli.check;
 
 import java.util.Locale;
-import minos.check.aggregate.AggregateChecks;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,20 +15,26 @@ record AssumedModel(String name, @Nullable Object initial, Source source) {
   /** Where the name comes from. */
   enum Source {
     ASKED,
+    /** The operations fit the model. */
     OPERATIONS,
+    /** The operations are those of a workload that has an aggregate check. */
+    WORKLOAD,
+    /** Jepsen's run was tested for the isolation level. */
+    JEPSEN,
     RUN;
 
     String label() {
-      return name().toLowerCase(Locale.ROOT);
+      return (this == WORKLOAD ? OPERATIONS : this).name().toLowerCase(Locale.ROOT);
     }
   }
 
   String label() {
     return switch (source) {
       case ASKED -> name + initialNote();
-      case OPERATIONS ->
+      case OPERATIONS, WORKLOAD ->
           "%s%s (inferred from the operations, change with %s)"
               .formatted(name, initialNote(), option());
+      case JEPSEN -> name + " (level from jepsen.log, change with --consistency)";
       case RUN -> name + " (from run.json)";
     };
   }
@@ -38,7 +43,7 @@ record AssumedModel(String name, @Nullable Object initial, Source source) {
   private String option() {
     return name.equals(TRANSACTIONS)
         ? "--consistency"
-        : AggregateChecks.all().containsKey(name) ? "--checks" : "--model";
+        : source == Source.WORKLOAD ? "--checks" : "--model";
   }
 
   private String initialNote() {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import minos.check.Checker;
 import minos.check.Verdict;
 import minos.check.knossos.Knossos;
@@ -15,15 +16,17 @@ import minos.cli.Console;
 import minos.cli.ExitCode;
 import minos.cli.HistoryFieldsOption;
 import minos.cli.InstalledExtensions;
-import minos.cli.JepsenRunFolder;
 import minos.cli.KnossosOptions;
 import minos.cli.ResultsOption;
 import minos.cli.check.CheckOptions.Algorithm;
+import minos.cli.check.infer.JepsenTest;
+import minos.cli.check.infer.UnusedInput;
 import minos.history.Columns;
 import minos.history.FieldNames;
 import minos.history.LoadedHistory;
 import minos.history.MalformedHistoryException;
 import minos.history.MissingEventCounts;
+import minos.history.TransactionSteps;
 import minos.report.OperationCounts;
 import minos.results.FileAccessException;
 import minos.results.RunExecution;
@@ -236,9 +239,18 @@ public final class CheckCommand implements Callable<Integer> {
     String name = input.name();
     warn(loaded.warnings());
     Columns columns = loaded.columns();
-    List<CheckOptions.ChosenChecker> choices = options.checkersForHistory(name, columns);
+    Optional<String> lack = UnusedInput.noValues(columns);
+    if (lack.isPresent()) {
+      throw new BadArguments(name + ": " + lack.get());
+    }
+    UnusedInput.fields(columns, fields.names()).ifPresent(unused -> warn(name, Stream.of(unused)));
+    JepsenTest test =
+        input instanceof CheckInput.HistoryFile recorded
+            ? JepsenTest.beside(recorded.file())
+            : JepsenTest.NONE;
+    List<ChosenChecker> choices = options.checkersForHistory(name, columns, test);
     if (!alone && !json) {
-      choices = choices.stream().map(CheckOptions.ChosenChecker::brief).toList();
+      choices = choices.stream().map(ChosenChecker::brief).toList();
     }
     AmbiguousModelCheck.Result decision =
         AmbiguousModelCheck.check(choices, choice -> checkers.check(name, columns, choice));
@@ -248,24 +260,45 @@ public final class CheckCommand implements Callable<Integer> {
       console.complain("--witness needs --model, since several models fit");
     }
     SuccessRate successes = SuccessRate.of(columns);
-    warn(successes.neverSucceeded().map(kind -> name + ": " + kind).toList());
+    warn(name, successes.neverSucceeded());
+    AssumedModel model = decision.choice().model();
+    warn(name, UnusedInput.ofModel(columns, model.name()).stream());
+    boolean countsEnds =
+        options.needsCompletions() || model.source() == AssumedModel.Source.WORKLOAD;
+    TransactionSteps steps = new TransactionSteps(columns);
     HistoryChecker.CheckResult checkResult =
-        decision
-            .checkResult()
+        hinted(decision, columns, test, alone)
             .with(verdict -> HistoryTrustCheck.of(verdict, successes))
-            .with(verdict ->
-                HistoryTrustCheck.without(loaded.omissions(), verdict, options.needsCompletions()));
+            .with(verdict -> HistoryTrustCheck.ofSteps(verdict, steps))
+            .with(verdict -> HistoryTrustCheck.without(loaded.omissions(), verdict, countsEnds));
     return printer()
         .print(
             name,
             decision.choice(),
-            OperationCounts.of(columns),
+            counts(columns),
             Optional.of(columns),
             loaded.omissions(),
-            input instanceof CheckInput.HistoryFile recorded
-                ? checkResult.beside(JepsenRunFolder.results(recorded.file()))
-                : checkResult,
+            checkResult.beside(test.results()),
             alone);
+  }
+
+  /** Adds hints to a violation, unless they would not be shown. */
+  private HistoryChecker.CheckResult hinted(
+      AmbiguousModelCheck.Result decision, Columns columns, JepsenTest test, boolean alone) {
+    return alone || json
+        ? new ViolationHints(columns, decision.choice(), test, options.limits())
+            .addTo(decision.checkResult())
+        : decision.checkResult();
+  }
+
+  /** Counts the keys of transactions by their steps. */
+  private static OperationCounts counts(Columns columns) {
+    OperationCounts all = OperationCounts.of(columns);
+    return new OperationCounts(
+        all.ok(),
+        all.fail(),
+        all.info(),
+        Math.max(all.keys(), new TransactionSteps(columns).keys()));
   }
 
   private int checkRun(RunFolder folder, HistoryChecker checkers, boolean alone)
@@ -282,7 +315,7 @@ public final class CheckCommand implements Callable<Integer> {
     String name = folder.path().toString();
     Workload workload = catalogue.workload(info.test().clients().workload());
     Checker own = RunChecker.of(workload, RunExecution.options(info.test()));
-    CheckOptions.ChosenChecker choice = CheckOptions.ChosenChecker.ofRun(workload, own);
+    ChosenChecker choice = ChosenChecker.ofRun(workload, own);
     HistoryChecker.CheckResult checkResult;
     if (options.overridesRun() || checkers.usesKnossos()) {
       AmbiguousModelCheck.Result decision =
@@ -290,7 +323,7 @@ public final class CheckCommand implements Callable<Integer> {
               options.checkersForRun(name, loaded.columns(), own),
               each -> checkers.check(name, loaded.columns(), each));
       choice = decision.choice();
-      checkResult = decision.checkResult();
+      checkResult = hinted(decision, loaded.columns(), JepsenTest.NONE, alone);
     } else {
       checkResult = checkers.check(loaded, choice.checker());
     }
@@ -311,7 +344,7 @@ public final class CheckCommand implements Callable<Integer> {
         .print(
             name,
             choice,
-            OperationCounts.of(loaded.columns()),
+            counts(loaded.columns()),
             Optional.of(loaded.columns()),
             loaded.omissions(),
             whole,
@@ -329,6 +362,10 @@ public final class CheckCommand implements Callable<Integer> {
 
   private HistoryLoader histories() throws BadArguments {
     return new HistoryLoader(lenient, fields.names());
+  }
+
+  private void warn(String history, Stream<String> warnings) {
+    warn(warnings.map(warning -> history + ": " + warning).toList());
   }
 
   private void warn(List<String> warnings) {

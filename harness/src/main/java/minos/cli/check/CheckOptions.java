@@ -8,12 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import minos.check.Checker;
 import minos.check.FallbackChecker;
 import minos.check.Limits;
-import minos.check.aggregate.AggregateChecks;
 import minos.check.anomaly.Isolation;
 import minos.check.anomaly.IsolationChecker;
 import minos.check.knossos.KnossosModel;
@@ -22,13 +19,14 @@ import minos.cli.BadArguments;
 import minos.cli.CheckLimitOptions;
 import minos.cli.CompletionCandidates;
 import minos.cli.InstalledExtensions;
+import minos.cli.check.infer.AggregateCheckInference;
+import minos.cli.check.infer.JepsenTest;
+import minos.cli.check.infer.ModelInference;
 import minos.history.Columns;
 import minos.model.Model;
 import minos.model.Models;
 import minos.model.MultiRegister;
 import minos.model.NilReads;
-import minos.report.VerdictLine;
-import minos.run.Workload;
 import minos.text.ClosestMatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -112,41 +110,6 @@ final class CheckOptions {
     BOTH
   }
 
-  /**
-   * A checker, and the model that it checks against.
-   *
-   * @param property the property of a valid history
-   */
-  record ChosenChecker(Checker checker, AssumedModel model, String property) {
-
-    /** The checker that the run itself used. */
-    static ChosenChecker ofRun(Workload workload, Checker checker) {
-      return new ChosenChecker(
-          checker,
-          new AssumedModel(workload.name(), null, AssumedModel.Source.RUN),
-          VerdictLine.property(checker.name()));
-    }
-
-    /** The aggregate check that fits the operations. */
-    static ChosenChecker ofAggregate(String name) {
-      return new ChosenChecker(
-          AggregateChecks.named(name).orElseThrow(),
-          new AssumedModel(name, null, AssumedModel.Source.OPERATIONS),
-          "valid");
-    }
-
-    /** The same checker without explanations of violations. */
-    ChosenChecker brief() {
-      return new ChosenChecker(checker.brief(), model, property);
-    }
-
-    /** The same checker with another name for its model. */
-    ChosenChecker named(String name) {
-      return new ChosenChecker(
-          checker, new AssumedModel(name, model.initial(), model.source()), property);
-    }
-  }
-
   /** The model for {@code --follow}, and what the report names as its checker. */
   record StreamModel(Model<?> model, ChosenChecker choice) {}
 
@@ -197,8 +160,9 @@ final class CheckOptions {
    *
    * @param file for messages
    */
-  List<ChosenChecker> checkersForHistory(String file, Columns columns) throws BadArguments {
-    return choices(file, columns, Optional.empty(), Linearizability::ofRecorded);
+  List<ChosenChecker> checkersForHistory(String file, Columns columns, JepsenTest test)
+      throws BadArguments {
+    return choices(file, columns, test, Optional.empty(), Linearizability::ofRecorded);
   }
 
   /**
@@ -212,7 +176,7 @@ final class CheckOptions {
         own instanceof Linearizability linear
             ? Models.named(linear.model().name()).map(Model::name)
             : Optional.empty();
-    return choices(folder, columns, known, Linearizability::new);
+    return choices(folder, columns, JepsenTest.NONE, known, Linearizability::new);
   }
 
   /** The checker for {@code --follow}, chosen before any operation is known. */
@@ -234,13 +198,14 @@ final class CheckOptions {
   private List<ChosenChecker> choices(
       String file,
       Columns columns,
+      JepsenTest test,
       Optional<String> ofRun,
       Function<Model<?>, Linearizability> linearizability)
       throws BadArguments {
     if (!consistency.needsModel()) {
       return List.of(
           new ChosenChecker(
-              consistency.checker(initial(AssumedModel.TRANSACTIONS), nilReads()),
+              consistency.checker(initialOfTransactions(columns), nilReads()),
               new AssumedModel(consistency.label(), null, AssumedModel.Source.ASKED),
               consistency.property()));
     }
@@ -253,22 +218,19 @@ final class CheckOptions {
     }
     Optional<String> aggregate =
         model == null && !consistency.isSet() && ofRun.isEmpty()
-            ? AggregateCheckInference.of(columns)
+            ? AggregateCheckInference.of(columns, test)
             : Optional.empty();
     if (aggregate.isPresent()) {
       return List.of(ChosenChecker.ofAggregate(aggregate.get()));
     }
-    boolean transactions = !columns.hasRealTime() || ModelInference.areTransactions(columns);
-    if (model == null && !consistency.isSet() && transactions) {
-      Isolation level =
-          columns.hasRealTime()
-              ? Isolation.STRICT_SERIALIZABLE
-              : Isolation.named("strong-session-serializable").orElseThrow();
-      return List.of(
-          new ChosenChecker(
-              new IsolationChecker(level, initial(AssumedModel.TRANSACTIONS), nilReads()),
-              new AssumedModel(AssumedModel.TRANSACTIONS, null, AssumedModel.Source.OPERATIONS),
-              level.name()));
+    Optional<Isolation> level =
+        model == null && !consistency.isSet()
+            ? ModelInference.isolation(columns, test)
+            : Optional.empty();
+    if (level.isPresent()) {
+      Checker checker =
+          new IsolationChecker(level.get(), initialOfTransactions(columns), nilReads());
+      return List.of(ChosenChecker.ofTransactions(checker, level.equals(test.isolation())));
     }
     AssumedModel.Source from =
         model != null
@@ -307,10 +269,7 @@ final class CheckOptions {
   private List<String> inferredModels(String file, Columns columns) throws BadArguments {
     List<Model<?>> fitting = ModelInference.of(columns);
     if (fitting.isEmpty()) {
-      throw new BadArguments(
-          "%s: no model supports all of its operations (%s); see minos list"
-                  .formatted(file, operations(columns))
-              + ", or use a --consistency or --checks that needs no model");
+      throw new BadArguments(file + ": " + ModelInference.whyNone(columns));
     }
     List<Model<?>> able =
         fitting.stream().filter(each -> Models.begins(each, initial(each.name()))).toList();
@@ -327,11 +286,10 @@ final class CheckOptions {
     return empty ? "" : initial(of);
   }
 
-  private static String operations(Columns columns) {
-    return IntStream.range(0, columns.fs())
-        .mapToObj(columns::fAt)
-        .sorted()
-        .collect(Collectors.joining(", "));
+  /** The readers of formats without real time have already turned an initial 0 into nil. */
+  private @Nullable Object initialOfTransactions(Columns columns) {
+    boolean isRead = !columns.hasRealTime() && "0".equals(initial);
+    return isRead ? null : initial(AssumedModel.TRANSACTIONS);
   }
 
   private Model<?> model(AssumedModel assumed) throws BadArguments {
@@ -359,7 +317,7 @@ final class CheckOptions {
     return algorithm == Algorithm.SEARCH ? parallel.onlySearching() : parallel;
   }
 
-  private NilReads nilReads() {
+  NilReads nilReads() {
     return nilReads == NilReadsValue.ANY ? NilReads.ANY : NilReads.ABSENT;
   }
 

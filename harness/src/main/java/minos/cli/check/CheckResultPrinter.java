@@ -10,6 +10,7 @@ import minos.report.CheckReportText;
 import minos.report.OperationCounts;
 import minos.report.Paint;
 import minos.report.VerdictLine;
+import minos.report.WordWrap;
 import minos.results.FileAccessException;
 import minos.results.RunExecution;
 import minos.results.VerdictJson;
@@ -29,7 +30,7 @@ record CheckResultPrinter(Console console, boolean json, boolean explain, PageOp
    */
   int print(
       String name,
-      CheckOptions.ChosenChecker choice,
+      ChosenChecker choice,
       OperationCounts counts,
       Optional<Columns> columns,
       MissingEventCounts omissions,
@@ -46,13 +47,16 @@ record CheckResultPrinter(Console console, boolean json, boolean explain, PageOp
             counts,
             omissions.lines(),
             omissions.words(),
-            verdict,
+            checkResult.hinted(),
             checkResult.nanos());
     if (json) {
       console.print(json(summary, choice.model(), omissions, checkResult));
     } else {
       Paint paint = console.paint();
       console.print(CheckReportText.line(summary, paint));
+      checkResult.hints().stream()
+          .flatMap(hint -> WordWrap.of(Paint.harmless(hint), console.columns() - 2).stream())
+          .forEach(line -> console.print("  " + line + "\n"));
       console.print(
           alone
               ? CheckReportText.details(verdict, columns, explain, paint, console.columns())
@@ -78,7 +82,7 @@ record CheckResultPrinter(Console console, boolean json, boolean explain, PageOp
             summary.counts().keys(),
             omissions,
             checkResult.jepsen());
-    return VerdictJson.line(subject, checkResult.verdict(), checkResult.nanos());
+    return VerdictJson.line(subject, checkResult.hinted(), checkResult.nanos());
   }
 
   /** Prints why a history could not be checked. */

@@ -1,10 +1,10 @@
 package minos.cli.check;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import minos.check.Checker;
-import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.knossos.Knossos;
 import minos.check.knossos.KnossosMissingException;
@@ -31,20 +31,34 @@ record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
    * @param checkerNote names other checkers and their verdicts for reports; empty if only Minos
    *     checked
    * @param jepsen the verdict that Jepsen stored beside the history, if it did
+   * @param hints name the options with which the history is valid
    */
   record CheckResult(
-      Verdict verdict, long nanos, String checkerNote, Optional<JepsenResults> jepsen) {
+      Verdict verdict,
+      long nanos,
+      String checkerNote,
+      Optional<JepsenResults> jepsen,
+      List<String> hints) {
     CheckResult(Verdict verdict, long nanos, String checkerNote) {
-      this(verdict, nanos, checkerNote, Optional.empty());
+      this(verdict, nanos, checkerNote, Optional.empty(), List.of());
     }
 
     CheckResult with(UnaryOperator<Verdict> change) {
-      return new CheckResult(change.apply(verdict), nanos, checkerNote, jepsen);
+      return new CheckResult(change.apply(verdict), nanos, checkerNote, jepsen, hints);
+    }
+
+    CheckResult withHints(List<String> others) {
+      return new CheckResult(verdict, nanos, checkerNote, jepsen, others);
+    }
+
+    /** The verdict with the hints as its first reasons. */
+    Verdict hinted() {
+      return ViolationHints.withFirst(hints, verdict);
     }
 
     /** A copy with Jepsen's verdict, to compare with this one. */
     CheckResult beside(Optional<JepsenResults> theirs) {
-      return new CheckResult(verdict, nanos, checkerNote, theirs);
+      return new CheckResult(verdict, nanos, checkerNote, theirs, hints);
     }
 
     /** What the verdict's line says about other checkers. */
@@ -82,7 +96,7 @@ record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
   /**
    * @param name of the history, for messages
    */
-  CheckResult check(String name, Columns columns, CheckOptions.ChosenChecker choice)
+  CheckResult check(String name, Columns columns, ChosenChecker choice)
       throws BadArguments, CheckersDisagree {
     return switch (options.algorithm()) {
       case AUTO, SEARCH -> byMinos(columns, choice);
@@ -91,19 +105,13 @@ record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
     };
   }
 
-  private CheckResult byMinos(Columns columns, CheckOptions.ChosenChecker choice) {
+  private CheckResult byMinos(Columns columns, ChosenChecker choice) {
     TimedCheck.TimedVerdict answer =
         new TimedCheck(options.limits()).check(columns, choice.checker());
-    Verdict verdict =
-        answer.verdict().validity() == Validity.INVALID
-            ? new InitialValueHint(columns, choice.checker(), options.limits())
-                .addTo(answer.verdict())
-            : answer.verdict();
-    return new CheckResult(verdict, answer.nanos(), "");
+    return new CheckResult(answer.verdict(), answer.nanos(), "");
   }
 
-  private CheckResult byKnossos(Columns columns, CheckOptions.ChosenChecker choice)
-      throws BadArguments {
+  private CheckResult byKnossos(Columns columns, ChosenChecker choice) throws BadArguments {
     try {
       TimedCheck.TimedVerdict answer =
           new TimedCheck(options.limits())

@@ -3,6 +3,7 @@ package minos.cli.check;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.history.MissingEventCounts;
+import minos.history.TransactionSteps;
 import minos.results.RunVerdicts;
 import minos.run.SuccessRate;
 
@@ -43,6 +44,19 @@ final class HistoryTrustCheck {
             ? "Skipped lines may have caused this violation (%s). Fix them and check again."
             : "Skipped lines may hide a violation (%s). Fix them and check again.";
     return doubted(verdict, why.formatted(omissions.words()));
+  }
+
+  /**
+   * Returns the verdict, or unknown if it is valid although the store did not answer every step.
+   */
+  static Verdict ofSteps(Verdict verdict, TransactionSteps steps) {
+    return verdict.validity() != Validity.VALID
+        ? verdict
+        : steps
+            .firstIncomplete()
+            .map(where ->
+                doubted(verdict, "Only a part of a transaction was checked: " + where + "."))
+            .orElse(verdict);
   }
 
   private static Verdict doubted(Verdict verdict, String why) {

@@ -1,6 +1,5 @@
 package minos.cli.check;
 
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,7 +30,7 @@ import minos.results.TimedCheck;
  * history again with a value that was read but never written.
  */
 final class InitialValueHint {
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+
   private static final int STEP_PARTS = 3;
 
   /** The anomaly of transactions that read a value that nobody wrote. */
@@ -42,29 +41,23 @@ final class InitialValueHint {
   private final Limits limits;
 
   /**
-   * @param limits of the first check; the second one has less time
+   * A suggestion.
+   *
+   * @param explainsAll whether the history is valid with it
    */
+  record Hint(String text, boolean explainsAll) {}
+
   InitialValueHint(Columns columns, Checker checker, Limits limits) {
     this.columns = columns;
     this.checker = checker;
-    this.limits =
-        new Limits(
-            limits.time().compareTo(PATIENCE) < 0 ? limits.time() : PATIENCE, limits.memoryBytes());
+    this.limits = limits;
   }
 
-  /** Adds the suggestion to the reasons of the verdict, if there is one. */
-  Verdict addTo(Verdict verdict) {
+  /** The suggestion for a violation, if there is one. */
+  Optional<Hint> of(Verdict verdict) {
     return mostFrequentUnexplained(verdict)
         .or(this::mostFrequentUnwritten)
-        .flatMap(found -> hint(found, verdict))
-        .map(hint ->
-            new Verdict(
-                verdict.validity(),
-                verdict.checker(),
-                Stream.concat(verdict.reasons().stream(), Stream.of(hint)).toList(),
-                verdict.parts(),
-                verdict.counterexample()))
-        .orElse(verdict);
+        .flatMap(found -> hint(found, verdict));
   }
 
   /** The unwritten value that was read from most objects. */
@@ -123,7 +116,7 @@ final class InitialValueHint {
     return Optional.empty();
   }
 
-  private Optional<String> hint(Object value, Verdict before) {
+  private Optional<Hint> hint(Object value, Verdict before) {
     Optional<Checker> other = startingWith(checker, value);
     String text = value.toString();
     if (other.isEmpty() || !value.equals(CheckOptions.value(text))) {
@@ -136,12 +129,15 @@ final class InitialValueHint {
                 text.matches("[\\w.-]+") ? text : "'" + text + "'");
     Verdict trial = new TimedCheck(limits).check(columns, other.get()).verdict();
     return switch (trial.validity()) {
-      case VALID -> Optional.of(hint + ": the history is then linearizable.");
-      case UNKNOWN -> Optional.of(hint + ".");
+      case VALID ->
+          Optional.of(new Hint(hint + ": the history is then " + checker.name() + ".", true));
+      case UNKNOWN -> Optional.of(new Hint(hint + ".", false));
       case INVALID ->
           explainsMore(trial, before)
               ? Contradiction.of(trial)
-                  .map(rest -> hint + ", but this violation remains: " + rest.keyedSentence())
+                  .map(rest ->
+                      new Hint(
+                          hint + ", but this violation remains: " + rest.keyedSentence(), false))
               : Optional.empty();
     };
   }
@@ -204,7 +200,7 @@ final class InitialValueHint {
     };
   }
 
-  private static Stream<Counterexample> counterexamples(Verdict verdict) {
+  static Stream<Counterexample> counterexamples(Verdict verdict) {
     return Stream.concat(
         verdict.counterexample().stream(),
         verdict.parts().stream().flatMap(InitialValueHint::counterexamples));

@@ -82,6 +82,9 @@ class CheckLenientTest {
     List<String> kinds =
         SampleHistory.kinds().stream()
             .filter(kind -> format != HistoryFormat.JEPSEN_LOG || !kind.startsWith("etcd"))
+            // Without a key, a put of [version, value] looks like one of [key, value] there.
+            .filter(
+                kind -> format != HistoryFormat.JEPSEN_LOG || !kind.equals("versioned-key-value"))
             .toList();
     for (int seed = SEED; seed < SEED + HISTORIES; seed++) {
       SampleHistory sample = SampleHistory.of(kinds.get(seed % kinds.size()), seed);

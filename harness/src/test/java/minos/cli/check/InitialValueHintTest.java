@@ -36,10 +36,10 @@ class InitialValueHintTest {
     String file = file(read("x", json), write("x", "3"), read("x", "3"));
 
     assertEquals(
-        "a value out of nowhere on key x: process 0 read %s (ops 0-1), but nobody had written %s before."
-                .formatted(shown, shown)
-            + " If the initial value was %s, add --initial %s: the history is then linearizable."
-                .formatted(shown, typed),
+        "If the initial value was %s, add --initial %s: the history is then linearizable."
+                .formatted(shown, typed)
+            + " a value out of nowhere on key x: process 0 read %s (ops 0-1), but nobody had written %s before."
+                .formatted(shown, shown),
         refusal(file));
     assertEquals(
         0,

@@ -5,15 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import minos.check.Budget;
 import minos.check.Validity;
+import minos.check.linear.Linearizability;
 import minos.check.linear.SampleHistory;
+import minos.cli.check.infer.JepsenTest;
+import minos.cli.check.infer.ModelInference;
 import minos.history.Columns;
 import minos.history.HistoryReader;
 import minos.history.JsonLines;
+import minos.model.FifoQueue;
 import minos.model.Model;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -72,7 +78,8 @@ class ModelInferenceTest {
         "append 1; read -> [1] | false",
       })
   void are_none_if_transactions_append(String operations, boolean transactions) throws Exception {
-    assertEquals(transactions, ModelInference.areTransactions(history(operations)));
+    assertEquals(
+        transactions, ModelInference.isolation(history(operations), JepsenTest.NONE).isPresent());
   }
 
   @ParameterizedTest(name = "{0} first: {1}")
@@ -107,7 +114,9 @@ class ModelInferenceTest {
   }
 
   static List<String> kinds() {
-    return SampleHistory.kinds();
+    // Old values are recognized by their results; where those are wrong, there is a warning
+    // instead.
+    return SampleHistory.kinds().stream().filter(kind -> !kind.endsWith("-returns-old")).toList();
   }
 
   /** With -Dhistories=N -Dseed=N: more histories, and others. */
@@ -119,7 +128,14 @@ class ModelInferenceTest {
       SampleHistory random = SampleHistory.of(kind, seed);
       Validity verdict = verdict(Columns.of(random.history()));
       seen.merge(verdict, 1, Integer::sum);
-      if (verdict != Validity.UNKNOWN) {
+      boolean isValidFifo =
+          kind.startsWith("priority-queue")
+              && verdict == Validity.VALID
+              && Linearizability.ofRecorded(new FifoQueue())
+                      .check(random.history(), new Budget(Duration.ofHours(1), () -> 0L))
+                      .validity()
+                  == Validity.VALID;
+      if (verdict != Validity.UNKNOWN && !isValidFifo) {
         Validity expected = random.isLinearizable() ? Validity.VALID : Validity.INVALID;
         assertEquals(expected, verdict, () -> text(random));
       }
@@ -133,7 +149,8 @@ class ModelInferenceTest {
     CheckOptions judging = new CheckOptions();
     HistoryChecker judges = new HistoryChecker(judging, Optional.empty());
     return AmbiguousModelCheck.check(
-            judging.checkersForHistory("h", columns), choice -> judges.check("h", columns, choice))
+            judging.checkersForHistory("h", columns, JepsenTest.NONE),
+            choice -> judges.check("h", columns, choice))
         .checkResult()
         .verdict()
         .validity();

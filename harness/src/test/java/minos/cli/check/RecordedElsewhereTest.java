@@ -82,7 +82,7 @@ class RecordedElsewhereTest {
       delimiter = '|',
       value = {
         "team.jsonl                      | add --fields process=client",
-        "porcupine-operations.json       | name it with --fields f=NAME",
+        "porcupine-operations.json       | with --fields get=0,put=1",
         "etcd-report/client-2/operations.json | has the operations of one client only",
         "--model register polysi.txt     | use --consistency serializable",
         "--fields f=op,what=arg team.jsonl | \"what=arg\": expected NAME=FIELD",

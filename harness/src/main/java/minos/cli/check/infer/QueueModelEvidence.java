@@ -1,4 +1,4 @@
-package minos.cli.check;
+package minos.cli.check.infer;
 
 import java.util.Arrays;
 import minos.history.Columns;

@@ -1,9 +1,14 @@
-package minos.cli.check;
+package minos.cli.check.infer;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import minos.check.anomaly.Isolation;
 import minos.history.Columns;
 import minos.history.EmptyInitialValueDetector;
 import minos.history.Values;
@@ -18,12 +23,15 @@ import minos.model.Model;
 import minos.model.Models;
 import minos.model.MultiRegister;
 import minos.model.Mutex;
+import minos.model.OldValueStore;
 import minos.model.OneValue;
 import minos.model.PriorityQueue;
+import minos.model.VersionedKeyValue;
 import minos.model.VersionedRegister;
+import org.jspecify.annotations.Nullable;
 
 /** Infers which models fit a history, from its operations and their results. */
-final class ModelInference {
+public final class ModelInference {
   /** How many calls to look at for each operation and outcome. */
   private static final int SAMPLE = 500;
 
@@ -45,20 +53,28 @@ final class ModelInference {
    * Returns the models that accept all operations and their results, the most likely first, without
    * those whose verdict could not differ from that of an earlier one.
    */
-  static List<Model<?>> of(Columns columns) {
+  public static List<Model<?>> of(Columns columns) {
     ModelInference guess = new ModelInference(columns);
     guess.dropUnlikely();
     return List.copyOf(guess.fitting);
   }
 
   /**
-   * Whether all operations are transactions that append, which no model of a single object accepts.
+   * The isolation level to check a history for; empty unless it has transactions that need one.
+   * Those on registers have a model, unless Jepsen's run was tested for another level.
    */
-  static boolean areTransactions(Columns columns) {
+  public static Optional<Isolation> isolation(Columns columns, JepsenTest test) {
+    if (!columns.hasRealTime()) {
+      return Isolation.named("strong-session-serializable");
+    }
     List<Call> calls = sample(columns);
-    return !calls.isEmpty()
-        && calls.stream().allMatch(ModelInference::isTransaction)
-        && !supportsAll(new MultiRegister(), calls);
+    if (calls.isEmpty() || !calls.stream().allMatch(ModelInference::isTransaction)) {
+      return Optional.empty();
+    }
+    Isolation level = test.isolation().orElse(Isolation.STRICT_SERIALIZABLE);
+    boolean hasModel =
+        level.equals(Isolation.STRICT_SERIALIZABLE) && supportsAll(new MultiRegister(), calls);
+    return hasModel ? Optional.empty() : Optional.of(level);
   }
 
   /**
@@ -66,7 +82,7 @@ final class ModelInference {
    *
    * @param model the name of the model
    */
-  static boolean beginsWithEmptyText(String model, Columns columns) {
+  public static boolean beginsWithEmptyText(String model, Columns columns) {
     return model.equals(KEY_VALUE) && EmptyInitialValueDetector.isEmpty(columns);
   }
 
@@ -76,6 +92,12 @@ final class ModelInference {
     boolean versioned =
         fits(VersionedRegister.class) && calls.stream().allMatch(ModelInference::leavesVersionOpen);
     fitting.removeIf(model -> model instanceof VersionedRegister != versioned);
+    boolean putsVersions = fits(VersionedKeyValue.class) && anyCall(Call::known);
+    fitting.removeIf(model -> model instanceof VersionedKeyValue != putsVersions);
+    if (readsOtherShape().isPresent()) {
+      fitting.removeIf(model -> model instanceof OneValue || model instanceof OldValueStore);
+    }
+    chooseByResultsOfUpdates();
     // Registers and key-values behave the same for the operations that both have.
     List<Model<?>> oneValue = fitting.stream().filter(model -> model instanceof OneValue).toList();
     fitting.removeAll(oneValue.subList(Math.min(1, oneValue.size()), oneValue.size()));
@@ -99,6 +121,84 @@ final class ModelInference {
           (model instanceof FifoQueue && order.isByPriority())
               || (model instanceof PriorityQueue && (order.isTheSame() || order.isByAge())));
     }
+  }
+
+  /** Keeps a model whose updates return old values only if the results look like that. */
+  private void chooseByResultsOfUpdates() {
+    for (Model<?> model : List.copyOf(fitting)) {
+      if (model instanceof OldValueStore store) {
+        UpdateResults results = UpdateResults.of(columns, store.returning());
+        if (!results.areOldValues()) {
+          fitting.remove(store);
+        } else if (results.hasFirst()) {
+          // Otherwise the results may as well be versions, and both models are tried.
+          fitting.removeIf(other -> other instanceof OneValue || other instanceof ListAppend);
+        }
+      }
+    }
+  }
+
+  /** A read of a collection, if all reads return one although no write has any. */
+  private Optional<Call> readsOtherShape() {
+    List<Call> reads =
+        calls.stream()
+            .filter(call ->
+                call.result() != null && (call.f().equals("read") || call.f().equals("get")))
+            .toList();
+    List<Call> writes =
+        calls.stream().filter(call -> call.f().equals("write") || call.f().equals("put")).toList();
+    boolean differs =
+        !writes.isEmpty()
+            && writes.stream()
+                .noneMatch(call -> call.argument() == null || isCollection(call.argument()))
+            && reads.stream().allMatch(call -> isCollection(call.result()));
+    return differs ? reads.stream().findFirst() : Optional.empty();
+  }
+
+  private static boolean isCollection(@Nullable Object value) {
+    return value instanceof List || value instanceof Map;
+  }
+
+  /** Says why {@link #of} found no model: names the operation that does not fit, and what to do. */
+  public static String whyNone(Columns columns) {
+    ModelInference guess = new ModelInference(columns);
+    Optional<Call> read = guess.readsOtherShape();
+    if (read.isPresent() && !guess.fitting.isEmpty()) {
+      return "no model fits: writes have single values, but a %s returns %.80s; choose a check with --checks, or --model (see minos list)"
+          .formatted(read.get().f(), read.get().result());
+    }
+    // The nearest model knows the most names of operations; of those, it takes the most calls.
+    Model<?> nearest =
+        Models.all().stream()
+            .filter(model -> !(model instanceof MultiRegister))
+            .max(
+                Comparator.<Model<?>>comparingLong(model ->
+                        guess.calls.stream().filter(call -> !isUnknownName(model, call)).count())
+                    .thenComparingLong(model ->
+                        guess.calls.stream()
+                            .filter(call -> objection(model, call).isEmpty())
+                            .count()))
+            .orElseThrow();
+    String names =
+        guess.calls.stream().map(Call::f).distinct().sorted().collect(Collectors.joining(", "));
+    Optional<String> shape =
+        guess.calls.stream().anyMatch(call -> isUnknownName(nearest, call))
+            ? Optional.empty()
+            : guess.calls.stream().flatMap(call -> objection(nearest, call).stream()).findFirst();
+    return shape
+        .map(why ->
+            "no model fits the values of its operations (%s); the nearest is %s, but %.200s"
+                .formatted(names, nearest.name(), why))
+        .orElse(
+            ("no model supports all of its operations (%s); see minos list, and map other names"
+                 + " with --fields, such as enqueue=offer, or use a --consistency or --checks that"
+                 + " needs no model")
+                .formatted(names));
+  }
+
+  private static boolean isUnknownName(Model<?> model, Call call) {
+    Call bare = new Call(call.f(), 1L, false, null);
+    return objection(model, bare).filter(why -> why.endsWith(", not " + call.f())).isPresent();
   }
 
   private boolean fits(Class<?> kind) {
@@ -132,7 +232,7 @@ final class ModelInference {
         && steps.stream()
             .allMatch(step ->
                 step instanceof List<?> parts
-                    && parts.size() == 3
+                    && (parts.size() == 3 || (parts.size() == 2 && "r".equals(parts.getFirst())))
                     && parts.getFirst() instanceof String verb
                     && STEPS.contains(verb));
   }
@@ -157,15 +257,15 @@ final class ModelInference {
   }
 
   private static boolean supportsAll(Model<?> model, List<Call> calls) {
-    return calls.stream().allMatch(call -> supports(model, call));
+    return calls.stream().allMatch(call -> objection(model, call).isEmpty());
   }
 
-  private static <S> boolean supports(Model<S> model, Call call) {
+  private static <S> Optional<String> objection(Model<S> model, Call call) {
     try {
       model.step(model.initial(), call);
-      return true;
-    } catch (IllegalArgumentException e) {
-      return false;
+      return Optional.empty();
+    } catch (IllegalArgumentException | ArithmeticException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
     }
   }
 }

@@ -1,0 +1,97 @@
+package minos.cli.check.infer;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import minos.check.anomaly.Isolation;
+import minos.cli.JepsenRunFolder;
+import minos.history.JepsenResults;
+
+/**
+ * What the folder of a run says about the test that Jepsen or Maelstrom ran. A history alone does
+ * not show what the store promised.
+ *
+ * @param name of the test, which in Maelstrom is that of the workload; empty if it is not known
+ * @param settings the beginning of {@code jepsen.log}, with the command line and the test's options
+ */
+public record JepsenTest(String name, String settings, Optional<JepsenResults> results) {
+  /** For a history that is not in such a folder. */
+  public static final JepsenTest NONE = new JepsenTest("", "", Optional.empty());
+
+  private static final int SETTINGS_BYTES = 1 << 18;
+
+  /** Reads the files beside a history; what cannot be read counts as missing. */
+  public static JepsenTest beside(Path history) {
+    Optional<JepsenResults> results = JepsenRunFolder.results(history);
+    try {
+      Path folder = history.toAbsolutePath().resolveSibling(".").toRealPath();
+      if (JepsenRunFolder.history(folder).isEmpty()) {
+        return new JepsenTest("", "", results);
+      }
+      Path test = folder.getParent();
+      return new JepsenTest(
+          test == null ? "" : String.valueOf(test.getFileName()),
+          settings(folder.resolve("jepsen.log")),
+          results);
+    } catch (IOException e) {
+      return new JepsenTest("", "", results);
+    }
+  }
+
+  private static String settings(Path log) throws IOException {
+    if (!Files.isRegularFile(log)) {
+      return "";
+    }
+    try (InputStream in = Files.newInputStream(log)) {
+      return new String(in.readNBytes(SETTINGS_BYTES), StandardCharsets.UTF_8);
+    }
+  }
+
+  /** Whether this is a run of one of these workloads of Maelstrom. */
+  boolean isWorkload(String... names) {
+    return List.of(names).contains(setting("(?:-w|--workload) ([\\w-]+)").orElse(name));
+  }
+
+  /** Whether the results of some checker have this field. */
+  boolean reports(String field) {
+    return results.isPresent() && results.get().fields().contains(field);
+  }
+
+  /** Whether Jepsen found the history consistent. */
+  public boolean passed() {
+    return results.isPresent() && results.get().ofWorkload().equals("valid");
+  }
+
+  /** The strongest of the test's consistency models that Minos knows. */
+  public Optional<Isolation> isolation() {
+    String models =
+        setting(":(?:consistency-models|expected-consistency-model)\\s+([\\[(][^\\])]*|\\S+)")
+            .or(() -> setting("--(?:consistency-models|expected-consistency-model)[ =](\\S+)"))
+            .orElse("");
+    List<String> names =
+        List.of(models.replace("strong-serializable", "strict-serializable").split("[^\\w-]+", -1));
+    return Isolation.all().reversed().stream()
+        .filter(level -> names.contains(level.name()))
+        .findFirst();
+  }
+
+  /** The options of the check {@code bank}, each after a colon. */
+  String bankOptions() {
+    return setting(":total-amount (\\d{1,18})\\b").map(total -> ":" + total).orElse("")
+        + (settings.contains(":negative-balances? true") ? ":negative-balances" : "");
+  }
+
+  private Optional<String> setting(String pattern) {
+    if (settings.isEmpty()) {
+      return Optional.empty();
+    }
+    Matcher setting = Pattern.compile(pattern).matcher(settings);
+    return setting.find() ? Optional.of(setting.group(1)) : Optional.empty();
+  }
+}

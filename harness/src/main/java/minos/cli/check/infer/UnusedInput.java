@@ -1,0 +1,141 @@
+package minos.cli.check.infer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import minos.check.aggregate.FinalReads;
+import minos.check.aggregate.kafka.KafkaCheck;
+import minos.check.aggregate.visibility.CausalRegisterCheck;
+import minos.history.Columns;
+import minos.history.FieldNames;
+import minos.history.Operation;
+import minos.history.Values;
+import minos.model.Models;
+import minos.model.OneValue;
+
+/** Finds what a history says that its check does not use, so that nothing is ignored silently. */
+public final class UnusedInput {
+  /** The further fields that checks use, or that say nothing about consistency. */
+  private static final Set<String> KNOWN =
+      Set.of(
+          FinalReads.MARK,
+          KafkaCheck.REWINDS,
+          KafkaCheck.REBALANCES,
+          CausalRegisterCheck.LINK,
+          CausalRegisterCheck.POSITION,
+          "error",
+          "exception",
+          "node",
+          "term",
+          "poll-ms",
+          "latency",
+          "debug",
+          "metadata",
+          "duration",
+          "timestamp",
+          "client",
+          "thread");
+
+  private static final int NAMED_MAX = 8;
+
+  private UnusedInput() {}
+
+  /** The further fields that no check reads, in words; empty if there are none. */
+  public static Optional<String> fields(Columns columns, FieldNames mapped) {
+    Set<String> names = unusedFields(columns);
+    names.removeAll(mapped.theirs().values());
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "no check uses the %s %s; if one has the key, value or result, name it with --fields, such as key=%s"
+                .formatted(
+                    names.size() == 1 ? "field" : "fields", shown(names), names.iterator().next()));
+  }
+
+  private static String shown(Set<String> names) {
+    return names.stream().limit(NAMED_MAX).collect(Collectors.joining(", "))
+        + (names.size() > NAMED_MAX ? ", ..." : "");
+  }
+
+  private static Set<String> unusedFields(Columns columns) {
+    Set<String> names = new TreeSet<>();
+    for (int event = 0; event < columns.events(); event++) {
+      Map<String, Object> fields = columns.furtherFields(event);
+      if (fields.isEmpty()) {
+        continue;
+      }
+      int operation = columns.event(event) >> 1;
+      int value =
+          (columns.event(event) & 1) == 0 ? columns.argument(operation) : columns.result(operation);
+      fields.forEach((name, held) -> {
+        boolean isNew =
+            held != null && !KNOWN.contains(name.toLowerCase(Locale.ROOT)) && !names.contains(name);
+        if (isNew && columns.values().find(held) != value) {
+          names.add(name);
+        }
+      });
+    }
+    return names;
+  }
+
+  /** Why the history cannot be checked, if it has writes but not a single value. */
+  public static Optional<String> noValues(Columns columns) {
+    boolean hasNone =
+        IntStream.range(0, columns.size())
+            .allMatch(one ->
+                columns.argument(one) == Values.NIL
+                    && (!columns.isOk(one) || columns.result(one) == Values.NIL));
+    if (!hasNone || writesOfNil(columns) == 0) {
+      return Optional.empty();
+    }
+    Set<String> names = unusedFields(columns);
+    return Optional.of(
+        "no operation has a value, so there is nothing to check; "
+            + (names.isEmpty()
+                ? "record what each write wrote and each read found in the field \"value\""
+                : "name the field that has it with --fields value=NAME (the events have %s)"
+                    .formatted(shown(names))));
+  }
+
+  private static long writesOfNil(Columns columns) {
+    return IntStream.range(0, columns.size())
+        .filter(one -> columns.argument(one) == Values.NIL && !columns.isFailed(one))
+        .mapToObj(one -> columns.fAt(columns.f(one)))
+        .filter(f -> f.equals("write") || f.equals("put"))
+        .count();
+  }
+
+  /** Warnings about the values that a register or key-value lacks or ignores. */
+  public static List<String> ofModel(Columns columns, String model) {
+    if (!(Models.named(model).orElse(null) instanceof OneValue)) {
+      return List.of();
+    }
+    List<String> warnings = new ArrayList<>();
+    long nil = writesOfNil(columns);
+    if (nil > 0) {
+      warnings.add("writes without a value count as writes of nil (%,d of them)".formatted(nil));
+    }
+    for (OneValue.Deed deed :
+        List.of(
+            OneValue.Deed.WRITE, OneValue.Deed.APPEND, OneValue.Deed.DELETE, OneValue.Deed.SWAP)) {
+      List<Integer> telling = UpdateResults.of(columns, deed).telling();
+      if (!telling.isEmpty()) {
+        Operation first = columns.operation(telling.getFirst());
+        warnings.add(
+            "the model %s ignores what %s returns, such as %.80s at index %d; if that is an old value, a version or an error, choose a model for it (see minos list), or record the operation as fail or info"
+                .formatted(
+                    model,
+                    first.f(),
+                    first.completion().orElseThrow().value(),
+                    first.completion().orElseThrow().index()));
+      }
+    }
+    return warnings;
+  }
+}

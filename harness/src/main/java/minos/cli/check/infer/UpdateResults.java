@@ -1,0 +1,80 @@
+package minos.cli.check.infer;
+
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import minos.history.Columns;
+import minos.history.Values;
+import minos.model.KeyValue;
+import minos.model.OneValue;
+
+/**
+ * What the writes or the appends of a history returned. Registers and key-values ignore that, which
+ * is right only if it repeats the argument or merely acknowledges it.
+ *
+ * @param telling the operations whose results say more than that
+ * @param areOldValues whether all results can be values that the updates replaced
+ * @param hasFirst whether some update returned nothing, as the first one of a key would
+ */
+record UpdateResults(List<Integer> telling, boolean areOldValues, boolean hasFirst) {
+  private static final Set<String> ACKNOWLEDGEMENTS =
+      Set.of("", "0", "true", "ok", "success", "done", "stored", "[]", "{}");
+
+  static UpdateResults of(Columns columns, OneValue.Deed deed) {
+    KeyValue model = new KeyValue();
+    boolean[] does = new boolean[columns.fs()];
+    for (int f = 0; f < does.length; f++) {
+      does[f] = model.deed(columns.fAt(f)).equals(Optional.of(deed));
+    }
+    int[] differing =
+        IntStream.range(0, columns.size())
+            .filter(one ->
+                does[columns.f(one)]
+                    && columns.isOk(one)
+                    && columns.result(one) != columns.argument(one))
+            .toArray();
+    Values values = columns.values();
+    int empty = values.find("");
+    IntPredicate isNothing =
+        one -> columns.result(one) == Values.NIL || columns.result(one) == empty;
+    List<Integer> telling =
+        Arrays.stream(differing)
+            .filter(isNothing.negate())
+            .filter(one ->
+                !ACKNOWLEDGEMENTS.contains(
+                    String.valueOf(values.get(columns.result(one))).toLowerCase(Locale.ROOT)))
+            .boxed()
+            .toList();
+    if (telling.isEmpty()) {
+      return new UpdateResults(telling, false, false);
+    }
+    BitSet written = new BitSet();
+    for (int one = 0; one < columns.size(); one++) {
+      written.set(columns.argument(one));
+      written.set(Math.max(Values.NIL, values.second(columns.argument(one))));
+    }
+    long all =
+        IntStream.range(0, columns.size())
+            .filter(one -> does[columns.f(one)] && columns.isOk(one))
+            .count();
+    boolean areOld =
+        2L * differing.length > all
+            && telling.stream()
+                .allMatch(one ->
+                    deed == OneValue.Deed.APPEND
+                        ? isOldText(columns, one)
+                        : written.get(columns.result(one)));
+    return new UpdateResults(telling, areOld, Arrays.stream(differing).anyMatch(isNothing));
+  }
+
+  /** Some stores return the text after the append instead. */
+  private static boolean isOldText(Columns columns, int append) {
+    return columns.values().get(columns.result(append)) instanceof String text
+        && !text.endsWith(String.valueOf(columns.values().get(columns.argument(append))));
+  }
+}
