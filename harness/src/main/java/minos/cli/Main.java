@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import minos.cli.bench.BenchCommand;
 import minos.cli.bench.CheckBenchCommand;
 import minos.cli.bench.HarnessBenchCommand;
@@ -30,6 +32,7 @@ import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -71,9 +74,19 @@ public final class Main {
   }
 
   private static int executeWith(Console console, InstalledExtensions catalogue, String... args) {
+    if (args.length == 1 && List.of("--version", "-V").contains(args[0])) {
+      // Loading picocli would take longer than all the rest.
+      List.of(new VersionText().getVersion()).forEach(console::say);
+      return 0;
+    }
     Supplier<Object> asked = args.length == 0 ? null : commands(console, catalogue).get(args[0]);
     if (asked == null) {
-      return commandLine(console, catalogue).execute(args);
+      CommandLine line =
+          switch (String.join(" ", args)) {
+            case "--help", "-h" -> commandLine(console, catalogue, Main::headline);
+            default -> commandLine(console, catalogue);
+          };
+      return line.execute(args);
     }
     CommandLine line = new CommandLine(new Minos());
     line.addSubcommand(asked.get());
@@ -82,22 +95,48 @@ public final class Main {
 
   /** Creates all commands: those of the harness, and the {@link Subcommand}s of other modules. */
   static CommandLine commandLine(Console console, InstalledExtensions catalogue) {
+    return commandLine(console, catalogue, command -> command);
+  }
+
+  /**
+   * A command with no more than the list of commands shows; picocli is slow to find the options.
+   */
+  private static Object headline(Object command) {
+    Command about = command.getClass().getAnnotation(Command.class);
+    if (about == null) {
+      return command;
+    }
+    CommandSpec spec = CommandSpec.create().name(about.name());
+    spec.usageMessage()
+        .header(about.header())
+        .description(about.description())
+        .hidden(about.hidden());
+    return spec;
+  }
+
+  private static CommandLine commandLine(
+      Console console, InstalledExtensions catalogue, UnaryOperator<Object> shown) {
     CommandLine line = new CommandLine(new Minos());
     line.getHelpSectionMap()
         .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, help -> System.lineSeparator());
     line.getHelpSectionMap()
         .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandListFormatter::of);
-    commands(console, catalogue).values().forEach(command -> line.addSubcommand(command.get()));
+    commands(console, catalogue)
+        .values()
+        .forEach(command -> line.addSubcommand(shown.apply(command.get())));
     line.addSubcommand(new AutoComplete.GenerateCompletion());
     CommandLine bench = new CommandLine(new BenchCommand());
-    bench.addSubcommand(new CheckBenchCommand(console));
-    bench.addSubcommand(new HarnessBenchCommand(console));
-    bench.addSubcommand(new HistoryReadBenchCommand(console));
-    bench.addSubcommand(new RouterBenchCommand(console));
-    bench.addSubcommand(new SimBenchCommand(console, catalogue));
-    bench.addSubcommand(new ShrinkBenchCommand(console, catalogue));
+    Stream.of(
+            new CheckBenchCommand(console),
+            new HarnessBenchCommand(console),
+            new HistoryReadBenchCommand(console),
+            new RouterBenchCommand(console),
+            new SimBenchCommand(console, catalogue),
+            new ShrinkBenchCommand(console, catalogue))
+        .map(shown)
+        .forEach(bench::addSubcommand);
     line.addSubcommand(bench);
-    addSubcommands(line, console, catalogue);
+    addSubcommands(line, console, catalogue, shown);
     return configured(line, console);
   }
 
@@ -157,7 +196,10 @@ public final class Main {
   }
 
   private static void addSubcommands(
-      CommandLine line, Console console, InstalledExtensions catalogue) {
+      CommandLine line,
+      Console console,
+      InstalledExtensions catalogue,
+      UnaryOperator<Object> shown) {
     for (Subcommand contribution : catalogue.subcommands()) {
       String name = contribution.parent();
       CommandLine parent = name.isEmpty() ? line : line.getSubcommands().get(name);
@@ -168,7 +210,7 @@ public final class Main {
                 + name
                 + "' does not exist");
       }
-      parent.addSubcommand(contribution.command(console));
+      parent.addSubcommand(shown.apply(contribution.command(console)));
     }
   }
 
