@@ -13,6 +13,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -168,6 +169,44 @@ class LauncherTest {
 
     assertTrue(kept);
     assertFalse(Files.exists(classes));
+  }
+
+  @Test
+  void keeps_the_loaded_classes_with_the_tools_of_macOS_and_BusyBox() throws Exception {
+    Path program = unpack();
+    String minos = program.resolve("bin/minos").toString();
+    Path classes = Files.writeString(program.resolve("minos-21.jsa"), "classes");
+    script("bin/od", "echo '          f00baba8      '");
+    script("bin/find", "exit 1");
+
+    said(start("", minos));
+    boolean kept = Files.exists(classes);
+    Files.setLastModifiedTime(classes, FileTime.from(Instant.now().minusSeconds(60)));
+    script("bin/stat", "case $2 in %Z) echo 2 ;; *) echo 1 ;; esac");
+    said(start("", minos));
+
+    assertTrue(kept);
+    assertFalse(Files.exists(classes));
+  }
+
+  @Test
+  void keeps_the_second_compiler_for_what_may_take_long() throws Exception {
+    String minos = unpack().resolve("bin/minos").toString();
+    Map<String, Boolean> isShort =
+        Map.of(
+            "run --in sim",
+            true,
+            "run --in sim --runs 50",
+            false,
+            "run",
+            false,
+            "check h.edn",
+            false);
+
+    for (Map.Entry<String, Boolean> command : isShort.entrySet()) {
+      String said = said(start("", "sh", "-c", minos + " " + command.getKey()));
+      assertEquals(command.getValue(), said.contains("TieredStopAtLevel"), said);
+    }
   }
 
   @Test

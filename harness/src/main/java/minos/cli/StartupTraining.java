@@ -1,0 +1,38 @@
+package minos.cli;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Runs the commands that should start fast once, so that Java can store the classes that they load.
+ * The launcher starts it when it has no such archive.
+ */
+public final class StartupTraining {
+  private StartupTraining() {}
+
+  /**
+   * @param args an empty folder for results, and then histories
+   */
+  public static void main(String[] args) {
+    Console console = Console.standard(Map.of());
+    InstalledExtensions extensions = InstalledExtensions.installed();
+    for (String history : List.of(args).subList(1, args.length)) {
+      Main.execute(console, extensions, "check", history);
+    }
+    Main.execute(console, extensions, "--version");
+    Main.execute(console, extensions, "--help");
+    Main.execute(
+        console,
+        extensions,
+        "run",
+        "--in",
+        "sim",
+        "--time",
+        "3s",
+        "--seed",
+        "1",
+        "--results",
+        args[0]);
+    System.exit(0);
+  }
+}
