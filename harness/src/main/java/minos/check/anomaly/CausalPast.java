@@ -6,7 +6,8 @@ import java.util.stream.IntStream;
 /**
  * Finds the writes that each read must know because they precede it causally. Takes one process
  * after another: of that process, a transaction has seen all transactions up to some last one. So
- * it needs time for the number of steps times that of processes, but no vector clocks.
+ * it needs no vector clocks, but for each process a pass from its first transaction to the last
+ * read of a key that it wrote.
  */
 final class CausalPast {
   private static final int NOBODY = -1;
@@ -16,6 +17,11 @@ final class CausalPast {
   private final ReadSources reads;
   private final int[] order;
   private final int[] previous;
+
+  /** The place of each transaction in the order, and for each key that of its last reader. */
+  private final int[] places;
+
+  private final int[] lastReads;
 
   /** For each transaction, the last one of the current process that it is or has seen. */
   private final int[] seen;
@@ -50,6 +56,18 @@ final class CausalPast {
     seenInList = new int[reads.firstVersion(transactions.keys())];
     from = new int[transactions.keys()];
     to = new int[transactions.keys()];
+    Arrays.fill(seen, NOBODY);
+    Arrays.fill(seenInList, NOBODY);
+    places = new int[transactions.size()];
+    lastReads = new int[transactions.keys()];
+    for (int place = 0; place < order.length; place++) {
+      places[order[place]] = place;
+      for (int step = steps.start(order[place]); step < steps.start(order[place] + 1); step++) {
+        if (reads.source(step) != ReadSources.NONE) {
+          lastReads[steps.key(step)] = place;
+        }
+      }
+    }
   }
 
   /**
@@ -60,23 +78,38 @@ final class CausalPast {
    */
   void ofProcess(int last, Visitor visitor) {
     index(last);
-    if (writes.length == 0) {
-      return;
+    int begin = order.length;
+    int end = 0;
+    for (long write : writes) {
+      begin = Math.min(begin, places[steps.transaction((int) write)]);
+      end = Math.max(end, lastReads[(int) (write >>> 32)] + 1);
     }
-    Arrays.fill(seen, NOBODY);
-    Arrays.fill(seenInList, NOBODY);
     int process = transactions.process(last);
-    boolean hasBegun = false;
-    for (int transaction : order) {
-      boolean isOwn = transactions.process(transaction) == process;
-      hasBegun |= isOwn;
-      if (hasBegun) {
-        int past = past(transaction);
-        seen[transaction] = isOwn ? transaction : past;
-        visit(transaction, past, visitor);
-      }
+    for (int place = begin; place < end; place++) {
+      int transaction = order[place];
+      int past = past(transaction);
+      seen[transaction] = transactions.process(transaction) == process ? transaction : past;
+      visit(transaction, past, visitor);
+    }
+    for (int place = begin; place < end; place++) {
+      forget(order[place]);
     }
     Arrays.stream(writes).forEach(write -> to[(int) (write >>> 32)] = 0);
+  }
+
+  private void forget(int transaction) {
+    seen[transaction] = NOBODY;
+    for (int step = steps.start(transaction); step < steps.start(transaction + 1); step++) {
+      if (isReadAppend(step)) {
+        seenInList[reads.version(step)] = NOBODY;
+      }
+    }
+  }
+
+  private boolean isReadAppend(int step) {
+    return transactions.areLists()
+        && !steps.reads(step)
+        && reads.version(step) != ReadSources.UNREAD;
   }
 
   private void index(int last) {
@@ -120,9 +153,7 @@ final class CausalPast {
         if (at >= from[key] && steps.transaction((int) writes[at]) > seenBySource(step)) {
           visitor.visit(step, (int) writes[at]);
         }
-      } else if (transactions.areLists()
-          && !steps.reads(step)
-          && reads.version(step) != ReadSources.UNREAD) {
+      } else if (isReadAppend(step)) {
         int version = reads.version(step);
         seenInList[version] =
             Math.max(

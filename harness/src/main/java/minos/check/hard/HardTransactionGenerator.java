@@ -2,6 +2,7 @@ package minos.check.hard;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ public final class HardTransactionGenerator {
   private static final double CRASHED = 0.01;
 
   private final Kind kind;
-  private final boolean readsEarly;
+  private final Reads reads;
   private final SplittableRandom random;
   private final ColumnsBuilder history = new ColumnsBuilder();
   private final Map<String, List<Object>> store = new HashMap<>();
@@ -36,6 +37,13 @@ public final class HardTransactionGenerator {
   public enum Kind {
     LISTS,
     REGISTERS
+  }
+
+  /** Which reads find the values from the beginning of their transaction. */
+  private enum Reads {
+    NONE,
+    OF_OTHER_KEYS,
+    ALL
   }
 
   /** A process with at most one open transaction. */
@@ -57,9 +65,9 @@ public final class HardTransactionGenerator {
     }
   }
 
-  private HardTransactionGenerator(Kind kind, boolean readsEarly, long seed) {
+  private HardTransactionGenerator(Kind kind, Reads reads, long seed) {
     this.kind = kind;
-    this.readsEarly = readsEarly;
+    this.reads = reads;
     random = new SplittableRandom(seed);
   }
 
@@ -69,7 +77,16 @@ public final class HardTransactionGenerator {
    */
   public static Columns of(
       Kind kind, int transactions, int processes, boolean readsEarly, long seed) {
-    return new HardTransactionGenerator(kind, readsEarly, seed).record(transactions, processes);
+    return new HardTransactionGenerator(kind, readsEarly ? Reads.OF_OTHER_KEYS : Reads.NONE, seed)
+        .record(transactions, processes);
+  }
+
+  /**
+   * Transactions that read a snapshot from their beginning and then write: they keep prefix
+   * consistency, but lose updates.
+   */
+  public static Columns ofSnapshots(Kind kind, int transactions, int processes, long seed) {
+    return new HardTransactionGenerator(kind, Reads.ALL, seed).record(transactions, processes);
   }
 
   private Columns record(int transactions, int workers) {
@@ -107,11 +124,15 @@ public final class HardTransactionGenerator {
         asked.add(List.of(kind == Kind.LISTS ? "append" : "w", key, ++written));
       }
     }
-    asked.stream()
-        .filter(step -> !step.getFirst().equals("r"))
-        .forEach(step -> early.remove(step.get(1)));
+    if (reads == Reads.ALL) {
+      asked.sort(Comparator.comparing(step -> !step.getFirst().equals("r")));
+    } else {
+      asked.stream()
+          .filter(step -> !step.getFirst().equals("r"))
+          .forEach(step -> early.remove(step.get(1)));
+    }
     worker.asked = asked;
-    worker.early = readsEarly ? early : Map.of();
+    worker.early = reads == Reads.NONE ? Map.of() : early;
     take(worker, Op.Type.INVOKE, asked);
   }
 

@@ -16,6 +16,7 @@ import minos.check.anomaly.Isolation;
 import minos.check.anomaly.IsolationChecker;
 import minos.check.hard.CrashedWritesGenerator;
 import minos.check.hard.HardHistoryGenerator;
+import minos.check.hard.HardTransactionGenerator;
 import minos.check.hard.HistoryShape;
 import minos.check.hard.HistoryShape.Kind;
 import minos.check.linear.Linearizability;
@@ -180,6 +181,15 @@ public final class CheckBenchCommand implements Callable<Integer> {
       measure(shape.name(), checker, history);
       if (!ellePath.isEmpty()) {
         console.say(new ElleBenchmark(ellePath).measure(shape.kind(), history, ROUNDS));
+      }
+    }
+    for (HardTransactionGenerator.Kind kind : HardTransactionGenerator.Kind.values()) {
+      Columns history = HardTransactionGenerator.ofSnapshots(kind, ops, 20, 1);
+      for (String level : List.of("read-atomic", "causal")) {
+        measure(
+            "%s, %,d transactions that lose updates, %s".formatted(words(kind.name()), ops, level),
+            new IsolationChecker(Isolation.named(level).orElseThrow()),
+            history);
       }
     }
   }

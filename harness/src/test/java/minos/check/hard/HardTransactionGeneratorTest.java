@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.List;
 import minos.check.Budget;
 import minos.check.Validity;
 import minos.check.Verdict;
@@ -34,6 +35,23 @@ class HardTransactionGeneratorTest {
       assertEquals(
           Validity.INVALID,
           judged(HardTransactionGenerator.of(kind, 500, 5, true, seed)).validity());
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(HardTransactionGenerator.Kind.class)
+  void keep_the_levels_that_allow_lost_updates_if_they_read_snapshots(
+      HardTransactionGenerator.Kind kind) {
+    Columns history = HardTransactionGenerator.ofSnapshots(kind, 1_000, 5, 1);
+    Isolation kept = new Isolation(Isolation.Level.PREFIX, Isolation.Order.SESSION);
+
+    for (String level : List.of("read-atomic", "causal", kept.name(), "cursor-stability")) {
+      Verdict verdict =
+          new IsolationChecker(Isolation.named(level).orElseThrow()).check(history, AMPLE);
+      assertEquals(
+          level.equals("cursor-stability") ? Validity.INVALID : Validity.VALID,
+          verdict.validity(),
+          level);
     }
   }
 
