@@ -7,9 +7,7 @@ import java.io.InputStream;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,14 +22,6 @@ final class DbcopBinaryReader {
   private final BinaryInput in;
   private final InvalidInputHandler problems;
   private final SessionHistoryBuilder transactions = new SessionHistoryBuilder();
-
-  /**
-   * Registers to which 0 was written, so that a read of 0 does not count as a read of the initial
-   * value.
-   */
-  private final Set<Long> zeroWritten = new HashSet<>();
-
-  private final List<List<@Nullable Object>> zeroReads = new ArrayList<>();
 
   private DbcopBinaryReader(InputStream in, InvalidInputHandler problems) {
     this.in = new BinaryInput(in, ByteOrder.LITTLE_ENDIAN);
@@ -76,9 +66,7 @@ final class DbcopBinaryReader {
               "the file ends too early; its last transaction is left out if it is truncated"),
           reader.transactions.size() > 0);
     }
-    reader.zeroReads.stream()
-        .filter(step -> !reader.zeroWritten.contains(step.get(1)))
-        .forEach(step -> step.set(2, null));
+    reader.transactions.readZeroAsInitial();
     return reader.transactions.columns();
   }
 
@@ -106,13 +94,7 @@ final class DbcopBinaryReader {
       long register = in.number();
       long value = in.number();
       if (in.truth()) {
-        List<@Nullable Object> step = Arrays.asList(isWrite ? "w" : "r", register, value);
-        steps.add(step);
-        if (value == 0 && isWrite) {
-          zeroWritten.add(register);
-        } else if (value == 0) {
-          zeroReads.add(step);
-        }
+        steps.add(Arrays.asList(isWrite ? "w" : "r", register, value));
       }
     }
     transactions.add(session, steps, in.truth());

@@ -274,12 +274,10 @@ final class EdnReader {
         deeper();
         form();
         depth--;
-      } else if (in.skipsByteOrderMark()) {
-        continue;
-      } else if (c == END || !EdnTokenizer.isBlank(c)) {
-        return c;
-      } else {
+      } else if (c != END && EdnTokenizer.isBlank(c)) {
         in.take();
+      } else if (!in.skipsByteOrderMark()) {
+        return c;
       }
     }
   }

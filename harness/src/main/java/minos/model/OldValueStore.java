@@ -33,7 +33,7 @@ public record OldValueStore(OneValue.Deed returning, @Nullable Object atFirst)
     Optional<Optional<Object>> after =
         deed == OneValue.Deed.READ
             ? Optional.of(state)
-            : PLAIN.step(state, call).map(value -> held(value.orElse(null)));
+            : PLAIN.step(state, call).flatMap(value -> Optional.of(held(value.orElse(null))));
     boolean finds = call.known() && (deed == OneValue.Deed.READ || deed == returning);
     return finds && !held(call.result()).equals(state) ? Optional.empty() : after;
   }

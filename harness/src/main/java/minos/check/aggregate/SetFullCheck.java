@@ -177,12 +177,27 @@ final class SetFullCheck {
       tally.note(
           "Missing for a time, but found in the end: %s."
               .formatted(ObjectHistory.some(elements(stale))));
+      noteFinalReads();
     }
     if (!undecided.isEmpty()) {
       tally.note(
           "Undecided, since no read began after they were added: %s."
               .formatted(ObjectHistory.some(elements(undecided))));
     }
+  }
+
+  /**
+   * Only the read that began last decides here, although another node may still lack an element.
+   */
+  private void noteFinalReads() {
+    List<FinalReads.Held> last = part.columns().keys() == 1 ? FinalReads.of(part) : List.of();
+    last.stream()
+        .filter(held -> !new HashSet<Object>(list(held.read())).containsAll(elements(stale)))
+        .findFirst()
+        .ifPresent(held ->
+            tally.note(
+                "A violation only with --checks broadcast: %s is a final read, and still lacks some."
+                    .formatted(part.describe(held.read()))));
   }
 
   /** A read that lacks the element although it was known before the read began. */

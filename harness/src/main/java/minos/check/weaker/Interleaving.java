@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -44,9 +45,9 @@ final class Interleaving<S> {
   /**
    * For each value of a register, the operations left that must find it, and those that leave it.
    */
-  private final Map<Held, TreeSet<Integer>> finders = new HashMap<>();
+  private final Map<Held, NavigableSet<Integer>> finders = new HashMap<>();
 
-  private final Map<Held, TreeSet<Integer>> leavers = new HashMap<>();
+  private final Map<Held, NavigableSet<Integer>> leavers = new HashMap<>();
 
   private record Held(int object, Optional<Object> value) {}
 
@@ -179,8 +180,11 @@ final class Interleaving<S> {
   }
 
   private void set(
-      Map<Held, TreeSet<Integer>> byValue, int operation, @Nullable Object value, boolean isLeft) {
-    TreeSet<Integer> left =
+      Map<Held, NavigableSet<Integer>> byValue,
+      int operation,
+      @Nullable Object value,
+      boolean isLeft) {
+    NavigableSet<Integer> left =
         byValue.computeIfAbsent(
             new Held(programs.object(operation), Optional.ofNullable(value)),
             none -> new TreeSet<>());
@@ -210,8 +214,8 @@ final class Interleaving<S> {
   }
 
   private static Optional<Integer> first(
-      Map<Held, TreeSet<Integer>> byValue, Held held, int except) {
-    TreeSet<Integer> left = byValue.get(held);
+      Map<Held, NavigableSet<Integer>> byValue, Held held, int except) {
+    NavigableSet<Integer> left = byValue.get(held);
     if (left == null || left.isEmpty()) {
       return Optional.empty();
     }

@@ -52,7 +52,8 @@ public final class PorcupinePage {
   }
 
   private static Object field(@Nullable Object object, String name) {
-    if (object instanceof Map<?, ?> map && map.get(name) instanceof Object value) {
+    Object value = object instanceof Map<?, ?> map ? map.get(name) : null;
+    if (value != null) {
       return value;
     }
     throw new IllegalArgumentException("the data of the page lack the field " + name);

@@ -34,6 +34,8 @@ class JepsenWorkloadsTest {
         "--checks broadcast | 0 | VALID | 0 broadcast 1; 1 read nil > ok [1 1] + :final? true",
         "--checks broadcast | 1 | process 1 never received | 0 broadcast 1; 1 read nil > ok [] +"
             + " :final? true; 2 read nil > ok [1] + :final? true",
+        "| 0 | only with --checks broadcast | 0 broadcast 1; 1 read nil > ok [] + :final? true; 2"
+            + " read nil > ok [1] + :final? true",
         "--checks broadcast | 2 | no final read | 0 broadcast 1; 1 read nil > ok [1]",
         "--checks broadcast | 0 | VALID | 0 add 1 + :time 5; 1 read nil > ok [1] + :time"
             + " 10000000000",

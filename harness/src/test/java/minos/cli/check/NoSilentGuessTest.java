@@ -44,6 +44,9 @@ class NoSilentGuessTest {
             + " > ok 1",
         "| 2 | --model register or --model put-returns-old | 0 write 2 > ok 1; 0 write 1 > ok 2; 1"
             + " read nil > ok 1",
+        "| 0 | ignores what enqueue returns, such as false | 0 enqueue 1 > ok false; 1 dequeue nil"
+            + " > ok 1",
+        "| 0 | no check uses the field error | 0 write 1 + :error :timeout; 1 read nil > ok 1",
         "| 0 | append-returns-old | 0 append \"a\" > ok \"\"; 0 append \"b\" > ok \"a\"; 1 get nil"
             + " > ok \"ab\"",
         "| 1 | append-returns-old | 0 append \"a\" > ok \"\"; 0 append \"b\" > ok \"a\"; 0 append"
@@ -144,8 +147,10 @@ class NoSilentGuessTest {
       strings = {
         "process,type,f,value\n%d,invoke,write,1\n%1$d,ok,write,1\n",
         "%d :invoke :write 1\n%1$d :ok :write 1\n",
-        "{\"process\":%d,\"type\":\"invoke\",\"f\":\"write\",\"value\":1}\n"
-            + "{\"process\":%1$d,\"type\":\"ok\",\"f\":\"write\",\"value\":1}\n"
+        """
+        {"process":%d,"type":"invoke","f":"write","value":1}
+        {"process":%1$d,"type":"ok","f":"write","value":1}
+        """
       })
   void in_two_files_that_were_joined_with_their_marks(String file) throws IOException {
     check(null, "\ufeff" + file.formatted(0) + "\ufeff" + file.formatted(1)).assertIs(0, "2 ops");

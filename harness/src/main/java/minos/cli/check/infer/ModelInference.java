@@ -127,7 +127,12 @@ public final class ModelInference {
   private void chooseByResultsOfUpdates() {
     for (Model<?> model : List.copyOf(fitting)) {
       if (model instanceof OldValueStore store) {
-        UpdateResults results = UpdateResults.of(columns, store.returning());
+        UpdateResults results =
+            UpdateResults.of(
+                columns,
+                store.returning() == OneValue.Deed.APPEND
+                    ? List.of("append")
+                    : List.of("put", "write"));
         if (!results.areOldValues()) {
           fitting.remove(store);
         } else if (results.hasFirst()) {

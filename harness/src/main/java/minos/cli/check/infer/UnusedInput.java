@@ -16,8 +16,14 @@ import minos.history.Columns;
 import minos.history.FieldNames;
 import minos.history.Operation;
 import minos.history.Values;
+import minos.model.Counter;
+import minos.model.FifoQueue;
+import minos.model.ListAppend;
 import minos.model.Models;
+import minos.model.Mutex;
 import minos.model.OneValue;
+import minos.model.PriorityQueue;
+import minos.model.Stack;
 
 /** Finds what a history says that its check does not use, so that nothing is ignored silently. */
 public final class UnusedInput {
@@ -29,7 +35,6 @@ public final class UnusedInput {
           KafkaCheck.REBALANCES,
           CausalRegisterCheck.LINK,
           CausalRegisterCheck.POSITION,
-          "error",
           "exception",
           "node",
           "term",
@@ -74,8 +79,12 @@ public final class UnusedInput {
       int value =
           (columns.event(event) & 1) == 0 ? columns.argument(operation) : columns.result(operation);
       fields.forEach((name, held) -> {
-        boolean isNew =
-            held != null && !KNOWN.contains(name.toLowerCase(Locale.ROOT)) && !names.contains(name);
+        // An error is no news if the operation failed or timed out.
+        boolean isKnown =
+            name.equals("error")
+                ? !columns.isOk(operation) || "".equals(held)
+                : KNOWN.contains(name.toLowerCase(Locale.ROOT));
+        boolean isNew = held != null && !isKnown && !names.contains(name);
         if (isNew && columns.values().find(held) != value) {
           names.add(name);
         }
@@ -111,30 +120,34 @@ public final class UnusedInput {
         .count();
   }
 
-  /** Warnings about the values that a register or key-value lacks or ignores. */
+  /** Warnings about the values that a built-in model lacks or ignores. */
   public static List<String> ofModel(Columns columns, String model) {
-    if (!(Models.named(model).orElse(null) instanceof OneValue)) {
-      return List.of();
-    }
+    List<String> updates =
+        switch (Models.named(model).orElse(null)) {
+          case OneValue register -> List.of("write", "put", "append", "delete", "cas");
+          case Counter counter -> List.of("add", "increment", "decrement");
+          case FifoQueue queue -> List.of("enqueue");
+          case PriorityQueue queue -> List.of("enqueue");
+          case Stack stack -> List.of("push");
+          case ListAppend list -> List.of("append");
+          case Mutex lock -> List.of("acquire", "release");
+          case null, default -> List.of();
+        };
     List<String> warnings = new ArrayList<>();
     long nil = writesOfNil(columns);
-    if (nil > 0) {
+    if (nil > 0 && updates.contains("write")) {
       warnings.add("writes without a value count as writes of nil (%,d of them)".formatted(nil));
     }
-    for (OneValue.Deed deed :
-        List.of(
-            OneValue.Deed.WRITE, OneValue.Deed.APPEND, OneValue.Deed.DELETE, OneValue.Deed.SWAP)) {
-      List<Integer> telling = UpdateResults.of(columns, deed).telling();
-      if (!telling.isEmpty()) {
-        Operation first = columns.operation(telling.getFirst());
-        warnings.add(
-            "the model %s ignores what %s returns, such as %.80s at index %d; if that is an old value, a version or an error, choose a model for it (see minos list), or record the operation as fail or info"
-                .formatted(
-                    model,
-                    first.f(),
-                    first.completion().orElseThrow().value(),
-                    first.completion().orElseThrow().index()));
-      }
+    List<Integer> telling = UpdateResults.of(columns, updates).telling();
+    if (!telling.isEmpty()) {
+      Operation first = columns.operation(telling.getFirst());
+      warnings.add(
+          "the model %s ignores what %s returns, such as %.80s at index %d; if that is an old value, a version or an error, choose a model for it (see minos list), or record the operation as fail or info"
+              .formatted(
+                  model,
+                  first.f(),
+                  first.completion().orElseThrow().value(),
+                  first.completion().orElseThrow().index()));
     }
     return warnings;
   }

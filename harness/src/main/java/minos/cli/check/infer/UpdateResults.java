@@ -4,18 +4,15 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import minos.history.Columns;
 import minos.history.Values;
-import minos.model.KeyValue;
-import minos.model.OneValue;
 
 /**
- * What the writes or the appends of a history returned. Registers and key-values ignore that, which
- * is right only if it repeats the argument or merely acknowledges it.
+ * What some updates of a history returned. Most models ignore that, which is right only if it
+ * repeats the argument or merely acknowledges it.
  *
  * @param telling the operations whose results say more than that
  * @param areOldValues whether all results can be values that the updates replaced
@@ -25,11 +22,11 @@ record UpdateResults(List<Integer> telling, boolean areOldValues, boolean hasFir
   private static final Set<String> ACKNOWLEDGEMENTS =
       Set.of("", "0", "true", "ok", "success", "done", "stored", "[]", "{}");
 
-  static UpdateResults of(Columns columns, OneValue.Deed deed) {
-    KeyValue model = new KeyValue();
+  /** The results of the operations with these names. */
+  static UpdateResults of(Columns columns, List<String> names) {
     boolean[] does = new boolean[columns.fs()];
     for (int f = 0; f < does.length; f++) {
-      does[f] = model.deed(columns.fAt(f)).equals(Optional.of(deed));
+      does[f] = names.contains(columns.fAt(f));
     }
     int[] differing =
         IntStream.range(0, columns.size())
@@ -66,7 +63,7 @@ record UpdateResults(List<Integer> telling, boolean areOldValues, boolean hasFir
         2L * differing.length > all
             && telling.stream()
                 .allMatch(one ->
-                    deed == OneValue.Deed.APPEND
+                    names.contains("append")
                         ? isOldText(columns, one)
                         : written.get(columns.result(one)));
     return new UpdateResults(telling, areOld, Arrays.stream(differing).anyMatch(isNothing));
