@@ -53,6 +53,17 @@ final class JepsenLogReader implements LineReader.LineConsumer {
   /** Whether lines between the events belong to a log. */
   private boolean isLog;
 
+  /** Whether the last event had the prefix of a log. */
+  private boolean hadPrefix;
+
+  /**
+   * Whether other text has followed such an event. Events without a prefix are then part of a
+   * report, as in the output of a test that failed.
+   */
+  private boolean isReport;
+
+  private long quoted;
+
   /** Whether the last event had an error, which may go on over several lines. */
   private boolean hadError;
 
@@ -79,6 +90,11 @@ final class JepsenLogReader implements LineReader.LineConsumer {
         throw new MalformedHistoryException(problems.file(), log.notAnEvent, 1, UNKNOWN_FORMAT);
       }
       problems.report(log.notAnEvent, 1, EXPECTED, MissingEventKind.NOTHING);
+    }
+    if (log.quoted > 0) {
+      problems.warn(
+          "%,d events without the prefix of the log were taken for a report, and left out"
+              .formatted(log.quoted));
     }
     long words = log.values.words() + log.plain.words();
     if (words > 0) {
@@ -128,6 +144,20 @@ final class JepsenLogReader implements LineReader.LineConsumer {
     int length = all - (from - start);
     JepsenLogPrefix prefix = JepsenLogPrefix.of(bytes, from, length);
     isLog |= prefix.length() > 0 && (prefix.nanos() != JepsenLogPrefix.UNDATED || notAnEvent > 0);
+    if (isReport && prefix.length() == 0) {
+      quoted +=
+          TYPE.matcher(new String(bytes, from, length, StandardCharsets.UTF_8)).find() ? 1 : 0;
+      return;
+    }
+    long before = columns.nextIndex();
+    parse(bytes, from, length, prefix);
+    boolean isEvent = columns.nextIndex() > before;
+    hadPrefix = isEvent ? prefix.length() > 0 : hadPrefix;
+    isReport = !isEvent && hadPrefix && isLog;
+  }
+
+  private void parse(byte[] bytes, int from, int length, JepsenLogPrefix prefix)
+      throws IOException, MalformedHistoryException {
     if (!names.theirs().isEmpty()) {
       readSlowly(bytes, from, length, prefix);
       return;

@@ -135,6 +135,21 @@ class NoSilentGuessTest {
   }
 
   @Test
+  void in_a_log_whose_report_repeats_the_events() throws IOException {
+    check(
+            null,
+            """
+            lein test demo
+            INFO  jepsen.util - 0 :invoke :write 1
+            INFO  jepsen.util - 0 :ok :write 1
+            Not linearizable. Linearizable prefix was:
+            0 :invoke :write 1
+            0 :ok :write 1
+            """)
+        .assertIs(0, "2 events without the prefix");
+  }
+
+  @Test
   void in_a_table_with_the_value_in_another_column() throws IOException {
     check(
             null,
