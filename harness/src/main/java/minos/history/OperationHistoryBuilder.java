@@ -21,6 +21,14 @@ final class OperationHistoryBuilder {
    */
   private static final int STEP = 1_000_000;
 
+  /**
+   * In nanoseconds since 1970, this is after the year 2250; recorders take about 2^63 for "never".
+   */
+  static final long END_OF_TIME = 9_000_000_000_000_000_000L;
+
+  /** The difference between this time and every later one is a long. */
+  private static final long EARLIEST = END_OF_TIME - Long.MAX_VALUE;
+
   private final List<Recorded> operations = new ArrayList<>();
 
   /**
@@ -44,6 +52,15 @@ final class OperationHistoryBuilder {
         throw new IllegalArgumentException(
             "%s ends at %d, before it begins at %d".formatted(f, end, call));
       }
+      if (call < EARLIEST || Math.max(call, end) > END_OF_TIME) {
+        throw new IllegalArgumentException(
+            "%s has the times %d and %d, which are out of range".formatted(f, call, end));
+      }
+      // Fails here, where the place in the file is known, and not when the ops are created.
+      key = JsonValueNormalizer.canonical(key);
+      argument = JsonValueNormalizer.canonical(argument);
+      result = JsonValueNormalizer.canonical(result);
+      further = JsonValueNormalizer.canonicalFields(further);
     }
   }
 

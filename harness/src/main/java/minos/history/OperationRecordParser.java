@@ -37,9 +37,6 @@ final class OperationRecordParser {
   /** The errors that answer a put with a version. */
   private static final Set<String> VERSION_ANSWERS = Set.of("", NO_KEY, "ErrVersion", "ErrMaybe");
 
-  /** In nanoseconds since 1970, this is after the year 2250; recorders take about 2^63. */
-  private static final double END_OF_TIME = 9e18;
-
   private final FieldNames names;
   private final OperationHistoryBuilder records;
   private final Map<String, Integer> processes = new HashMap<>();
@@ -257,7 +254,8 @@ final class OperationRecordParser {
   private static boolean isMissing(@Nullable Object time) {
     return time == null
         || (time instanceof String text && (text.isBlank() || text.equals("" + Long.MAX_VALUE)))
-        || (time instanceof Number number && number.doubleValue() >= END_OF_TIME);
+        || (time instanceof Number number
+            && number.doubleValue() >= OperationHistoryBuilder.END_OF_TIME);
   }
 
   private long time(String part, @Nullable Object value) {

@@ -29,7 +29,7 @@ final class SessionJsonReader {
         throw unexpected(each);
       }
       List<List<@Nullable Object>> steps = new ArrayList<>();
-      events.forEach(event -> steps.add(step(event)));
+      events.forEach(event -> steps.add(step(JsonValueNormalizer.canonical(event))));
       transactions.add(this.session, steps, !Boolean.FALSE.equals(transaction.get("committed")));
     }
     this.session++;

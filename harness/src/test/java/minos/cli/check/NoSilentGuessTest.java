@@ -149,6 +149,14 @@ class NoSilentGuessTest {
         .assertIs(0, "2 events without the prefix");
   }
 
+  @ParameterizedTest
+  @CsvSource({"-9223372036854775808, 1, out of range", "1, 1e400, no JSON value"})
+  void in_a_record_with_a_number_that_is_too_large(String call, String value, String said)
+      throws IOException {
+    check(null, "{\"Op\":\"write\",\"Call\":%s,\"Value\":%s,\"Return\":5}\n".formatted(call, value))
+        .assertIs(254, said);
+  }
+
   @Test
   void in_a_table_with_the_value_in_another_column() throws IOException {
     check(
