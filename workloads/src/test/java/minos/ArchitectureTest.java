@@ -65,7 +65,7 @@ class ArchitectureTest {
   @ArchTest
   void a_run_knows_generators_faults_clusters_and_checkers(JavaClasses code) {
     only("run")
-        .mayImport("generate", "fault", "cluster", "check", "model", "history", "time")
+        .mayImport("generate", "fault", "cluster", "check", "model", "history", "time", "text")
         .check(code);
   }
 

@@ -140,8 +140,8 @@ public final class TestOptions {
       paramLabel = "NAME,...",
       completionCandidates = CompletionCandidates.Checks.class,
       description =
-          "Aggregate checks to run instead of the workload's checker, for a store that promises less, such as"
-              + " at-least-once (see: minos list).")
+          "Aggregate checks to run instead of the workload's checker, for a store that promises"
+              + " less, such as at-least-once (see: minos list).")
   private @Nullable String checks;
 
   @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: new each run).")

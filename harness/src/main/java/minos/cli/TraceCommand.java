@@ -35,8 +35,8 @@ import picocli.CommandLine.Parameters;
           + " operations of clients, and the nodes' log lines, faults and clients on one time axis."
           + " Messages are shown if Minos carried them: between simulated nodes (the run is"
           + " repeated), between programs, and between servers of a store description. trace.ndjson"
-          + " has them as JSON lines: all, or in a run of more than 20,000 operations those of the part"
-          + " that is shown.",
+          + " has them as JSON lines: all, or in a run of more than 20,000 operations those of the"
+          + " part that is shown.",
       ""
     },
     mixinStandardHelpOptions = true)
@@ -114,7 +114,8 @@ final class TraceCommand implements Callable<Integer> {
       return TraceWriter.trace(recorded, test.nodeNames(), window, events.get());
     }
     status.warning(
-        "this version of Minos repeats the run differently, so its messages are unknown; the trace shows the recorded logs");
+        "this version of Minos repeats the run differently, so its messages are unknown; the trace"
+            + " shows the recorded logs");
     return TraceWriter.recorded(recorded, window);
   }
 }

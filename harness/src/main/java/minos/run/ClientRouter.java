@@ -72,11 +72,11 @@ final class ClientRouter {
    * @param client number of the connection, from 0
    */
   Trip begin(int client, Invocation invocation) {
-    Access access = Access.of(invocation.f(), invocation.value());
-    Traffic traffic = access.changes() ? changes : reads;
+    OperationEffect effect = OperationEffect.of(invocation.f(), invocation.value());
+    Traffic traffic = effect.changes() ? changes : reads;
     int named = nodes.indexOf(String.valueOf(invocation.extra().get(Client.CONTINUE_AT)));
     int node = named >= 0 ? named : choose(client, traffic);
-    return new Trip(client, invocation.f(), access, traffic.begin(node));
+    return new Trip(client, invocation.f(), effect, traffic.begin(node));
   }
 
   /** Makes all nodes due for a visit, because a fault has begun or ended. */
@@ -110,14 +110,14 @@ final class ClientRouter {
   final class Trip {
     private final int client;
     private final String f;
-    private final Access access;
+    private final OperationEffect effect;
     private final Target target;
     private final long began = clock.getAsLong();
 
-    private Trip(int client, String f, Access access, Target target) {
+    private Trip(int client, String f, OperationEffect effect, Target target) {
       this.client = client;
       this.f = f;
-      this.access = access;
+      this.effect = effect;
       this.target = target;
       target.open.add(this);
     }
@@ -128,7 +128,7 @@ final class ClientRouter {
 
     void end(Op.Type outcome) {
       target.open.remove(this);
-      target.ended(outcome, access);
+      target.ended(outcome, effect);
       if (f.equals("acquire") && outcome == Op.Type.OK) {
         holders.add(client);
       } else if (f.equals("release") || outcome == Op.Type.INFO) {
@@ -192,13 +192,13 @@ final class ClientRouter {
       return failures < CONDITIONAL_FAILURES_MAX && !hangs;
     }
 
-    void ended(Op.Type outcome, Access access) {
+    void ended(Op.Type outcome, OperationEffect effect) {
       if (outcome == Op.Type.OK) {
         failures = 0;
         lastSuccess = lastBegun;
         return;
       }
-      boolean isConditional = outcome == Op.Type.FAIL && access.reads() && access.changes();
+      boolean isConditional = outcome == Op.Type.FAIL && effect.reads() && effect.changes();
       failures = isConditional ? failures + 1 : CONDITIONAL_FAILURES_MAX;
       if (dueAt > 0 && failures >= CONDITIONAL_FAILURES_MAX) {
         dueAt =

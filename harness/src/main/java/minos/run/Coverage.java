@@ -67,7 +67,8 @@ public record Coverage(
                 fault.effective() && fault.leavesMajority() && fault.label().endsWith("-leader"));
     if (hitLeader && leaderChanges.equals(OptionalInt.of(0))) {
       advice.add(
-          "No other node took over from the leader; if the store has a failover, raise --fault-interval.");
+          "No other node took over from the leader; if the store has a failover, raise"
+              + " --fault-interval.");
     }
     return advice;
   }

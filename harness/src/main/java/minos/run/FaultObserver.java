@@ -72,12 +72,13 @@ final class FaultObserver {
       return;
     }
     guard.succeeded(invocation);
-    Access access = Access.of(invocation.f(), invocation.value());
-    if (access.reads() && Access.objects(invocation, true).stream().anyMatch(changed::contains)) {
+    OperationEffect effect = OperationEffect.of(invocation.f(), invocation.value());
+    if (effect.reads()
+        && OperationEffect.objects(invocation, true).stream().anyMatch(changed::contains)) {
       lastReadBegan = Math.max(lastReadBegan, invocation.time());
     }
-    if (access.changes()) {
-      changed.addAll(Access.objects(invocation, false));
+    if (effect.changes()) {
+      changed.addAll(OperationEffect.objects(invocation, false));
       firstChangeEnded = Math.min(firstChangeEnded, nanos);
       lastChangeBegan = Math.max(lastChangeBegan, invocation.time());
       Integer fault = silent.get(node);

@@ -97,7 +97,7 @@ final class HistoryRecorder implements Nemesis.Witness {
     tally(op.f()).note(completion.extra().get("error"));
     observer.completed(invocation, node, op.type(), op.time());
     if (op.type() == Op.Type.OK) {
-      boolean changes = Access.of(invocation.f(), invocation.value()).changes();
+      boolean changes = OperationEffect.of(invocation.f(), invocation.value()).changes();
       successes.merge(
           String.valueOf(completion.extra().getOrDefault("node", node)),
           new Coverage.Successes(changes ? 0 : 1, changes ? 1 : 0),

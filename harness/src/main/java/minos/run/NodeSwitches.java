@@ -75,7 +75,7 @@ record NodeSwitches(Seed seed, int reads, List<String> nodes, Generator operatio
 
   /** Whether an operation reads at one node, and changes nothing. */
   private static boolean isRead(Invocation invocation) {
-    return !Access.of(invocation.f(), invocation.value()).changes()
+    return !OperationEffect.of(invocation.f(), invocation.value()).changes()
         && !invocation.f().endsWith("-all");
   }
 

@@ -42,16 +42,16 @@ final class OverwriteGuard {
 
   void succeeded(Op invocation) {
     Object key = invocation.key();
-    Access access = Access.of(invocation.f(), invocation.value());
+    OperationEffect effect = OperationEffect.of(invocation.f(), invocation.value());
     if (key == null) {
       return;
     }
-    if (access.changes()) {
+    if (effect.changes()) {
       lastChanged = key;
     } else {
       reads.computeIfAbsent(key, any -> NodeSwitches.anywhere(OpScript.invocation(invocation)));
     }
-    if (access.reads() && key.equals(guarded) && invocation.time() >= healedNanos) {
+    if (effect.reads() && key.equals(guarded) && invocation.time() >= healedNanos) {
       guarded = null;
     }
   }

@@ -52,7 +52,8 @@ class AnyStoreRunTest {
       String evidence = run.json("faults.json").at("/faults/0/evidence").toString();
       assertTrue(
           evidence.matches(
-              ".*had written [1-9][0-9,]* bytes to /a/logs and /var/lib/store, and lost at least [1-9].*"),
+              ".*had written [1-9][0-9,]* bytes to /a/logs and /var/lib/store, and lost at least"
+                  + " [1-9].*"),
           evidence);
       assertEquals(List.of(), InEngine.of(run.run()));
     }

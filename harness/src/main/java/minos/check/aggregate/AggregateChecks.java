@@ -126,8 +126,8 @@ public final class AggregateChecks {
     all.put(
         "at-least-once",
         new Entry(
-            "as total-queue, but unknown if a missing element may be in the queue, or with a dequeue of"
-                + " unknown outcome",
+            "as total-queue, but unknown if a missing element may be in the queue, or with a"
+                + " dequeue of unknown outcome",
             true,
             List.of(),
             (part, options) -> QueueChecks.atLeastOnce(part)));

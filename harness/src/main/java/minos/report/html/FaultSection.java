@@ -36,10 +36,9 @@ final class FaultSection {
     markup.close().close();
     markup.leaf(
         "p",
-        "Effective: it hit what it was aimed at. Observed: a change was acknowledged before it, each side"
-            + " was asked during it, and a changed object was read after it. "
-            + "Available: share of 250 ms intervals with pending operations in which at least one"
-            + " succeeded; "
+        "Effective: it hit what it was aimed at. Observed: a change was acknowledged before it,"
+            + " each side was asked during it, and a changed object was read after it. Available:"
+            + " share of 250 ms intervals with pending operations in which at least one succeeded; "
             + FaultImpact.percent(run.availability().share(0, run.end()))
             + " over the whole run.",
         "class",

@@ -39,7 +39,7 @@ final class SecretFinder {
               "(?i)(?<!\\S)--?[\\w.-]*?(?:" + NAME + "|pass)[ \\t]+(?!-)" + VALUE, // --password x
               "://[^/\\s:@]*:([^/\\s@]+)@", // redis://user:x@host
               "(?<!\\S)(?:-u ?|--user[ =])[\"']?([^\\s:]+:([^\\s\"']+))", // curl -u user:x, which
-                                                                          // is sent as one
+              // is sent as one
               "(?:redis|valkey)-cli\\b[^\\n|;&]*? -a " + VALUE,
               "(?:mysql|mariadb)\\b[^\\n|;&]*? -p" + VALUE)
           .map(Pattern::compile)

@@ -61,7 +61,9 @@ class BrokenExchangeTest {
     REDIS("client: {redis: \"{address}:{client}\"}"),
     ETCD("client: {etcd: \"http://{address}:{client}\"}"),
     JDBC(
-        "client: {jdbc: \"jdbc:h2:tcp://{address}:{client}/mem:broken;DB_CLOSE_DELAY=-1;TRACE_LEVEL_SYSTEM_OUT=0\"}\npromises: {txn: read-committed}");
+        "client: {jdbc:"
+            + " \"jdbc:h2:tcp://{address}:{client}/mem:broken;DB_CLOSE_DELAY=-1;TRACE_LEVEL_SYSTEM_OUT=0\"}\n"
+            + "promises: {txn: read-committed}");
 
     private final String keys;
 

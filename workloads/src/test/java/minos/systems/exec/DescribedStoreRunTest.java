@@ -104,7 +104,8 @@ class DescribedStoreRunTest {
     assertTrue(
         run.text()
             .contains(
-                "does not tell who leads, so kill-leader hits a random node and is reported as kill-one"),
+                "does not tell who leads, so kill-leader hits a random node and is reported as"
+                    + " kill-one"),
         run.text());
     assertTrue(run.text().contains(" x1 · kill-one · seed"), run.text());
     assertEquals("kill-one", json("verdict.json").at("/tested/faults/0/fault").asText());

@@ -77,8 +77,10 @@ class SecretFinderTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "faults: {backup: 'curl -uadmin:s3cr3t x'} | Basic YWRtaW46czNjcjN0 of s3cr3t | Basic *** of ***",
-        "ready: {http: 'GET http://x', headers: ['Cookie: id=0123456789; a=b']} | unknown 0123456789 | unknown ***",
+        "faults: {backup: 'curl -uadmin:s3cr3t x'} | Basic YWRtaW46czNjcjN0 of s3cr3t | Basic ***"
+            + " of ***",
+        "ready: {http: 'GET http://x', headers: ['Cookie: id=0123456789; a=b']} | unknown"
+            + " 0123456789 | unknown ***",
         "environment: {URL: 'redis://:p%40ssword@x'} | wrong p@ssword | wrong ***",
         "environment: {TOKEN: abcdefghijklmnop} | answered 401: abcdefg. | answered 401: ***."
       })

@@ -143,10 +143,10 @@ class StoreDescriptionParserTest {
             + " @kvs@0@value",
         "command: ./s/reed: {command: r} | 2: unknown key 'reed'; did you mean 'read'?",
         "command: ./s/dial: {command: r} | 2: unknown key 'dial'; known keys: name, command,"
-            + " arguments, ports, member, environment, logs, data, start, restart, image, build, compose,"
-            + " nodes, ready, leads, takeover, client, operations, members, promises, events,"
-            + " faults, versions, downgrade, read, write, cas, delete, add, append, enqueue,"
-            + " dequeue, acquire, release, txn",
+            + " arguments, ports, member, environment, logs, data, start, restart, image, build,"
+            + " compose, nodes, ready, leads, takeover, client, operations, members, promises,"
+            + " events, faults, versions, downgrade, read, write, cas, delete, add, append,"
+            + " enqueue, dequeue, acquire, release, txn",
         "command: ./s/client: c | 2: 'client' needs 'operations', the operations that the program"
             + " supports, such as [read, write]",
         "command: ./s/client: c/operations: [pop] | 3: 'operations' has 'pop'; known operations:"

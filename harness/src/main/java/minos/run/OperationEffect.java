@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  * @param reads whether its result shows the state of the objects
  * @param changes whether it may change them
  */
-record Access(boolean reads, boolean changes) {
-  private static final Access READ = new Access(true, false);
-  private static final Access CHANGE = new Access(false, true);
-  private static final Access BOTH = new Access(true, true);
+record OperationEffect(boolean reads, boolean changes) {
+  private static final OperationEffect READ = new OperationEffect(true, false);
+  private static final OperationEffect CHANGE = new OperationEffect(false, true);
+  private static final OperationEffect BOTH = new OperationEffect(true, true);
 
-  static Access of(String f, @Nullable Object value) {
+  static OperationEffect of(String f, @Nullable Object value) {
     return switch (f) {
       case "read", "get", "read-all", "poll", "poll-all" -> READ;
       case "write", "put", "add", "append", "enqueue", "delete", "broadcast", "send" -> CHANGE;
@@ -27,8 +27,8 @@ record Access(boolean reads, boolean changes) {
     };
   }
 
-  private static Access ofTransaction(List<List<?>> steps) {
-    long reads = steps.stream().filter(Access::isRead).count();
+  private static OperationEffect ofTransaction(List<List<?>> steps) {
+    long reads = steps.stream().filter(OperationEffect::isRead).count();
     return reads == steps.size() ? READ : reads == 0 ? CHANGE : BOTH;
   }
 
