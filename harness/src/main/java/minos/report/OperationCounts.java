@@ -3,6 +3,7 @@ package minos.report;
 import java.util.Locale;
 import minos.history.Columns;
 import minos.history.History;
+import minos.history.TransactionSteps;
 
 /**
  * The number of operations in a history by outcome, and the number of objects.
@@ -16,7 +17,7 @@ public record OperationCounts(long ok, long fail, long info, long keys) {
         columns.count(Columns.OK),
         columns.count(Columns.FAIL),
         columns.count(Columns.INFO) + columns.count(Columns.OPEN),
-        columns.keys());
+        Math.max(columns.keys(), new TransactionSteps(columns).keys()));
   }
 
   /** Counts client operations only, not those of the nemesis. */

@@ -275,7 +275,7 @@ public final class CheckCommand implements Callable<Integer> {
         .print(
             name,
             decision.choice(),
-            counts(columns),
+            OperationCounts.of(columns),
             Optional.of(columns),
             loaded.omissions(),
             checkResult.beside(test.results()),
@@ -289,16 +289,6 @@ public final class CheckCommand implements Callable<Integer> {
         ? new ViolationHints(columns, decision.choice(), test, options.limits())
             .addTo(decision.checkResult())
         : decision.checkResult();
-  }
-
-  /** Counts the keys of transactions by their steps. */
-  private static OperationCounts counts(Columns columns) {
-    OperationCounts all = OperationCounts.of(columns);
-    return new OperationCounts(
-        all.ok(),
-        all.fail(),
-        all.info(),
-        Math.max(all.keys(), new TransactionSteps(columns).keys()));
   }
 
   private int checkRun(RunFolder folder, HistoryChecker checkers, boolean alone)
@@ -344,7 +334,7 @@ public final class CheckCommand implements Callable<Integer> {
         .print(
             name,
             choice,
-            counts(loaded.columns()),
+            OperationCounts.of(loaded.columns()),
             Optional.of(loaded.columns()),
             loaded.omissions(),
             whole,

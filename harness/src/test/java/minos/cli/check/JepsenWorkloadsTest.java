@@ -79,6 +79,13 @@ class JepsenWorkloadsTest {
             + " :link 1 :position 2; 0 read nil > ok 0 + :link 2 :position 2",
         "| 1 | follows position 7 | 0 read-init nil > ok 0 + :link :init :position 1; 0 write 1 +"
             + " :link 7 :position 2",
+        "| 1 | before process 0 | 1 poll [[:poll]] > ok [[:poll {7 [[0 1]]}]]; 0 send [[:send 7 1]]"
+            + " > ok [[:send 7 [0 1]]]",
+        "| 1 | A counter fell | 0 inc 0 > ok {0 1}; 1 read {0 nil} > ok {0 nil}",
+        "| 0 | found nil after a write | 0 read-init nil > ok 0 + :link :init :position 1; 0 write"
+            + " 1 + :link 1 :position 2; 0 read nil > ok nil + :link 2 :position 2",
+        "| 0 | set-full | 0 add 1; 1 read nil > ok []; 1 read nil > ok [1] + :final? true",
+        "| 1 | whose write failed | 0 write 1; 0 write 2 > fail; 1 read nil > ok [1 2]",
         "| 0 | causal-reverse | 0 write 1; 0 write 2; 1 read nil > ok #{1}",
         "| 1 | found 2, but not 1 | 0 write 1; 0 write 2; 1 read nil > ok #{2}",
         "| 0 | sequential | 0 write 4; 1 read 4 > ok [4 [nil \"4_1\" \"4_0\"]]",

@@ -77,6 +77,7 @@ public final class KafkaCheck {
         operation -> check.steps.of(operation).forEach(message -> check.log(message).add(message)));
     part.operations().filter(part::isOk).forEach(check::follow);
     check.checkCycles();
+    part.operations().filter(part::isOk).forEach(check::checkNotEarly);
     check.checkLost();
     return check.findings;
   }
@@ -188,6 +189,21 @@ public final class KafkaCheck {
           part,
           Collections.max(cycle),
           cycle.stream().mapToInt(Integer::intValue).toArray());
+    }
+  }
+
+  /** Checks that an operation polled no message whose send began only after it. */
+  private void checkNotEarly(int poll) {
+    for (KafkaSteps.Message message : steps.of(poll)) {
+      log(message)
+          .sender(message.text())
+          .filter(send -> !message.isSent() && part.invoked(send) > part.completed(poll))
+          .ifPresent(send ->
+              findings.wrong(
+                  "%s before %s began.".formatted(returned(message), part.describe(send)),
+                  part,
+                  poll,
+                  send));
     }
   }
 

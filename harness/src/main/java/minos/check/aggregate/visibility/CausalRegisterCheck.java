@@ -59,6 +59,10 @@ public final class CausalRegisterCheck {
     if (writes) {
       possible.clear();
       possible.add(part.element(operation));
+    } else if (saysNothing && !possible.contains(0L)) {
+      findings.note(
+          "%s found nil after a write; Jepsen takes that for a read without a result."
+              .formatted(part.describe(operation)));
     } else if (!saysNothing && !possible.contains(value)) {
       findings.wrong(
           "%s found %s, but the register held %s."

@@ -41,7 +41,11 @@ public final class CausalReverseCheck {
         Integer write = writes.get(element);
         if (write == null || part.isFailed(write)) {
           findings.finding(
-              "%s found %s, which nobody wrote.".formatted(part.describe(read), element),
+              "%s found %s, %s."
+                  .formatted(
+                      part.describe(read),
+                      element,
+                      write == null ? "which nobody wrote" : "whose write failed"),
               part.operation(read),
               part.sorted(read));
         }

@@ -24,6 +24,9 @@ public final class MonotonicCheck {
   /** The field of a row that has its value. */
   public static final String VALUE = "val";
 
+  /** What a counter that does not exist yet counts as: less than its first value. */
+  private static final long ABSENT = -1;
+
   private final ObjectHistory part;
   private final CheckFindings findings = new CheckFindings();
 
@@ -106,7 +109,9 @@ public final class MonotonicCheck {
     map.forEach((key, value) -> {
       if (value instanceof Long number) {
         counters.put(key, number);
-      } else if (value != null) {
+      } else if (value == null) {
+        counters.put(key, ABSENT);
+      } else {
         throw part.wrong(operation, "a counter is a whole number, not " + value);
       }
     });

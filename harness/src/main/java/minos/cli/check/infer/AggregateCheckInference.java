@@ -1,5 +1,6 @@
 package minos.cli.check.infer;
 
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -139,7 +140,12 @@ public final class AggregateCheckInference {
     boolean endsMarked =
         Boolean.TRUE.equals(
             columns.furtherFields(columns.invoked(columns.size() - 1)).get(FinalReads.MARK));
-    return endsMarked && all("read", Long.class::isInstance) ? "eventual-counter" : null;
+    if (!endsMarked) {
+      return null;
+    }
+    return all("read", Long.class::isInstance)
+        ? "eventual-counter"
+        : all("read", Collection.class::isInstance) ? "set-full" : null;
   }
 
   /** The workloads whose writes have one value each, and whose reads return many. */
@@ -159,7 +165,11 @@ public final class AggregateCheckInference {
     }
     Set<@Nullable Object> written = new HashSet<>(results("write"));
     boolean hasSets = reads.stream().flatMap(List::stream).anyMatch(written::contains);
-    return hasSets ? "causal-reverse" : null;
+    // A failed write that is found is a violation whichever of these workloads it was.
+    boolean hasFailedWrite =
+        IntStream.range(0, columns.size())
+            .anyMatch(one -> columns.isFailed(one) && columns.fAt(columns.f(one)).equals("write"));
+    return !hasSets ? null : hasFailedWrite ? "causal-reverse:strict" : "causal-reverse";
   }
 
   /** Whether each transaction writes 1 to a key of its own, or reads several keys. */
