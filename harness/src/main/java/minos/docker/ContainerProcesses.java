@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node.State;
+import minos.time.Polling;
 
 /** Reads the state of the processes of one container, and sends them signals. */
 final class ContainerProcesses {
   private static final Duration KILL_LIMIT = Duration.ofSeconds(10);
+
+  private static final Duration END_LIMIT = Duration.ofSeconds(2);
 
   private final Engine engine;
   private final String id;
@@ -94,6 +97,10 @@ final class ContainerProcesses {
     } catch (ConflictException e) {
       return List.of();
     } catch (RuntimeException e) {
+      // While a container ends, the engine may answer with an error of its runtime.
+      if (Polling.until(END_LIMIT, this::areGone)) {
+        return List.of();
+      }
       throw new FaultNotInjected(
           name + ": Docker does not report its state: " + Engine.reason(e), e);
     }
