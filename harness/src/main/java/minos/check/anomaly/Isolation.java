@@ -145,7 +145,8 @@ public record Isolation(Level level, Order order) {
     return switch (level) {
       case CAUSAL -> order == Order.SESSION;
       case CURSOR_STABILITY, READ_ATOMIC, PREFIX -> order != Order.REALTIME;
-      default -> true;
+      case READ_UNCOMMITTED, READ_COMMITTED, SNAPSHOT_ISOLATION, REPEATABLE_READ, SERIALIZABLE ->
+          true;
     };
   }
 

@@ -153,7 +153,14 @@ final class UniqueValueHistoryChecker {
     return switch (isolation.level()) {
       case CURSOR_STABILITY -> Optional.of(AnomalyType.Kind.G_CURSOR);
       case PREFIX -> Optional.of(AnomalyType.Kind.G_PREFIX);
-      default -> Optional.empty();
+      case READ_UNCOMMITTED,
+          READ_COMMITTED,
+          READ_ATOMIC,
+          CAUSAL,
+          SNAPSHOT_ISOLATION,
+          REPEATABLE_READ,
+          SERIALIZABLE ->
+          Optional.empty();
     };
   }
 
@@ -228,7 +235,13 @@ final class UniqueValueHistoryChecker {
           case CURSOR_STABILITY -> AnomalyType.Kind.NO_CURSOR_ORDER;
           case PREFIX -> AnomalyType.Kind.NO_PREFIX_ORDER;
           case SNAPSHOT_ISOLATION -> AnomalyType.Kind.NO_SNAPSHOT_ORDER;
-          default -> AnomalyType.Kind.NO_SERIAL_ORDER;
+          case READ_UNCOMMITTED,
+              READ_COMMITTED,
+              READ_ATOMIC,
+              CAUSAL,
+              REPEATABLE_READ,
+              SERIALIZABLE ->
+              AnomalyType.Kind.NO_SERIAL_ORDER;
         };
     AnomalyType anomaly = new AnomalyType(kind, level.order());
     if (found.stream().noneMatch(worse -> worse.anomaly().covers(anomaly))) {

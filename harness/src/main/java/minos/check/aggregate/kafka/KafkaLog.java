@@ -32,7 +32,7 @@ final class KafkaLog {
     if (message.isSent()) {
       // A failed send may be repeated, and then it was the other one that appended the message.
       sends.merge(
-          message.text(), message.operation(), (one, other) -> part.isFailed(other) ? one : other);
+          message.text(), message.operation(), (one, other) -> part.isFailed(one) ? other : one);
     } else {
       polled.add(message.text());
       lastPolled = Math.max(lastPolled, message.at());
