@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -50,6 +49,8 @@ public final class Main {
     int code = ExitCode.FAILED;
     try {
       code = output.exitCode(execute(console, InstalledExtensions.installed(), args), console);
+    } catch (LinkageError e) {
+      code = failed(console, e);
     } finally {
       // An error that left this method would end Java with 1, which means a violation.
       System.exit(code);
@@ -64,9 +65,8 @@ public final class Main {
       console.complain(oneLine(e));
       return ExitCode.BAD_ARGUMENTS;
     } catch (NoClassDefFoundError e) {
-      Optional<String> missing = MissingLibraryMessage.explain(e);
-      missing.ifPresent(console::complain);
-      return missing.isPresent() ? ExitCode.FAILED : failed(console, e);
+      console.complain(MissingLibraryMessage.explain(e).orElseThrow(() -> e));
+      return ExitCode.FAILED;
     } catch (RuntimeException | Error e) {
       reportNoVerdict(console, List.of(args), e.toString());
       return failed(console, e);

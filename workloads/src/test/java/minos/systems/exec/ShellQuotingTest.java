@@ -41,9 +41,11 @@ class ShellQuotingTest {
   @Test
   void is_quoted_only_in_the_script_of_a_shell() throws MalformedYamlException {
     String text =
-        "command: env /bin/bash -e -c 'store {data}' {data}\n"
-            + "read: {command: 'cli -c {data}'}\n"
-            + "write: {command: x}";
+        """
+        command: env /bin/bash -e -c 'store {data}' {data}
+        read: {command: 'cli -c {data}'}
+        write: {command: x}
+        """;
     StoreDescription store = StoreDescriptionParser.read("store.yaml", text, Path.of(""));
     Map<String, String> values = Map.of("data", "a b");
 
