@@ -90,6 +90,20 @@ class ClientRouterTest {
   }
 
   @Test
+  void keeps_reading_at_a_deposed_leader_after_a_write_succeeded_elsewhere() {
+    ClientRouter router = new ClientRouter(NODES, () -> 0);
+    Invocation write = new Invocation("write", 1L, null);
+    Invocation read = new Invocation("read", 1L, null);
+    router.begin(1, read).end(Op.Type.OK);
+    router.begin(0, write).end(Op.Type.FAIL);
+    ClientRouter.Trip elsewhere = router.begin(0, write);
+    elsewhere.end(Op.Type.OK);
+
+    assertEquals("n2", elsewhere.node());
+    assertEquals("n1", router.begin(0, read).node());
+  }
+
+  @Test
   void keeps_most_clients_away_from_a_node_that_hangs() {
     runs.faults = "pause-one";
 
