@@ -43,7 +43,9 @@ class SourceStyleTest {
       Pattern.compile(
           "^( {2}| {4})(?!return|new|if|for|while|switch|try|throw|[.}@*/])\\S[^=(]*\\(.*");
 
-  private static final Pattern UNOWNED_TODO = Pattern.compile("\\b(TODO|FIXME|XXX)\\b(?!.*#\\d+)");
+  private static final Pattern WORLD_BY_NAME = Pattern.compile("[=!]= World\\.|case (DOCKER|SIM)\\b");
+
+private static final Pattern UNOWNED_TODO = Pattern.compile("\\b(TODO|FIXME|XXX)\\b(?!.*#\\d+)");
 
   @TestFactory
   Stream<DynamicTest> follows_the_code_style() throws IOException {
@@ -94,7 +96,8 @@ class SourceStyleTest {
                 List.of(), matching(lines, UNOWNED_TODO), "open tasks without an issue number"),
         () ->
             assertEquals(
-                List.of(), matching(lines, Pattern.compile("^import .*\\*;")), "wildcard imports"));
+                List.of(), matching(lines, Pattern.compile("^import .*\\*;")), "wildcard imports"),
+() -> assertEquals(List.of(), file.toString().contains("/src/main/") ? matching(lines, WORLD_BY_NAME) : List.of(), "ask a world for its properties, or a new one is treated wrongly"));
   }
 
   private static String format(String source) {

@@ -1,5 +1,9 @@
 package minos;
 
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -31,6 +35,8 @@ class ArchitectureTest {
     only("text").mayImport().check(code);
     only("schema").mayImport().check(code);
     only("time").mayImport().check(code);
+only("local").mayImport().check(code);
+only("json").mayImport().check(code);
   }
 
   @ArchTest
@@ -41,7 +47,7 @@ class ArchitectureTest {
 
   @ArchTest
   void checkers_know_models_and_histories(JavaClasses code) {
-    only("check").mayImport("model", "history").check(code);
+    only("check").mayImport("model", "history", "local").check(code);
   }
 
   @ArchTest
@@ -55,10 +61,11 @@ class ArchitectureTest {
   }
 
   @ArchTest
-  void both_worlds_know_the_ports_and_not_each_other(JavaClasses code) {
-    only("docker").mayImport("cluster", "history", "text", "time").check(code);
+  void worlds_know_the_ports_and_not_each_other(JavaClasses code) {
+    only("host").mayImport("cluster", "history", "local", "text", "time").check(code);
+only("docker").mayImport("host", "cluster", "history", "local", "text", "time").check(code);
     only("sim").mayImport("link", "cluster", "history", "time").check(code);
-    only("process").mayImport("link", "cluster", "history", "text", "time").check(code);
+    only("process").mayImport("host", "local", "link", "cluster", "history", "text", "time").check(code);
     only("link").mayImport("cluster").check(code);
   }
 
@@ -88,18 +95,9 @@ class ArchitectureTest {
   void results_keep_runs_and_reports_read_results(JavaClasses code) {
     only("results")
         .mayImport(
-            "run",
-            "check",
-            "model",
-            "generate",
-            "fault",
-            "cluster",
-            "history",
-            "schema",
-            "text",
-            "time")
-        .check(code);
-    only("trace").mayImport("run", "cluster", "fault", "history", "time").check(code);
+            "run", "check", "model", "generate", "fault", "cluster", "history", "schema", "local", "text", "time").check(code);
+only("execution").mayImport("results", "run", "check", "model", "fault", "cluster", "history", "local", "text", "time").check(code);
+only("trace").mayImport("run", "cluster", "fault", "history", "time").check(code);
     only("report")
         .mayImport(
             "trace", "results", "run", "check", "model", "fault", "cluster", "history", "schema",
@@ -144,18 +142,28 @@ class ArchitectureTest {
 
   @ArchTest
   void the_larger_commands_use_the_shared_command_line_and_not_each_other(JavaClasses code) {
-    slices().matching("minos.cli.(*)..").should().notDependOnEachOther().check(code);
-    noClasses()
-        .that()
-        .resideInAPackage("minos.cli")
-        .and()
-        .doNotHaveFullyQualifiedName("minos.cli.Main")
-        .should()
-        .dependOnClassesThat()
-        .resideInAPackage("minos.cli.*..")
-        .because("only the entry point knows every command")
-        .check(code);
+    String[] shared = {"minos.cli.options", "minos.cli.ci"};
+    slices().matching("minos.cli.(*)..").should().notDependOnEachOther().ignoreDependency(resideInAPackage("minos.cli.."), resideInAnyPackage(shared)).check(code);
+    noClasses().that().resideInAPackage("minos.cli").and().doNotHaveFullyQualifiedName("minos.cli.Main").should()
+        .dependOnClassesThat(resideInAPackage("minos.cli.*..").and(not(resideInAnyPackage(shared)))).because("only the entry point knows every command").check(code);
   }
+
+  @ArchTest
+  void the_parts_of_faults_stores_and_runs_import_one_way(JavaClasses code) {
+    for (String whole : List.of("fault", "host", "process", "run", "store")) {
+      slices().matching("minos." + whole + ".(*)..").should().beFreeOfCycles().check(code);
+    }
+    noClasses().that().resideInAPackage("minos.store.adapter").should().dependOnClassesThat().resideInAnyPackage("minos.docker..", "minos.process.relay").because("one adapter serves all worlds").check(code);
+  }
+
+  @ArchTest
+  static final ArchRule one_package_creates_processes_and_one_the_mapper =
+      noClasses().that().resideOutsideOfPackages("minos.local", "minos.json", "minos.node..").should()
+          .callConstructorWhere(target(owner(assignableTo(ProcessBuilder.class).or(assignableTo(ObjectMapper.class)))));
+
+  @ArchTest
+  static final ArchRule only_the_application_knows_its_commands =
+      noClasses().that().resideOutsideOfPackage("minos.app..").should().dependOnClassesThat().resideInAPackage("minos.app..");
 
   @ArchTest
   void the_protocol_is_pure_and_alone(JavaClasses code) {
@@ -298,7 +306,7 @@ class ArchitectureTest {
   static final ArchRule only_the_shell_sees_the_keyboard =
       noClasses()
           .that()
-          .resideOutsideOfPackage("minos.shell")
+          .resideOutsideOfPackage("minos.app.shell")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("org.jline..")
@@ -333,7 +341,7 @@ class ArchitectureTest {
 
   private record Wall(String name) {
     ArchRule mayImport(String... others) {
-      List<String> allowed = new ArrayList<>(List.of("minos." + name + ".."));
+      List<String> allowed = new ArrayList<>(List.of("minos." + name + "..", "minos.json.."));
       for (String other : others) {
         allowed.add("minos." + other + "..");
       }

@@ -51,7 +51,7 @@ public record Console(PrintWriter out, PrintWriter err, boolean live, boolean co
   }
 
   /** Prints an annotation for GitHub Actions: a line that begins with {@code ::}. */
-  void annotate(String annotation) {
+  public void annotate(String annotation) {
     CiSafeWriter.around(out).printCommand(annotation);
   }
 

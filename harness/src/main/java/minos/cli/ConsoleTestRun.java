@@ -1,11 +1,13 @@
 package minos.cli;
 
+import minos.execution.RunRequest;
+import minos.results.RunOutcome;
 import minos.cluster.ClusterFailed;
 import minos.report.RunReport;
 import minos.report.RunReportWriter;
 import minos.report.TerminalReport;
 import minos.results.FileAccessException;
-import minos.results.RunExecution;
+import minos.execution.RunExecution;
 import minos.time.RealTime;
 
 /** Runs a test, and shows its progress and report on the console. */
@@ -17,15 +19,15 @@ public final class ConsoleTestRun {
   }
 
   /** Runs the test, writes its files, and prints the report. */
-  public RunExecution.Outcome execute(RunExecution.Request request)
+  public RunOutcome execute(RunRequest request)
       throws FileAccessException, ClusterFailed {
-    RunExecution.Outcome outcome = executeWithoutReport(request);
+    RunOutcome outcome = executeWithoutReport(request);
     report(outcome);
     return outcome;
   }
 
   /** Runs the test and shows its progress, but no report. */
-  public RunExecution.Outcome executeWithoutReport(RunExecution.Request request)
+  public RunOutcome executeWithoutReport(RunRequest request)
       throws FileAccessException, ClusterFailed {
     StatusLine status = new StatusLine(console, new RealTime()::nanos);
     RunExecution run = new RunExecution(request, status);
@@ -39,7 +41,7 @@ public final class ConsoleTestRun {
   }
 
   /** Writes the report of a run to its folder, and prints it. */
-  public void report(RunExecution.Outcome outcome) throws FileAccessException {
+  public void report(RunOutcome outcome) throws FileAccessException {
     RunReport report = RunReportWriter.write(outcome);
     console.print(TerminalReport.of(report, console.paint(), console.columns()));
   }

@@ -1,5 +1,6 @@
 package minos.cli;
 
+import minos.cli.options.HistoryFieldsOption;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,5 +1,6 @@
 package minos.cli;
 
+import minos.cli.options.ResultsOption;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;

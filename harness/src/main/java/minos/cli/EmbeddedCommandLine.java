@@ -34,7 +34,7 @@ public final class EmbeddedCommandLine {
     return new Result(code, text.toString());
   }
 
-  static boolean isActive() {
+  public static boolean isActive() {
     return active;
   }
 }

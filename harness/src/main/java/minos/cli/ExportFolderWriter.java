@@ -1,5 +1,6 @@
 package minos.cli;
 
+import minos.local.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ final class ExportFolderWriter {
         Files.move(part, target, StandardCopyOption.REPLACE_EXISTING);
         return notes;
       } finally {
-        delete(part);
+        Folders.delete(part);
       }
     } catch (IOException e) {
       throw FileAccessException.writingNamed(target, e);
@@ -70,16 +71,6 @@ final class ExportFolderWriter {
     }
   }
 
-  private static void delete(Path part) throws IOException {
-    if (!Files.exists(part)) {
-      return;
-    }
-    try (Stream<Path> files = Files.walk(part)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
-  }
 
   /** The verdict that Jepsen or Minos stored with the history, as {@code results.edn}. */
   private static String results(Path source) throws IOException, FileAccessException {

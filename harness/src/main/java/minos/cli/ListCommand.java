@@ -1,5 +1,6 @@
 package minos.cli;
 
+import minos.cli.options.TestOptions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,7 @@ import minos.check.aggregate.AggregateChecks;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.fault.NamedFaults;
-import minos.fault.SchedulePattern;
+import minos.fault.schedule.SchedulePattern;
 import minos.report.WordWrap;
 import minos.run.Workload;
 import minos.run.WorkloadSettings;

@@ -1,5 +1,14 @@
 package minos.cli;
 
+import minos.cli.ci.CiErrorReport;
+import minos.cli.folder.CleanCommand;
+import minos.cli.run.HuntCommand;
+import minos.cli.options.OptionConverters;
+import minos.cli.run.ReplayCommand;
+import minos.cli.folder.ResultsCommand;
+import minos.cli.run.RunCommand;
+import minos.cli.folder.ServeCommand;
+import minos.cli.run.TraceCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import java.util.Optional;
  * Explains which dependency to add if a library is missing on the class path: builds may exclude
  * libraries that their tests do not need.
  */
-final class MissingLibraryMessage {
+public final class MissingLibraryMessage {
   /** What needs each library, by the prefix of its class names. */
   private static final Map<String, String> USES =
       Map.of(
@@ -19,7 +19,7 @@ final class MissingLibraryMessage {
   private MissingLibraryMessage() {}
 
   /** Returns a one-line message; empty if the class belongs to no optional library. */
-  static Optional<String> explain(NoClassDefFoundError missing) {
+  public static Optional<String> explain(NoClassDefFoundError missing) {
     String name =
         String.valueOf(missing.getMessage()).replaceFirst("^Could not initialize class ", "");
     return USES.entrySet().stream()

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.function.LongSupplier;
 import minos.check.online.LinearizabilityMonitor.Progress;
-import minos.results.RunListener;
+import minos.execution.RunListener;
 import minos.run.RunStatus;
 import minos.time.Durations;
 

@@ -1,5 +1,11 @@
 package minos.cluster;
 
+import minos.cluster.capability.ClientRouting;
+import minos.cluster.capability.StorePromises;
+import minos.cluster.capability.NodeCounts;
+import minos.cluster.capability.WorldSupport;
+import minos.cluster.capability.PlantableFlaws;
+import minos.cluster.capability.RunDefaults;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -16,10 +22,7 @@ import minos.time.Time;
  * <p>{@link #start} must return only when every node is running, or throw after removing everything
  * that it created.
  */
-public interface SystemUnderTest {
-  /** The name that users select the system by: {@code raft-kv}, {@code etcd}. */
-  String name();
-
+public interface SystemUnderTest extends WorldSupport, NodeCounts, RunDefaults, ClientRouting, StorePromises, PlantableFlaws {
   /** A description for lists and help, in one sentence. */
   String summary();
 
@@ -31,25 +34,10 @@ public interface SystemUnderTest {
     return name();
   }
 
-  Set<World> worlds();
 
-  /** Marks a flaw that no run shows, only a test that was written for it. */
-  String SCENE = "scene";
 
-  /** Marks a flaw that shows in the results of clients. */
-  String CLIENTS = "clients";
 
-  /** The flaws that can be planted, by id, with one sentence each; usually none. */
-  default Map<String, String> flaws() {
-    return Map.of();
-  }
 
-  /**
-   * For each flaw, where it shows, such as {@link #CLIENTS} or {@link #SCENE}; empty if unknown.
-   */
-  default Map<String, Set<String>> sights() {
-    return Map.of();
-  }
 
   /** Whether the user must provide the program of its nodes. */
   default boolean needsProgram() {
@@ -66,173 +54,32 @@ public interface SystemUnderTest {
     return this;
   }
 
-  /**
-   * The default of {@code --faults}; empty for the same default as other systems. For systems that
-   * need not tolerate the usual faults.
-   */
-  default Optional<String> faults() {
-    return Optional.empty();
-  }
 
-  /** How to read the state of servers in their logs; empty if unknown. */
-  default Optional<ServerLogFormat> logFormat() {
-    return Optional.empty();
-  }
 
-  /**
-   * Defaults of further options of {@code minos run}, by name without dashes. Anything that the
-   * user chooses takes precedence.
-   */
-  default Map<String, String> defaultOptions() {
-    return Map.of();
-  }
 
-  /** The known bug that explains a violation; empty if it is not known. */
-  default Optional<KnownBug> explain(ObservedViolation violation) {
-    return Optional.empty();
-  }
 
-  /** The faults that the store defines itself, by name, with one sentence each; usually none. */
-  default Map<String, String> customFaults() {
-    return Map.of();
-  }
 
-  /** The default of {@code --workload}; empty for the same default as other systems. */
-  default Optional<String> workload() {
-    return Optional.empty();
-  }
 
-  /**
-   * The isolation level that the system promises for transactions, such as {@code serializable};
-   * empty for strictly serializable.
-   */
-  default Optional<String> isolation() {
-    return Optional.empty();
-  }
 
-  /**
-   * Whether the nodes form a cluster. If not, each node is a store of its own, and only one is
-   * started by default.
-   */
-  default boolean hasPeers() {
-    return true;
-  }
 
-  /**
-   * Whether the store is known to need a majority of its nodes, so that an even number of them
-   * tolerates no more failures than one node fewer.
-   */
-  default boolean needsMajority() {
-    return false;
-  }
 
-  /** The number in the name of the first node: 1 for {@code n1}. */
-  default int firstNode() {
-    return 1;
-  }
 
-  /** The smallest number of nodes with which the store starts. */
-  default int minNodes() {
-    return 1;
-  }
 
-  /** The number of nodes if the program of the user defines them; empty if any number works. */
-  default OptionalInt definedNodes() {
-    return OptionalInt.empty();
-  }
 
-  /**
-   * Whether a client can start operations before earlier ones have ended, so that several processes
-   * can share its connection.
-   */
-  default boolean pipelinesRequests() {
-    return false;
-  }
 
-  /**
-   * Whether the run chooses the node of each operation, and names it in {@link Client#CONTINUE_AT}.
-   * If not, clients find their nodes themselves.
-   */
-  default boolean clientsSwitchNodes() {
-    return false;
-  }
 
-  /**
-   * The checks that replace those of a workload because the store promises less, as {@code
-   * --checks} takes them; usually none.
-   */
-  default Optional<String> promisedChecks(String workload) {
-    return Optional.empty();
-  }
 
   /** The passwords and tokens of the store, which are masked in everything that a run writes. */
   default Secrets secrets() {
     return Secrets.NONE;
   }
 
-  /** Whether Minos can find out the leader, so that faults can target it. */
-  default boolean tellsWhoLeads() {
-    return true;
-  }
 
-  /**
-   * Whether several of its clusters can run on one machine at the same time, which those with fixed
-   * ports cannot.
-   */
-  default boolean runsSideBySide(World world) {
-    return true;
-  }
 
-  /**
-   * The workloads that the system supports, if it does not support this one; otherwise empty.
-   *
-   * @return the workloads that it supports, for the user; empty if this one is among them
-   */
-  default Optional<String> refuses(String workload) {
-    return Optional.empty();
-  }
 
-  /**
-   * Why the system cannot currently run in a world, and what to do about it, in one line; empty if
-   * it can. Called only for {@link #worlds()}; takes at most seconds and starts nothing.
-   */
-  default Optional<String> unavailable(World world) {
-    return Optional.empty();
-  }
 
-  /**
-   * The capabilities that it currently lacks in a world, each with the reason in one line, such as
-   * a missing kernel module or permission. Faults that need them are refused before anything is
-   * started. Called only if the system is available; takes at most seconds.
-   */
-  default Map<Capability, String> lacks(World world) {
-    Map<Capability, String> lacks = new EnumMap<>(Capability.class);
-    for (Capability capability : Capability.values()) {
-      if (capability.needsHelp()) {
-        lacks.put(capability, name() + " nodes do not support it");
-      }
-    }
-    return lacks;
-  }
 
-  /**
-   * How faults are injected in a world, by capability, if there are several ways. Called only if
-   * the system is available.
-   */
-  default Map<Capability, String> means(World world) {
-    return Map.of();
-  }
 
-  /**
-   * Removes what killed runs left behind; recognizes it by its labels and removes nothing else.
-   *
-   * @param broken abandoned runs with active faults; their kept clusters are healed
-   * @return the actions taken, one line each
-   * @throws ClusterFailed if something could not be removed
-   */
-  default List<String> removeLeftovers(World world, List<BrokenOff> broken) throws ClusterFailed {
-    return List.of();
-  }
 
   /**
    * Starts a cluster.

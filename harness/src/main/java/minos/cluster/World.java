@@ -1,20 +1,43 @@
 package minos.cluster;
 
+import java.util.Set;
 import java.util.Locale;
-
-/** The environment in which nodes run: containers, the simulation, or plain processes. */
+/** Where nodes run, in the order in which Minos chooses. Code asks for its properties. */
 public enum World {
   /** Nodes run as processes in containers, in real time. */
-  DOCKER,
+  DOCKER("a Docker engine answers", Property.IMAGES, Property.OUTLIVES_MINOS),
   /** Nodes are simulated in one thread, in virtual time, with all randomness from one seed. */
-  SIM,
-  /**
-   * Nodes run as plain processes on this machine, in real time, on a network that Minos provides.
-   */
-  PROCESS;
+  SIM("simulated nodes", Property.VIRTUAL_TIME),
+  /** Nodes run as plain processes on this machine, on a network that Minos provides. */
+  PROCESS("processes on this machine", Property.RELAYED_MESSAGES);
+
+  private enum Property { VIRTUAL_TIME, IMAGES, OUTLIVES_MINOS, RELAYED_MESSAGES }
+
+  private final String summary;
+
+  @SuppressWarnings("ImmutableEnumChecker") // made by Set.of
+  private final Set<Property> properties;
+
+  World(String summary, Property... properties) {
+    this.summary = summary;
+    this.properties = Set.of(properties);
+  }
 
   /** The name in the form that users write. */
-  public String label() {
-    return name().toLowerCase(Locale.ROOT);
-  }
+  public String label() { return name().toLowerCase(Locale.ROOT); }
+
+  /** Why a run takes place here if nothing else decides, in a few words. */
+  public String summary() { return summary; }
+
+  /** Whether time passes only as Minos simulates it, so that a seed always gives the same run. */
+  public boolean hasVirtualTime() { return properties.contains(Property.VIRTUAL_TIME); }
+
+  /** Whether servers start from container images instead of commands. */
+  public boolean runsImages() { return properties.contains(Property.IMAGES); }
+
+  /** Whether nodes and faults remain if Minos is killed, so that they need a journal and healing. */
+  public boolean outlivesMinos() { return properties.contains(Property.OUTLIVES_MINOS); }
+
+  /** Whether real programs send their messages through Minos, which can delay and record them. */
+  public boolean relaysMessages() { return properties.contains(Property.RELAYED_MESSAGES); }
 }

@@ -1,5 +1,7 @@
 package minos.docker;
 
+import minos.host.clock.ServerClocks;
+import minos.docker.engine.DockerLabels;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -30,7 +32,7 @@ public record ContainerSpec(
    * @param command command of the node; empty for that of the image
    * @param ports ports for clients; published if the Docker host is another machine
    * @param dataPath folder in the container that is kept on a volume
-   * @param files files in the container that are collected with the logs, see {@link FileGlob}
+   * @param files files in the container that are collected with the logs, see {@link minos.host.cluster.FileGlob}
    * @param layout which of its files are logs or snapshots
    * @param diskMegabytes size of its own file system for the data folder; 0 for an ordinary volume
    * @param settings what few containers need
@@ -86,7 +88,7 @@ public record ContainerSpec(
     }
 
     /** The folders in the container that are kept on volumes. */
-    List<String> dataPaths() {
+    public List<String> dataPaths() {
       return Stream.concat(Stream.of(dataPath), settings.moreData().stream())
           .filter(path -> !path.isEmpty())
           .toList();
@@ -114,15 +116,15 @@ public record ContainerSpec(
    * @param command must read the clock through the C library
    */
   public static List<String> withClocks(List<String> command) {
-    return ContainerClock.launching(command);
+    return ServerClocks.launching(command);
   }
 
   /** The name of the run, in a form that Docker accepts for containers and networks. */
-  String runName() {
+  public String runName() {
     return "minos-" + run.replaceAll("[^a-zA-Z0-9_.-]", "-");
   }
 
-  String containerName(NodeSpec node) {
+  public String containerName(NodeSpec node) {
     return runName() + "-" + node.name();
   }
 
@@ -131,7 +133,7 @@ public record ContainerSpec(
     return removal(run);
   }
 
-  static String removal(String run) {
+  public static String removal(String run) {
     String filter = " --filter label=" + DockerLabels.RUN + "=" + run;
     return "docker rm -f $(docker ps -aq"
         + filter

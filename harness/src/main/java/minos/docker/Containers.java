@@ -1,5 +1,26 @@
 package minos.docker;
 
+import minos.host.clock.PreloadedLibraryClockProbe;
+import minos.local.CommandResult;
+import minos.docker.engine.VolumeAccessCheck;
+import minos.host.cluster.HostServers;
+import minos.docker.node.Cgroup;
+import minos.docker.node.ContainerCommand;
+import minos.docker.engine.ContainerLogs;
+import minos.host.net.HostNetwork;
+import minos.docker.node.ContainerNode;
+import minos.docker.network.ContainerReachability;
+import minos.docker.node.DockerObjectManager;
+import minos.docker.engine.EngineErrorExplainer;
+import minos.docker.image.ImageProgram;
+import minos.docker.engine.LeftoverRemover;
+import minos.host.disk.LoopDisk;
+import minos.host.disk.LoopDiskSaboteur;
+import minos.docker.node.NodeShell;
+import minos.host.ParallelTasks;
+import minos.docker.network.PublishedPorts;
+import minos.docker.node.SelfReportedClockProbe;
+import minos.docker.network.Subnet;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -14,7 +35,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
-import minos.cluster.MachineLoad;
+import minos.local.MachineLoad;
 import minos.cluster.Network;
 import minos.cluster.Node;
 import minos.cluster.StartProgress;
@@ -26,32 +47,42 @@ import minos.time.WallClock;
  * killed and restarted. Everything is removed by {@link #close}, or when the JVM ends, unless it is
  * to be kept.
  */
-public final class Containers implements AutoCloseable {
+public final class Containers extends HostServers<ContainerNode> {
   private final Engine engine;
   private final ContainerReachability reach;
   private final ContainerSpec spec;
   private final DockerObjectManager construction;
   private final Thread onExit;
-  private final List<ContainerNode> nodes;
-  private final ContainerNetwork network;
-  private final Time time;
 
-  private Containers(
-      Engine engine,
-      ContainerReachability reach,
-      ContainerSpec spec,
-      DockerObjectManager construction,
-      Thread onExit,
-      List<ContainerNode> nodes,
-      Time time) {
+  /** Whether nobody else uses the engine, so that it is closed with the containers. */
+  private boolean ownsEngine;
+
+  private Containers(Engine engine, ContainerSpec spec, DockerObjectManager construction, Thread onExit, Time time) throws ClusterFailed {
+    super(construction.make(), time);
     this.engine = engine;
-    this.reach = reach;
+    this.reach = ContainerReachability.of(engine);
     this.spec = spec;
     this.construction = construction;
     this.onExit = onExit;
-    this.nodes = nodes;
-    this.network = new ContainerNetwork(nodes, time);
-    this.time = time;
+    nodes.stream().filter(node -> node.spec().settings().settableClocks()).forEach(node -> useClocks(node, new PreloadedLibraryClockProbe(node.host())));
+  }
+
+  /** Prepares the images of a cluster. */
+  public interface Preparation {
+    ContainerSpec specIn(Engine engine) throws ClusterFailed;
+  }
+
+  /** Connects to the engine, and starts containers that close the connection when they are closed. */
+  public static Containers start(Preparation preparation, Time time, StartProgress progress) throws ClusterFailed {
+    Engine engine = Engine.connect();
+    try {
+      Containers containers = start(engine, new NodeShell(engine), preparation.specIn(engine), time, progress);
+      containers.ownsEngine = true;
+      return containers;
+    } catch (ClusterFailed | RuntimeException e) {
+      engine.close();
+      throw e;
+    }
   }
 
   /**
@@ -63,13 +94,9 @@ public final class Containers implements AutoCloseable {
    */
   public static Containers start(Engine engine, ContainerSpec spec, Time time)
       throws ClusterFailed {
-    return start(engine, spec, time, StartProgress.NONE);
+    return start(engine, new NodeShell(engine), spec, time, StartProgress.NONE);
   }
 
-  static Containers start(Engine engine, ContainerSpec spec, Time time, StartProgress progress)
-      throws ClusterFailed {
-    return start(engine, new NodeShell(engine), spec, time, progress);
-  }
 
   static Containers start(
       Engine engine, NodeShell shell, ContainerSpec spec, Time time, StartProgress progress)
@@ -80,19 +107,12 @@ public final class Containers implements AutoCloseable {
     Thread onExit = new Thread(construction::remove, "minos-docker-exit");
     Runtime.getRuntime().addShutdownHook(onExit);
     try {
-      List<ContainerNode> nodes = construction.make();
-      Containers containers =
-          new Containers(engine, reach, spec, construction, onExit, nodes, time);
-      AtomicInteger up = new AtomicInteger();
-      ParallelTasks.each(
-          nodes,
-          FaultNotInjected.class,
-          node -> {
-            start(node);
-            progress.at("starting nodes", up.incrementAndGet() + " of " + nodes.size());
-            return node;
-          });
-      if (spec.keep()) {
+      Containers containers = new Containers(engine, spec, construction, onExit, time);
+      containers.startAll(progress);
+      for (ContainerNode node : containers.nodes) {
+        node.takeOwnDisks();
+      }
+if (spec.keep()) {
         containers.forgetExit();
       }
       return containers;
@@ -105,16 +125,10 @@ public final class Containers implements AutoCloseable {
     }
   }
 
-  private static void start(ContainerNode node) throws FaultNotInjected {
-    node.start();
-    if (node.spec().diskMegabytes() > 0) {
-      node.takeOwnDisk();
-    }
-  }
 
   /** Why nodes cannot have their own disks here, in one line; empty if they can. */
   public static Optional<String> diskObstacle() {
-    return LoopDisk.obstacle();
+    return VolumeAccessCheck.obstacle().or(LoopDisk::obstacle);
   }
 
   /**
@@ -152,14 +166,7 @@ public final class Containers implements AutoCloseable {
     }
   }
 
-  /** The nodes in the order of the specification. */
-  public List<Node> nodes() {
-    return List.copyOf(nodes);
-  }
 
-  public Network network() {
-    return network;
-  }
 
   /**
    * The address of a node's port for clients on this machine, see {@link ContainerReachability}. It
@@ -170,9 +177,9 @@ public final class Containers implements AutoCloseable {
   public InetSocketAddress address(String node, int port) {
     ContainerNode found = node(node);
     return reach.isDirect()
-        ? new InetSocketAddress(Subnet.inetAddress(found.address()), port)
+        ? new InetSocketAddress(Subnet.inetAddress(found.host().address()), port)
         : new InetSocketAddress(
-            reach.host(), PublishedPorts.of(found.address(), found.spec().ports(), port));
+            reach.host(), PublishedPorts.of(found.host().address(), found.spec().ports(), port));
   }
 
   /** The addresses of a port on all nodes, by node name; see {@link #address}. */
@@ -189,94 +196,23 @@ public final class Containers implements AutoCloseable {
    * @param clocks whether they were started {@link ContainerSpec#withClocks}
    */
   public void control(Function<String, NodeControl> control, boolean clocks) {
-    Optional<SelfReportedClockProbe.TrueTime> right =
-        clocks ? Optional.of(new ThisMachine(time)) : Optional.empty();
-    nodes.forEach(node -> node.controlledBy(control.apply(node.name()), right));
-  }
-
-  /** The true time: the clocks of this machine. */
-  private record ThisMachine(Time time) implements SelfReportedClockProbe.TrueTime {
-    @Override
-    public long wallMillis() {
-      return WallClock.system().now().toEpochMilli();
-    }
-
-    @Override
-    public long nanos() {
-      return time.nanos();
-    }
-  }
-
-  /**
-   * Verifies that the clocks and timers of every node are accurate.
-   *
-   * @throws FaultNotInjected with the first node that fails
-   */
-  public void proveClocks() throws FaultNotInjected {
-    ParallelTasks.each(nodes, FaultNotInjected.class, node -> node.clock().selfTest());
-  }
-
-  /** Takes the present content of the nodes' own disks for what their servers have not written. */
-  void beginCountingWrites() {
-    nodes.forEach(node -> node.ownDisk().ifPresent(LoopDiskSaboteur::beginCounting));
-  }
-
-  /** Finds out what a kill leaves on the disk of every node. */
-  public void learnDisks() throws FaultNotInjected {
-    ParallelTasks.each(nodes, FaultNotInjected.class, ContainerNode::learnDisk);
-  }
-
-  /** Whether the active partition separates a node from clients. */
-  public boolean keepsClientsFrom(String node) {
-    return network.keepsClientsFrom(node);
-  }
-
-  /**
-   * Finds a node that has exited while the cluster starts, and describes it with its last output.
-   */
-  public Optional<String> fallen() throws FaultNotInjected {
     for (ContainerNode node : nodes) {
-      if (node.state() == Node.State.GONE) {
-        return Optional.of(node.howItEnded());
+      NodeControl told = control.apply(node.name());
+      node.use(told);
+      if (clocks) {
+        useClocks(node, new SelfReportedClockProbe(told, time));
       }
     }
-    return Optional.empty();
-  }
-
-  /** Creates a watch over the nodes, which does not look yet. */
-  ExitWatch watch(boolean restarts) {
-    return new ExitWatch(nodes, time, restarts);
-  }
-
-  /** See {@link minos.cluster.Cluster#deaths()}. */
-  public List<String> deaths() {
-    List<String> deaths = new ArrayList<>();
-    for (ContainerNode node : nodes) {
-      try {
-        node.death().ifPresent(deaths::add);
-      } catch (FaultNotInjected e) {
-        deaths.add(node.name() + " does not report whether it is running: " + e.getMessage());
-      }
-    }
-    return deaths;
-  }
-
-  /** Runs a bash script in a running node and returns its output. */
-  public String run(String node, String script) throws FaultNotInjected {
-    LocalCommand.Result result = node(node).run(script);
-    if (!result.succeeded()) {
-      throw new FaultNotInjected(node + ": " + result.failure());
-    }
-    return result.output();
   }
 
   /**
    * Runs a command in the container of a running node, with the tools of its image.
    *
-   * @return {@link LocalCommand.Result#lacksProgram} if the image lacks it; not if the node is down
+   * @return {@link CommandResult#lacksProgram} if the image lacks it; not if the node is down
    */
   public LocalCommand.Result runInside(String node, Duration limit, String... words) {
-    return ContainerCommand.run(engine, node(node).id(), limit, words);
+    CommandResult result = node(node).host().runBesideServer(limit, words);
+return new LocalCommand.Result(result.exit(), result.output());
   }
 
   /**
@@ -291,28 +227,12 @@ public final class Containers implements AutoCloseable {
     }
   }
 
-  private ContainerNode node(String name) {
-    return nodes.stream()
-        .filter(node -> node.name().equals(name))
-        .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("no node " + name));
-  }
 
-  /** The load of the Docker host; empty if no node reports it. */
-  Optional<MachineLoad> load() {
-    return nodes.stream().flatMap(node -> load(node).stream()).findFirst();
-  }
 
-  private static Optional<MachineLoad> load(ContainerNode node) {
-    try {
-      return MachineLoad.parse(node.run(MachineLoad.SCRIPT).output());
-    } catch (FaultNotInjected e) {
-      return Optional.empty(); // the next node reports the same
-    }
-  }
 
   /** Image, engine and addresses, for run.json. */
-  public Map<String, String> description() {
+  @Override
+public Map<String, String> description() {
     Map<String, String> words = new TreeMap<>();
     words.put("image", spec.image());
     words.put("image-id", Images.id(engine, spec.image()).orElse("unknown"));
@@ -320,7 +240,7 @@ public final class Containers implements AutoCloseable {
     words.put("engine-api", engine.apiVersion());
     words.put("engine-at", engine.endpoint().toString());
     words.put("kernel", engine.kernel());
-    nodes.forEach(node -> words.put("address-" + node.name(), node.address()));
+    nodes.forEach(node -> words.put("address-" + node.name(), node.host().address()));
     return words;
   }
 
@@ -328,14 +248,16 @@ public final class Containers implements AutoCloseable {
    * Writes the output of each node over all its restarts to {@code folder/<node>/container.log},
    * and copies the files that the spec names; also of nodes that are down.
    */
-  public void collectLogs(Path folder) throws IOException {
+  @Override
+public void collectLogs(Path folder) throws IOException {
     for (ContainerNode node : nodes) {
-      ContainerLogs.collect(engine, node, Files.createDirectories(folder.resolve(node.name())));
+      node.collectLogs( Files.createDirectories(folder.resolve(node.name())));
     }
   }
 
   /** Describes how to inspect and how to remove a kept cluster. */
-  public List<String> howToReach() {
+  @Override
+public List<String> howToReach() {
     String first = spec.containerName(spec.nodes().getFirst());
     return List.of(
         "kept    " + String.join(", ", spec.nodes().stream().map(spec::containerName).toList()),
@@ -343,18 +265,21 @@ public final class Containers implements AutoCloseable {
         "remove  " + spec.removal());
   }
 
-  /** Removes the cluster, unless the user wants to keep it. Idempotent. */
   @Override
-  public void close() {
-    if (!spec.keep()) {
-      remove();
-    }
-  }
+  public void close() { end(!spec.keep()); }
 
-  /** Removes the cluster even if the user wants to keep it, because its start failed. */
-  public void remove() {
-    construction.remove();
-    forgetExit();
+  @Override
+  public void remove() { end(true); }
+
+  private void end(boolean removes) {
+    super.close();
+    if (removes) {
+      construction.remove();
+      forgetExit();
+    }
+    if (ownsEngine) {
+      engine.close();
+    }
   }
 
   private void forgetExit() {

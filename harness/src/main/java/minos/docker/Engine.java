@@ -1,5 +1,16 @@
 package minos.docker;
 
+import java.util.ServiceConfigurationError;
+import org.testcontainers.dockerclient.TransportConfig;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import org.testcontainers.dockerclient.DockerClientProviderStrategy;
+import java.util.concurrent.TimeUnit;
+import minos.docker.engine.DockerClientLogging;
+import minos.docker.engine.DockerSettings;
+import minos.docker.engine.EnginePing;
+import minos.docker.engine.SshTunnel;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Version;
 import com.github.dockerjava.transport.DockerHttpClient;
@@ -20,18 +31,18 @@ import minos.cluster.ClusterFailed;
 import org.testcontainers.shaded.com.github.dockerjava.core.DefaultDockerClientConfig;
 import org.testcontainers.shaded.com.github.dockerjava.core.DockerClientImpl;
 
-/**
- * A connection to a Docker engine. Uses the client of Testcontainers, but without its start-up
- * checks, which pull a helper image.
- */
+/** A connection to a Docker engine, with the settings and the client of Testcontainers, but without its start-up checks, which pull a helper image. */
 public final class Engine implements AutoCloseable {
   /** The beginning of the error message if no engine responds. */
   static final String NO_ANSWER = "no Docker engine responds";
 
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
-  private static final int CONNECTIONS_MAX = 64;
 
-  private final DockerClient client;
+  private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+/** Includes loading the client, which takes many seconds on a busy machine. */
+private static final Duration CONNECT_LIMIT = Duration.ofSeconds(20);
+
+private final DockerClient client;
   private final Way way;
   private final Version version;
 
@@ -52,14 +63,14 @@ public final class Engine implements AutoCloseable {
     }
   }
 
-  private Engine(Way way, Version version) {
-    this.client = client(way.socket(), http(way.socket(), Duration.ZERO));
-    this.way = way;
-    this.version = version;
+  private Engine(Way way, DockerClient client) {
+this.client = client;
+this.way = way;
+    this.version = client.versionCmd().exec();
   }
 
   /**
-   * Connects to the engine: DOCKER_HOST or the Docker context if set, otherwise the usual sockets.
+   * Connects to the engine: that of the user's Testcontainers settings, DOCKER_HOST or the Docker context, otherwise the usual sockets.
    * Fails at once, or after three seconds if an engine accepts but does not respond.
    *
    * @throws ClusterFailed if none responds; the message lists the tried addresses
@@ -72,20 +83,19 @@ public final class Engine implements AutoCloseable {
           "unknown Docker context %s; docker context ls lists all".formatted(missing.get()));
     }
     try {
-      return connect(candidates(System.getenv()));
-    } catch (RuntimeException e) {
-      throw new ClusterFailed("invalid Docker configuration: " + reason(e), e);
+      return connect(new DockerSettings(System.getenv()).engines());
+    } catch (RuntimeException | ServiceConfigurationError e) { throw new ClusterFailed("invalid Docker configuration: " + reason(e), e);
     }
   }
 
-  static Engine connect(List<URI> endpoints) throws ClusterFailed {
+  static Engine connect(List<TransportConfig> engines) throws ClusterFailed {
     List<String> refusals = new ArrayList<>();
-    for (URI endpoint : endpoints) {
+    for (TransportConfig engine : engines) { URI endpoint = engine.getDockerHost();
       try {
         Way way = Way.to(endpoint);
         Optional<String> refusal = EnginePing.refusal(way.socket(), PATIENCE);
         if (refusal.isEmpty()) {
-          return answering(way);
+          return answering(way, engine);
         }
         refusals.add(endpoint + ": " + refusal.get());
       } catch (IOException e) {
@@ -95,63 +105,25 @@ public final class Engine implements AutoCloseable {
     throw new ClusterFailed(NO_ANSWER + " (" + String.join("; ", refusals) + ")");
   }
 
-  static List<URI> candidates(Map<String, String> environment) {
-    String asked = environment.getOrDefault("DOCKER_HOST", "");
-    if (asked.startsWith(SshTunnel.SCHEME + ":")) {
-      return List.of(URI.create(asked)); // Docker's Java client does not support it
-    }
-    DockerSettings settings = new DockerSettings(environment);
-    DefaultDockerClientConfig configured =
-        DefaultDockerClientConfig.createDefaultConfigBuilder()
-            .withDockerCertPath(settings.certificates())
-            .build();
-    List<URI> endpoints = new ArrayList<>(List.of(configured.getDockerHost()));
-    if (!environment.containsKey("DOCKER_HOST")) {
-      String home = environment.getOrDefault("HOME", "/root");
-      String runtime = environment.getOrDefault("XDG_RUNTIME_DIR", "");
-      for (String socket :
-          List.of(
-              runtime + "/docker.sock",
-              home + "/.docker/run/docker.sock",
-              home + "/.docker/desktop/docker.sock")) {
-        if (Files.exists(Path.of(socket))) {
-          endpoints.add(URI.create("unix://" + socket));
-        }
+
+  /** Connects on another thread, since the client has no time limit. */
+  private static Engine answering(Way way, TransportConfig engine) throws ClusterFailed {
+    TransportConfig config = TransportConfig.builder().dockerHost(way.socket()).sslConfig(engine.getSslConfig()).build();
+    FutureTask<Engine> connection = new FutureTask<>(() -> new Engine(way, DockerClientProviderStrategy.getClientForConfig(config)));
+    Thread.ofPlatform().daemon().name("minos-engine").start(connection);
+    try {
+      return connection.get(CONNECT_LIMIT.toSeconds(), TimeUnit.SECONDS);
+    } catch (InterruptedException | ExecutionException | TimeoutException e) {
+      if (e instanceof InterruptedException) {
+        Thread.currentThread().interrupt();
       }
-    }
-    return endpoints.stream().map(settings::complete).distinct().toList();
-  }
-
-  private static Engine answering(Way way) throws ClusterFailed {
-    try (DockerClient brief = client(way.socket(), http(way.socket(), PATIENCE))) {
-      return new Engine(way, brief.versionCmd().exec());
-    } catch (IOException | RuntimeException e) {
-      throw new ClusterFailed(NO_ANSWER + " at " + way.endpoint() + ": " + reason(e), e);
+      String why = e instanceof TimeoutException ? "no response within " + CONNECT_LIMIT.toSeconds() + " s" : reason(e);
+      throw new ClusterFailed(NO_ANSWER + " at " + way.endpoint() + ": " + why, e);
     }
   }
 
-  private static DefaultDockerClientConfig config(URI endpoint) {
-    return DefaultDockerClientConfig.createDefaultConfigBuilder()
-        .withDockerHost(endpoint.toString())
-        .withDockerCertPath(new DockerSettings(System.getenv()).certificates())
-        .build();
-  }
 
-  private static DockerClient client(URI endpoint, DockerHttpClient http) {
-    return DockerClientImpl.getInstance(config(endpoint), http);
-  }
 
-  private static DockerHttpClient http(URI endpoint, Duration limit) {
-    ZerodepDockerHttpClient.Builder http =
-        new ZerodepDockerHttpClient.Builder()
-            .dockerHost(endpoint)
-            .sslConfig(config(endpoint).getSSLConfig())
-            .maxConnections(CONNECTIONS_MAX);
-    if (!limit.isZero()) {
-      http.connectionTimeout(limit).responseTimeout(limit);
-    }
-    return http.build();
-  }
 
   /** The error of an engine or its client in one short line. */
   public static String reason(Throwable failure) {
@@ -180,7 +152,7 @@ public final class Engine implements AutoCloseable {
    * The Docker host if it is another machine, whose containers cannot be reached at their own
    * addresses; otherwise empty.
    */
-  Optional<String> farHost() {
+  public Optional<String> farHost() {
     return way.host().filter(host -> !isHere(host));
   }
 

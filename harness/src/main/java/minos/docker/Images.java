@@ -1,5 +1,10 @@
 package minos.docker;
 
+import minos.local.Folders;
+import minos.docker.image.BuildContextArchive;
+import minos.docker.image.BuildOutput;
+import minos.docker.engine.DockerLabels;
+import minos.docker.engine.TemporaryFolders;
 import com.github.dockerjava.api.command.BuildImageCmd;
 import com.github.dockerjava.api.command.BuildImageResultCallback;
 import com.github.dockerjava.api.command.InspectImageResponse;
@@ -200,7 +205,7 @@ public final class Images {
       }
       throw e;
     } finally {
-      TemporaryFolders.delete(folder);
+      Folders.deleteTemporary(folder);
     }
   }
 

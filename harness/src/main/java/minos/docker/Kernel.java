@@ -1,5 +1,6 @@
 package minos.docker;
 
+import minos.docker.image.OneShotContainer;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,7 +49,7 @@ public record Kernel(String netem, String tbf, String relay) {
     }
   }
 
-  static Kernel read(String answer) {
+  public static Kernel read(String answer) {
     return new Kernel(said(answer, "netem"), said(answer, "tbf"), said(answer, "relay"));
   }
 

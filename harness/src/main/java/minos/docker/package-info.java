@@ -1,7 +1,4 @@
-/**
- * Clusters in containers; the only package that uses Testcontainers and Docker's API. Imports
- * {@code cluster} and {@code time}.
- */
+/** Containers as hosts; the only packages that use Testcontainers and the API of Docker. This one has the types for systems under test, on which the packages below it build. Read {@link minos.docker.Containers} first. */
 @NullMarked
 package minos.docker;
 

@@ -1,5 +1,11 @@
 package minos.fault;
 
+import minos.fault.target.AutomaticTargetNodes;
+import minos.fault.inject.ClockFaultInjector;
+import minos.fault.target.FaultTarget;
+import minos.fault.inject.FileCorruptor;
+import minos.fault.inject.ResourceLimitInjector;
+import minos.fault.inject.WipeInjector;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,8 +18,7 @@ import minos.cluster.Grudge.Manner;
 import minos.cluster.Node;
 import minos.cluster.Trouble;
 import minos.fault.Fault.Family;
-import minos.fault.NodeProcessController.NodeAction;
-import minos.fault.TargetChooser.RequiredState;
+import minos.fault.target.TargetChooser.RequiredState;
 import minos.generate.Seed;
 
 /** The types of faults that Minos can inject into any system that supports them. */
@@ -37,7 +42,7 @@ public enum BuiltInFaultType implements FaultType {
       "delays packets by up to 1.5 s, so that nodes hear late of a new leader",
       Optional.of(Trouble.DELAY),
       node -> {},
-      seed -> ""),
+      BuiltInFaultType::noChange),
   PACKETS_DUPLICATE(Trouble.DUPLICATE),
   PACKETS_REORDER(Trouble.REORDER),
   PACKETS_CORRUPT(Trouble.CORRUPT),
@@ -65,13 +70,13 @@ public enum BuiltInFaultType implements FaultType {
       Family.WIPE,
       Capability.WIPE,
       "kill -9 that also deletes the disk; rejoins as a new member",
-      seed -> "wipe"),
+      seed -> NodeChange.Plain.WIPE),
   WIPE_RESTART(
       Family.WIPE,
       Capability.WIPE_RESTART,
       "kill -9 that also deletes the disk, and a restart under the old name, as of a container"
           + " without a volume; readmitted as a new member later",
-      seed -> WipeInjector.RESTART),
+      seed -> NodeChange.Plain.WIPE_AND_RESTART),
   CRASH_BEFORE_LOG_FORCE(
       CrashPoint.BEFORE_LOG_FORCE, "after appending log entries, before the fsync"),
   CRASH_AFTER_LOG_FORCE(
@@ -86,22 +91,22 @@ public enum BuiltInFaultType implements FaultType {
   CRASH_AFTER_SNAPSHOT_NAMED(
       CrashPoint.AFTER_SNAPSHOT_NAMED, "after renaming a snapshot into place, before the fsync"),
   CLOCK_JUMP(
-      Family.CLOCK, Capability.CLOCK_WALL, "the wall clock jumps", ClockFaultInjector::drawJump),
+      Family.CLOCK, Capability.CLOCK_WALL, "the wall clock jumps", NodeChanges::jump),
   CLOCK_STROBE(
       Family.CLOCK,
       Capability.CLOCK_WALL,
       "the wall clock jumps back and forth",
-      ClockFaultInjector::drawStrobe),
+      NodeChanges::strobe),
   CLOCK_FAST(
       Family.CLOCK,
       Capability.CLOCK_RATE,
       "clocks and timers run too fast",
-      seed -> "x" + ClockFaultInjector.FAST),
+      seed -> NodeChanges.FAST_CLOCK),
   CLOCK_SLOW(
       Family.CLOCK,
       Capability.CLOCK_RATE,
       "clocks and timers run too slowly",
-      seed -> "x" + ClockFaultInjector.SLOW),
+      seed -> NodeChanges.SLOW_CLOCK),
   DISK_FLIP_LOG(FileCorruption.FLIP_LOG, "flips one bit of the log while the node is down"),
   DISK_FLIP_SNAPSHOT(
       FileCorruption.FLIP_SNAPSHOT, "flips one bit of a snapshot while the node is down"),
@@ -112,35 +117,35 @@ public enum BuiltInFaultType implements FaultType {
       Family.DISK,
       Capability.DISK_SLOW,
       "every fsync takes longer",
-      seed -> "slow " + seed.between(20, 400)),
-  DISK_FULL(Family.DISK, Capability.DISK_TROUBLE, "no file can grow (ENOSPC)", seed -> "full"),
-  DISK_FAIL(Family.DISK, Capability.DISK_TROUBLE, "one fsync fails (EIO)", seed -> "fail"),
+      seed -> new NodeChange.SlowFsyncs(seed.between(20, 400))),
+  DISK_FULL(Family.DISK, Capability.DISK_TROUBLE, "no file can grow (ENOSPC)", seed -> NodeChange.Plain.FULL),
+  DISK_FAIL(Family.DISK, Capability.DISK_TROUBLE, "one fsync fails (EIO)", seed -> NodeChange.Plain.FAIL),
   MEMBERS_REMOVE(
       Family.MEMBERS,
       Capability.MEMBERSHIP,
-      "removes several members at the same time, and adds them again later"),
+      "removes several members at the same time, and adds them again later", seed -> NodeChange.Plain.REMOVE),
   MEMBERS_REPLACE(
       Family.MEMBERS,
       Capability.MEMBERSHIP,
-      "two administrators remove and add a member at the same time"),
+      "two administrators remove and add a member at the same time", seed -> NodeChange.Plain.REPLACE),
   MEMBERS_DEMOTE(
       Family.MEMBERS,
       Capability.MEMBER_ROLES,
-      "removes voters in one change and adds them back as learners; promotes them later"),
+      "removes voters in one change and adds them back as learners; promotes them later", seed -> NodeChange.Plain.DEMOTE),
   MEMBERS_TRANSFER(
       Family.MEMBERS,
       Capability.MEMBER_ROLES,
-      "transfers leadership to the chosen nodes at the same time"),
+      "transfers leadership to the chosen nodes at the same time", seed -> NodeChange.Plain.TRANSFER),
   CPU_THROTTLE(
       Family.RESOURCES,
       Capability.CPU,
       "limits a node to about a tenth of a processor",
-      ResourceLimitInjector::drawCpu),
+      NodeChanges::cpu),
   MEMORY_LIMIT(
       Family.RESOURCES,
       Capability.MEMORY,
       "limits memory to just above current use",
-      ResourceLimitInjector::drawMemory),
+      NodeChanges::memory),
   UPGRADE(
       Family.UPGRADE,
       Capability.UPGRADE,
@@ -174,7 +179,7 @@ public enum BuiltInFaultType implements FaultType {
   private final NodeAction action;
 
   @SuppressWarnings("ImmutableEnumChecker") // a pure function
-  private final Function<Seed, String> amount;
+  private final Function<Seed, NodeChange> amount;
 
   BuiltInFaultType(
       Family family,
@@ -182,7 +187,7 @@ public enum BuiltInFaultType implements FaultType {
       String summary,
       Optional<Trouble> trouble,
       NodeAction action,
-      Function<Seed, String> amount) {
+      Function<Seed, NodeChange> amount) {
     this.family = family;
     this.needs = needs;
     this.summary = summary;
@@ -192,29 +197,29 @@ public enum BuiltInFaultType implements FaultType {
   }
 
   BuiltInFaultType(Family family, Capability needs, String summary) {
-    this(family, needs, summary, seed -> "");
+    this(family, needs, summary, BuiltInFaultType::noChange);
   }
 
   /**
    * @param action what it does to a node's process
    */
   BuiltInFaultType(Family family, NodeAction action, Capability needs, String summary) {
-    this(family, needs, summary, Optional.empty(), action, seed -> "");
+    this(family, needs, summary, Optional.empty(), action, BuiltInFaultType::noChange);
   }
 
   /**
-   * @param amount draws what its {@link SingleNodeFaultInjector} does to one node
+   * @param amount draws what it does to one node
    */
-  BuiltInFaultType(Family family, Capability needs, String summary, Function<Seed, String> amount) {
+  BuiltInFaultType(Family family, Capability needs, String summary, Function<Seed, NodeChange> amount) {
     this(family, needs, summary, Optional.empty(), node -> {}, amount);
   }
 
   BuiltInFaultType(CrashPoint point, String when) {
-    this(Family.CRASH, Capability.CRASH_POINT, "crashes " + when, seed -> point.label());
+    this(Family.CRASH, Capability.CRASH_POINT, "crashes " + when, seed -> new NodeChange.Crash(point));
   }
 
   BuiltInFaultType(FileCorruption corruption, String summary) {
-    this(Family.DISK, Capability.DISK_ROT, summary, seed -> FileCorruptor.drawn(corruption, seed));
+    this(Family.DISK, Capability.DISK_ROT, summary, seed -> new NodeChange.Corruption(corruption, seed.state()));
   }
 
   BuiltInFaultType(Trouble trouble) {
@@ -224,7 +229,7 @@ public enum BuiltInFaultType implements FaultType {
         trouble.summary(),
         Optional.of(trouble),
         node -> {},
-        seed -> "");
+        BuiltInFaultType::noChange);
   }
 
   @Override
@@ -289,7 +294,7 @@ public enum BuiltInFaultType implements FaultType {
   }
 
   @Override
-  public String drawAmount(Seed seed) {
+  public NodeChange drawChange(Seed seed) {
     return amount.apply(seed);
   }
 
@@ -336,4 +341,6 @@ public enum BuiltInFaultType implements FaultType {
       case DISK -> losesData() ? RequiredState.ANY : RequiredState.RUNNING;
     };
   }
+
+  private static NodeChange noChange(Seed seed) { throw new IllegalStateException("the faults of this type have no change for each node"); }
 }

@@ -1,5 +1,7 @@
 package minos.fault;
 
+import minos.fault.target.AutomaticTargetNodes;
+import minos.fault.target.ExplicitTargetNodes;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -8,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import minos.cluster.Capability;
 import minos.fault.Fault.Family;
-import minos.fault.TargetChooser.RequiredState;
+import minos.fault.target.TargetChooser.RequiredState;
 
 /**
  * A type of fault that the store under test defines itself; see {@link minos.cluster.CustomFaults}.

@@ -1,5 +1,11 @@
 package minos.fault;
 
+import minos.fault.target.AutomaticTargetNodes;
+import minos.fault.target.ExplicitTargetNodes;
+import minos.fault.target.FaultTarget;
+import minos.fault.target.NamedPartitionShape;
+import minos.fault.target.PartitionShape;
+import minos.fault.target.TargetNodes;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -36,19 +42,14 @@ public sealed interface Fault {
    * A fault whose target nodes and amounts are already chosen, as in a script.
    *
    * @param original what it was before they were chosen
-   * @param value as in the history; see {@link Fault#named(Object)}
    */
-  record Resolved(Fault original, Object value) implements Fault {
-    /**
-     * @throws IllegalArgumentException if the original cannot have this value
-     */
-    public Resolved {
-      original.named(value);
-    }
+  record Resolved(Fault original, FaultValue value) implements Fault {
+    /** See {@link FaultValue#read}. */
+    public static Resolved read(Fault original, Object stored) { return new Resolved(original, FaultValue.read(original.family(), stored)); }
 
-    /** All nodes that it names. */
+/** All nodes that it names. */
     public Set<String> named() {
-      return original.named(value);
+      return value.nodes();
     }
 
     @Override
@@ -68,7 +69,7 @@ public sealed interface Fault {
 
     @Override
     public Invocation operation() {
-      return new Invocation(type().operation(), null, value, Map.of("as", original.label()));
+      return new Invocation(type().operation(), null, value.stored(), Map.of("as", original.label()));
     }
   }
 
@@ -180,7 +181,7 @@ public sealed interface Fault {
 
   /** Returns this fault without the nodes that were chosen for it. */
   default Fault unresolved() {
-    return this instanceof Resolved(Fault original, Object value) ? original : this;
+    return this instanceof Resolved(Fault original, FaultValue value) ? original : this;
   }
 
   /**
@@ -226,15 +227,6 @@ public sealed interface Fault {
     return new Invocation(type().operation(), null, value);
   }
 
-  /**
-   * The nodes that a value of this fault names.
-   *
-   * @param value what faults.json holds of a fault like this
-   * @throws IllegalArgumentException if this fault cannot have it
-   */
-  default Set<String> named(Object value) {
-    return FaultValueParser.named(family(), value);
-  }
 
   /**
    * Whether a majority of the nodes is not affected: they run, are fully connected, and have no
@@ -242,11 +234,11 @@ public sealed interface Fault {
    *
    * @param value which nodes it hit
    */
-  default boolean leavesMajority(Object value, List<String> nodes) {
+  default boolean leavesMajority(FaultValue value, List<String> nodes) {
     return switch (family()) {
       case PARTITION ->
-          type().isBetweenNodes() && FaultValueParser.grudge(value).leavesMajority(nodes);
-      case KILL, PAUSE -> 2 * (nodes.size() - FaultValueParser.nodes(value).size()) > nodes.size();
+          type().isBetweenNodes() && value.grudge().leavesMajority(nodes);
+      case KILL, PAUSE -> 2 * (nodes.size() - value.nodes().size()) > nodes.size();
       case PACKETS, CLOCK, DISK, CRASH, WIPE, MEMBERS, RESOURCES, UPGRADE, CUSTOM -> false;
     };
   }

@@ -15,11 +15,11 @@ public record FaultExposure(
   public static final FaultExposure FULL =
       new FaultExposure(false, Optional.empty(), Optional.empty());
 
-  static FaultExposure missingLeader(String why) {
+  public static FaultExposure missingLeader(String why) {
     return new FaultExposure(true, Optional.of(why), Optional.empty());
   }
 
-  static FaultExposure harmless(String why) {
+  public static FaultExposure harmless(String why) {
     return new FaultExposure(false, Optional.of(why), Optional.empty());
   }
 }

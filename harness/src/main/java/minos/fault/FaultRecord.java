@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record FaultRecord(
     Fault fault,
-    @Nullable Object value,
+    @Nullable FaultValue value,
     long askedNanos,
     @Nullable Long appliedNanos,
     List<String> evidence,
@@ -42,38 +42,14 @@ public record FaultRecord(
     boolean leavesMajority,
     FaultExposure exposure) {
 
-  /** Creates the record of a fault that nothing kept from testing the store. */
-  public FaultRecord(
-      Fault fault,
-      @Nullable Object value,
-      long askedNanos,
-      @Nullable Long appliedNanos,
-      List<String> evidence,
-      @Nullable Long healedNanos,
-      List<String> healEvidence,
-      List<String> errors,
-      long operations,
-      long ok,
-      boolean leavesMajority) {
-    this(
-        fault,
-        value,
-        askedNanos,
-        appliedNanos,
-        evidence,
-        healedNanos,
-        healEvidence,
-        errors,
-        operations,
-        ok,
-        leavesMajority,
-        FaultExposure.FULL);
-  }
 
   /** The name of what really happened: {@code kill-one} if {@code kill-leader} found no leader. */
   public String label() {
     return (exposure.missedLeader() ? fault.withoutLeader() : fault).label();
   }
+
+  /** Its value as the history and faults.json hold it. */
+  public @Nullable Object storedValue() { return value == null ? null : value.stored(); }
 
   /** Whether it hit what it was aimed at: the leader, or a disk that the server wrote to. */
   public boolean effective() {
@@ -125,10 +101,9 @@ public record FaultRecord(
    * that it hit and the others.
    */
   public Collection<List<String>> sides(List<String> all) {
-    Object hit = value;
-    Function<String, Object> side = nodes()::contains;
+    FaultValue hit = value; Function<String, Object> side = nodes()::contains;
     if (fault.family() == Fault.Family.PARTITION && hit != null && !nodes().isEmpty()) {
-      Grudge grudge = FaultValueParser.grudge(hit);
+      Grudge grudge = hit.grudge();
       side =
           node ->
               Stream.concat(all.stream(), Stream.of(Grudge.CLIENTS))
@@ -142,7 +117,7 @@ public record FaultRecord(
 
   /** Whether the fault hit no node, for example because all possible targets were already down. */
   public boolean hitNobody() {
-    return appliedNanos != null && value instanceof List<?> nodes && nodes.isEmpty();
+    return appliedNanos != null && FaultValue.NOBODY.equals(value);
   }
 
   /**
@@ -150,11 +125,8 @@ public record FaultRecord(
    * unknown.
    */
   public Set<String> nodes() {
-    Object hit = value;
-    return hit == null || hit.equals(List.of()) || hit.equals(Map.of())
-        ? Set.of()
-        : fault.named(hit);
-  }
+    return value == null ? Set.of() : value.nodes();
+}
 
   /** Whether the fault is proven to have taken effect on all its targets. */
   public boolean proven() {

@@ -1,5 +1,6 @@
 package minos.fault;
 
+import minos.cluster.capability.WorldSupport;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -26,7 +27,7 @@ public record FaultSupport(int nodes, Map<Capability, String> lacks, Collection<
   /**
    * Finds out which faults a system supports in the {@link minos.cluster.World} of a deployment.
    */
-  public static FaultSupport of(SystemUnderTest system, Deployment deployment) {
+  public static FaultSupport of(WorldSupport system, Deployment deployment) {
     return new FaultSupport(
         deployment.nodes(), system.lacks(deployment.world()), system.customFaults().keySet());
   }

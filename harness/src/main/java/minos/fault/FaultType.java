@@ -1,5 +1,9 @@
 package minos.fault;
 
+import minos.fault.target.AutomaticTargetNodes;
+import minos.fault.target.ExplicitTargetNodes;
+import minos.fault.target.FaultTarget;
+import minos.fault.target.NamedPartitionShape;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -8,8 +12,7 @@ import minos.cluster.Capability;
 import minos.cluster.Grudge.Manner;
 import minos.cluster.Trouble;
 import minos.fault.Fault.Family;
-import minos.fault.NodeProcessController.NodeAction;
-import minos.fault.TargetChooser.RequiredState;
+import minos.fault.target.TargetChooser.RequiredState;
 import minos.generate.Seed;
 
 /**
@@ -57,10 +60,8 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     return node -> {};
   }
 
-  /** Draws the exact change of one node, as a text from which the fault can be repeated. */
-  default String drawAmount(Seed seed) {
-    return "";
-  }
+  /** Draws the change of one node, for the families whose values are {@link FaultValue.Changes}. */
+  default NodeChange drawChange(Seed seed) { throw new IllegalStateException(label() + " has no change for each node"); }
 
   /** How partitions of this type treat packets. */
   default Manner manner() {

@@ -4,7 +4,7 @@ import java.util.Locale;
 import minos.cluster.StoredFiles;
 
 /** Ways to corrupt a file on disk. */
-enum FileCorruption {
+public enum FileCorruption {
   FLIP_LOG(StoredFiles.Kind.LOG),
   FLIP_SNAPSHOT(StoredFiles.Kind.SNAPSHOT),
   TRUNCATE_LOG(StoredFiles.Kind.LOG),
@@ -16,16 +16,16 @@ enum FileCorruption {
     this.file = file;
   }
 
-  StoredFiles.Kind file() {
+  public StoredFiles.Kind file() {
     return file;
   }
 
-  boolean flips() {
+  public boolean flips() {
     return this == FLIP_LOG || this == FLIP_SNAPSHOT;
   }
 
   /** The name in the form that users write: {@code flip-log}. */
-  String label() {
+  public String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -1,5 +1,9 @@
 package minos.fault;
 
+import minos.fault.target.AutomaticTargetNodes;
+import minos.fault.target.ExplicitTargetNodes;
+import minos.fault.target.FaultTarget;
+import minos.fault.target.NamedPartitionShape;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
@@ -129,7 +133,7 @@ public record NamedFaults(String name, List<Fault> faults) {
   }
 
   /** Draws one of the selected faults at random, by weight. */
-  Fault draw(Seed seed) {
+  public Fault draw(Seed seed) {
     List<Fault> lots =
         faults.stream()
             .flatMap(fault -> Collections.nCopies(fault.weight(), fault).stream())
@@ -151,7 +155,7 @@ public record NamedFaults(String name, List<Fault> faults) {
   }
 
   /** The family of all selected faults. */
-  Fault.Family family() {
+  public Fault.Family family() {
     return faults.getFirst().family();
   }
 

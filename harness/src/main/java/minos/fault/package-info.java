@@ -1,8 +1,4 @@
-/**
- * Fault injection: faults as values, schedules and targets drawn from a seed, and the nemesis that
- * injects faults, proves them and heals them. Imports {@code cluster}, {@code generate}, {@code
- * history} and {@code time}. Read {@link minos.fault.Fault} first.
- */
+/** Faults as values: their types, what they have hit, and their records. Read {@link minos.fault.Fault} first. {@code target} says whom they hit, {@code schedule} when, and {@code inject} does it. */
 @NullMarked
 package minos.fault;
 

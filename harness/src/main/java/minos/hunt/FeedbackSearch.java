@@ -38,7 +38,7 @@ public final class FeedbackSearch {
    */
   public static Set<Part> variableParts(Test test) {
     Set<Part> parts = EnumSet.allOf(Part.class);
-    if (test.deployment().world() != World.SIM) {
+    if (!test.isSimulated()) {
       parts.remove(Part.NETWORK);
     }
     if (test.faults().kinds().isEmpty() || test.faults().script().isPresent()) {

@@ -1,5 +1,7 @@
 package minos.hunt;
 
+import minos.run.ParallelRuns;
+import minos.time.Attempt;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,10 +98,10 @@ public final class Hunt {
             .map(flaw -> new FlawHunt(flaw, settings.conditions, pattern, settings.search))
             .toList();
     List<FlawHunt> open = all;
-    try (ExecutorService pool = Executors.newFixedThreadPool(threads)) {
+    try {
       do {
         long share = Math.max(0, end - clock.nanos()) * threads / open.size();
-        open = round(open, share, pool, listener);
+        open = round(open, share, threads, listener);
       } while (!open.isEmpty() && !stopped && clock.nanos() < end);
     } finally {
       stopped = true;
@@ -115,38 +117,20 @@ public final class Hunt {
    * @return the hunts that are not over
    */
   private List<FlawHunt> round(
-      List<FlawHunt> open, long share, ExecutorService pool, Consumer<FlawResult> listener)
+      List<FlawHunt> open, long share, int threads, Consumer<FlawResult> listener)
       throws ClusterFailed {
-    List<Future<Boolean>> begun =
-        open.stream()
-            .map(hunt -> pool.submit(() -> isOver(hunt, isWithoutFlaw(hunt) ? share : share / 2)))
-            .toList();
     List<FlawHunt> left = new ArrayList<>();
-    for (int i = 0; i < open.size(); i++) {
-      if (await(begun.get(i))) {
-        listener.accept(open.get(i).result());
+    ParallelRuns.inOrder(open.iterator(), open.size(), threads, hunt -> isOver(hunt, isWithoutFlaw(hunt) ? share : share / 2), (hunt, isOver) -> {
+      if (isOver instanceof Attempt.Failed<Boolean>) { stop(); }
+      if (isOver.orThrow(ClusterFailed.class)) {
+        listener.accept(hunt.result());
       } else {
-        left.add(open.get(i));
+        left.add(hunt);
       }
-    }
-    return left;
+    });
+return left;
   }
 
-  private boolean await(Future<Boolean> round) throws ClusterFailed {
-    try {
-      return round.get();
-    } catch (InterruptedException e) {
-      stopped = true;
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted", e);
-    } catch (ExecutionException e) {
-      stopped = true;
-      if (e.getCause() instanceof ClusterFailed failed) {
-        throw failed;
-      }
-      throw new IllegalStateException(e.getCause());
-    }
-  }
 
   /** Starts no further trial. Thread-safe. */
   public void stop() {

@@ -1,5 +1,6 @@
 package minos.hunt;
 
+import static minos.json.JsonTrees.JSON;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -16,8 +17,6 @@ import minos.schema.StoredJsonFormat;
  * often.
  */
 public final class HuntResultJson {
-  private static final ObjectMapper MAPPER =
-      JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
   private HuntResultJson() {}
 
@@ -33,7 +32,7 @@ public final class HuntResultJson {
     ArrayNode array = root.putArray("flaws");
     rows.forEach(row -> fill(array.addObject(), row));
     try {
-      return MAPPER.writeValueAsString(root);
+      return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(root);
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("internal error: cannot write JSON", e);
     }

@@ -1,5 +1,7 @@
 package minos.hunt;
 
+import minos.run.RunnableTest;
+import minos.time.Time;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -23,12 +25,12 @@ import minos.cluster.UnexpectedReplyException;
 import minos.fault.FaultSupport;
 import minos.history.History;
 import minos.history.Op;
-import minos.run.RunAbortedException;
+import minos.run.loop.RunAbortedException;
 import minos.run.RunChecker;
 import minos.run.RunPlan;
 import minos.run.RunResult;
-import minos.run.RunTrustCheck;
-import minos.run.Runner;
+import minos.run.trust.RunTrustCheck;
+import minos.run.loop.Runner;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.time.CpuTime;
@@ -89,10 +91,6 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
     }
   }
 
-  /** Runs the trial with all detectors. */
-  public Outcome run() throws ClusterFailed {
-    return run(EnumSet.allOf(BugDetector.class));
-  }
 
   /**
    * @param detectors the detectors to use
@@ -134,24 +132,22 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
       Set<BugDetector> detectors, BooleanSupplier isOver, Optional<RunCoverage> coverage)
       throws ClusterFailed {
     long begun = CpuTime.nanos();
-    VirtualTime time = new VirtualTime();
-    SystemUnderTest.Setup setup =
-        RunPlan.setup(test, system, test.name(), false, detectors.contains(BugDetector.INVARIANT));
-    List<Op> history = new ArrayList<>();
+    RunnableTest run = new RunnableTest(test, workload, system);
+Time time = run.newTime();
+SystemUnderTest.Setup setup = run.setup(test.name(), false, detectors.contains(BugDetector.INVARIANT));
+List<Op> history = new ArrayList<>();
     try (Cluster cluster = system.start(setup, time)) {
       coverage.ifPresent(it -> it.watch(cluster));
       Runner runner =
           new Runner(
-              RunPlan.of(test, workload, FaultSupport.of(system, test.deployment()))
-                  .adaptedTo(system, test),
-              cluster,
+              run.plan(cluster), cluster,
               time,
               history::add,
               status -> requireTime(isOver));
       RunResult result = runner.run();
       long ended = time.nanos();
       coverage.ifPresent(it -> it.add(history, ended - runner.nanos()));
-      Validity ofHistory = check(history);
+      Validity ofHistory = check(run.checker(), history);
       Map<BugDetector, Detection> seen = new EnumMap<>(BugDetector.class);
       if (ofHistory == Validity.INVALID) {
         seen.put(BugDetector.HISTORY, new Detection(ended, "the history violates its model"));
@@ -163,7 +159,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
       }
       requireTime(isOver);
       if (detectors.contains(BugDetector.LIVENESS)) {
-        new ClusterRecoveryCheck(cluster, workload, options())
+        new ClusterRecoveryCheck(cluster, workload, test.clients().options(test.seed()))
             .violation(result)
             .ifPresent(why -> seen.put(BugDetector.LIVENESS, new Detection(ended, why)));
       }
@@ -191,13 +187,10 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
     }
   }
 
-  private Workload.Options options() {
-    return test.clients().options(test.seed());
-  }
 
-  private Validity check(List<Op> history) {
+  private static Validity check(Checker checker, List<Op> history) {
     RealTime clock = new RealTime();
-    Checker checker = RunChecker.of(workload, options());
+    
     Budget budget = new Budget(Limits.DEFAULT, clock::nanos);
     return ComposedChecker.guarded(
             checker.name(), () -> checker.check(new History(history), budget))

@@ -18,7 +18,7 @@ import minos.model.Models;
 import minos.report.CheckReportText;
 import minos.report.Paint;
 import minos.report.VerdictLine;
-import minos.results.TimedCheck;
+import minos.execution.TimedCheck;
 
 /** Records concurrent calls on a Java object and checks whether they are linearizable. */
 public final class Minos {

@@ -1,5 +1,6 @@
 package minos.process;
 
+import minos.local.LocalProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -39,7 +40,7 @@ final class CleanupWatchdog implements AutoCloseable {
     try {
       started =
           Optional.of(
-              new ProcessBuilder("sh", "-c", SCRIPT, "minos-watch", folder.toString())
+              LocalProgram.of("sh", "-c", SCRIPT, "minos-watch", folder.toString()).builder()
                   .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                   .redirectError(ProcessBuilder.Redirect.DISCARD)
                   .start());

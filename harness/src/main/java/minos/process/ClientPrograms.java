@@ -1,5 +1,7 @@
 package minos.process;
 
+import minos.local.LocalProgram;
+import minos.local.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +33,7 @@ public final class ClientPrograms implements AutoCloseable {
    * @throws IOException if the program does not exist or cannot be started
    */
   public ClientProgram start(
-      String name, ServerAdapter.Command command, ClientProgram.Listener listener)
+      String name, LocalProgram command, ClientProgram.Listener listener)
       throws IOException {
     programs.removeIf(ClientProgram::hasEnded);
     ClientProgram program =
@@ -61,6 +63,6 @@ public final class ClientPrograms implements AutoCloseable {
   public void close() {
     programs.forEach(ClientProgram::close);
     watchdog.close();
-    ClusterPrograms.remove(folder);
+    Folders.deleteTemporary(folder);
   }
 }

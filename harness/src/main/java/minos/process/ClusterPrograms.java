@@ -1,5 +1,7 @@
 package minos.process;
 
+import minos.local.Folders;
+import minos.host.cluster.ClusterReadiness;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,13 +15,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
-import minos.cluster.MachineLoad;
+import minos.local.MachineLoad;
 import minos.cluster.Node;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.time.Time;
 
 /** The programs of one cluster, and the folder with their output. */
-final class ClusterPrograms implements AutoCloseable {
+public final class ClusterPrograms implements AutoCloseable {
   private static final Duration LOOK = Duration.ofMillis(200);
 
   /** How often the size of the output is read, and so how exactly its times are known. */
@@ -36,7 +38,7 @@ final class ClusterPrograms implements AutoCloseable {
   /**
    * @param folder for their output, removed at the end
    */
-  ClusterPrograms(
+  public ClusterPrograms(
       Setup setup,
       Path folder,
       Time time,
@@ -53,7 +55,7 @@ final class ClusterPrograms implements AutoCloseable {
         setup.nodes().stream().map(name -> new ProcessNode(name, launcher, writings)).toList();
   }
 
-  static Path folder() throws ClusterFailed {
+  public static Path folder() throws ClusterFailed {
     try {
       return Files.createTempDirectory("minos-programs");
     } catch (IOException e) {
@@ -67,7 +69,7 @@ final class ClusterPrograms implements AutoCloseable {
    *
    * @throws ClusterFailed with the last output of the first program that is not ready
    */
-  void start() throws ClusterFailed {
+  public void start() throws ClusterFailed {
     try {
       for (ProcessNode node : nodes) {
         node.begin();
@@ -77,20 +79,11 @@ final class ClusterPrograms implements AutoCloseable {
     }
     look(); // Also wakes the loop below if a program ends.
     lookAtOutput();
-    Duration limit = startLimit;
-    Optional<MachineLoad> load = Optional.empty();
-    if (!areReadyWithin(limit)) {
-      load = MachineLoad.here().filter(MachineLoad::isHeavy);
-      Duration more = load.map(MachineLoad::delay).orElse(Duration.ZERO);
-      boolean unused = areReadyWithin(more);
-      limit = limit.plus(more);
-    }
-    Optional<ProcessNode> late = nodes.stream().filter(node -> !node.isReady()).findFirst();
-    if (late.isPresent()) {
-      throw failure(
-          late.get().name(),
-          late.get().whyNotReady(limit)
-              + load.map(it -> " (the machine is overloaded: " + it + ")").orElse(""));
+    Optional<String> late = ClusterReadiness.lateness(startLimit, MachineLoad::here, this::areReadyWithin);
+    for (ProcessNode node : nodes) {
+      if (!node.isReady()) {
+        throw failure(node.name(), node.whyNotReady(late.orElse("after its start")));
+      }
     }
   }
 
@@ -107,7 +100,7 @@ final class ClusterPrograms implements AutoCloseable {
    * @throws ClusterFailed with the last output of the first program that has ended or violated its
    *     protocol
    */
-  void requireSound() throws ClusterFailed {
+  public void requireSound() throws ClusterFailed {
     for (ProcessNode node : nodes) {
       Optional<String> diagnosis = node.diagnosis();
       if (diagnosis.isPresent()) {
@@ -120,7 +113,7 @@ final class ClusterPrograms implements AutoCloseable {
    * Copies the output of all programs to the logs of the run, and adds to the message where the
    * output of this node is.
    */
-  ClusterFailed failure(String node, String why) {
+  public ClusterFailed failure(String node, String why) {
     ProgramOutput writings = new ProgramOutput(folder);
     if (logs.isEmpty() || writings.lastWords(node).isEmpty()) {
       return new ClusterFailed(why);
@@ -144,31 +137,31 @@ final class ClusterPrograms implements AutoCloseable {
     time.after(LOOK_AT_OUTPUT.toNanos(), this::lookAtOutput);
   }
 
-  List<Node> nodes() {
+  public List<Node> nodes() {
     return List.copyOf(nodes);
   }
 
   /** Process ids by node. */
-  Map<String, List<Long>> processes() {
+  public Map<String, List<Long>> processes() {
     return nodes.stream().collect(Collectors.toMap(ProcessNode::name, ProcessNode::processes));
   }
 
-  boolean areGoneForGood() {
+  public boolean areGoneForGood() {
     return nodes.stream().allMatch(ProcessNode::isGoneForGood);
   }
 
-  List<String> diagnoses() {
+  public List<String> diagnoses() {
     return nodes.stream().flatMap(node -> node.diagnosis().stream()).toList();
   }
 
-  void copyWritings(Path target) throws IOException {
+  public void copyWritings(Path target) throws IOException {
     arrivals.flush();
     for (ProcessNode node : nodes) {
       new ProgramOutput(folder).copyTo(target, node.name());
     }
   }
 
-  void end() {
+  public void end() {
     nodes.forEach(ProcessNode::close);
   }
 
@@ -178,16 +171,7 @@ final class ClusterPrograms implements AutoCloseable {
     end();
     arrivals.close();
     watch.close();
-    remove(folder);
+    Folders.deleteTemporary(folder);
   }
 
-  static void remove(Path folder) {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(file);
-      }
-    } catch (IOException e) {
-      // The folder of temporary files is emptied by others, too.
-    }
-  }
 }

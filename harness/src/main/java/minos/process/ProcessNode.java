@@ -63,7 +63,7 @@ final class ProcessNode implements Node {
         throw new FaultNotInjected(name + " was killed before it was ready");
       }
     } catch (TimeoutException e) {
-      throw new FaultNotInjected(whyNotReady(launcher.startLimit()), e);
+      throw new FaultNotInjected(whyNotReady(launcher.startLimit().toSeconds() + " s after the start"), e);
     } catch (ExecutionException e) {
       throw new IllegalStateException(e);
     } catch (InterruptedException e) {
@@ -94,16 +94,16 @@ final class ProcessNode implements Node {
     return isReady() || state().isGone();
   }
 
-  /** Why the program is not ready after this time, as far as is known. */
-  synchronized String whyNotReady(Duration waited) {
+  /** Why the program is not ready, as far as is known. */
+  synchronized String whyNotReady(String when) {
     String said = violations.inWords().map(it -> "; it " + it).orElse("");
     if (life == null) {
       return name + " was never started" + said;
     }
     return state().isGone()
         ? "%s was not ready before it %s%s".formatted(name, lastWords(), said)
-        : "%s is not ready %d s after its start: %s%s; it %s"
-            .formatted(name, waited.toSeconds(), life.waitsFor(), said, lastWords());
+        : "%s is not ready %s: %s%s; it %s"
+            .formatted(name, when, life.waitsFor(), said, lastWords());
   }
 
   @Override

@@ -1,5 +1,7 @@
 package minos.process;
 
+import minos.local.LocalProgram;
+import minos.local.CommandResult;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,7 +19,7 @@ import minos.cluster.Node;
  * A process of the user's program with all its descendants, so that a wrapper script and what it
  * starts are killed and paused together.
  */
-final class ProcessTree {
+public final class ProcessTree {
   private static final Duration KILL_LIMIT = Duration.ofSeconds(5);
 
   /**
@@ -40,15 +42,11 @@ final class ProcessTree {
    *     read
    * @throws IOException if the program does not exist or cannot be started
    */
-  static ProcessTree start(
-      ServerAdapter.Command command, ProgramOutput writings, String node, boolean silent)
+  public static ProcessTree start(
+      LocalProgram command, ProgramOutput writings, String node, boolean silent)
       throws IOException {
-    ProcessBuilder builder = new ProcessBuilder(command.words());
-    builder.directory(command.folder().toFile());
-    builder.environment().putAll(command.environment());
-    builder.environment().putAll(OrphanProcessKiller.labels());
-    builder.environment().putAll(CleanupWatchdog.labels(writings.folder()));
-    builder.redirectError(appendTo(writings, node, ProgramOutput.ERRORS));
+    ProcessBuilder builder = command.with(OrphanProcessKiller.labels()).with(CleanupWatchdog.labels(writings.folder())).builder();
+builder.redirectError(appendTo(writings, node, ProgramOutput.ERRORS));
     if (silent) {
       // A full pipe that nobody reads would block it.
       builder.redirectOutput(appendTo(writings, node, ProgramOutput.OUTPUT));
@@ -65,11 +63,11 @@ final class ProcessTree {
     return ProcessBuilder.Redirect.appendTo(writings.file(node, stream).toFile());
   }
 
-  InputStream output() {
+  public InputStream output() {
     return process.getInputStream();
   }
 
-  OutputStream input() {
+  public OutputStream input() {
     return process.getOutputStream();
   }
 
@@ -80,7 +78,7 @@ final class ProcessTree {
   }
 
   /** Kills all processes without waiting. */
-  void destroy() {
+  public void destroy() {
     tree().forEach(ProcessHandle::destroyForcibly);
   }
 
@@ -116,20 +114,11 @@ final class ProcessTree {
   }
 
   private static void signal(String name, List<ProcessHandle> processes) throws FaultNotInjected {
-    List<String> words = new ArrayList<>(List.of("kill", "-" + name));
-    processes.forEach(process -> words.add(String.valueOf(process.pid())));
-    try {
-      Process kill = new ProcessBuilder(words).redirectErrorStream(true).start();
-      String said = new String(kill.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      // The others got the signal even if some have ended by now.
-      if (kill.waitFor() != 0 && processes.stream().allMatch(ProcessHandle::isAlive)) {
-        throw new FaultNotInjected(String.join(" ", words) + ": " + said.strip());
-      }
-    } catch (IOException e) {
-      throw new FaultNotInjected("cannot run kill(1): " + e.getMessage(), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new FaultNotInjected("interrupted", e);
+    LocalProgram kill = LocalProgram.of("kill", "-" + name).and(processes.stream().map(process -> String.valueOf(process.pid())).toList());
+    CommandResult result = kill.run(KILL_LIMIT);
+    // The others got the signal even if some have ended by now.
+    if (!result.succeeded() && processes.stream().allMatch(ProcessHandle::isAlive)) {
+      throw new FaultNotInjected(String.join(" ", kill.words()) + " " + result.failure());
     }
   }
 
@@ -139,7 +128,7 @@ final class ProcessTree {
   }
 
   /** The ids of the running processes. */
-  List<Long> processes() {
+  public List<Long> processes() {
     return tree().stream().filter(ProcessHandle::isAlive).map(ProcessHandle::pid).toList();
   }
 
@@ -150,7 +139,7 @@ final class ProcessTree {
   }
 
   /** The state of the first process, according to the operating system. */
-  Node.State state() {
+  public Node.State state() {
     if (!process.isAlive()) {
       return Node.State.GONE;
     }

@@ -12,7 +12,7 @@ import minos.cluster.LogArrivalTimes;
 import minos.text.CrashReasonFinder;
 
 /** The standard output and error of programs: a file for each node and stream. */
-record ProgramOutput(Path folder) {
+public record ProgramOutput(Path folder) {
   static final String ERRORS = "stderr";
   static final String OUTPUT = "stdout";
 

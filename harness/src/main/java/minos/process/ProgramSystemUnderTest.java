@@ -1,5 +1,6 @@
 package minos.process;
 
+import minos.cluster.capability.WorldSupport;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +24,11 @@ public interface ProgramSystemUnderTest extends SystemUnderTest {
   }
 
   @Override
-  default Map<Capability, String> lacks(World world) {
-    Map<Capability, String> lacks = new EnumMap<>(SystemUnderTest.super.lacks(world));
+  default Map<Capability, String> lacks(World world) { return lacksOfPrograms(name()); }
+
+  /** The faults that no plain program can have, with the reasons. */
+  static Map<Capability, String> lacksOfPrograms(String system) {
+    Map<Capability, String> lacks = WorldSupport.lacksWithoutHelp(system);
     lacks.put(Capability.CPU, "CPU and memory limits need containers");
     lacks.put(Capability.MEMORY, "CPU and memory limits need containers");
     return lacks;

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
  * Collects the protocol violations of a node's programs: describes the first one, and counts the
  * others, which usually follow from it. Thread-safe.
  */
-final class ProtocolViolations {
+public final class ProtocolViolations {
   private @Nullable String first;
   private long more;
 
-  synchronized void add(String what) {
+  public synchronized void add(String what) {
     if (first == null) {
       first = what;
     } else {

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import minos.cluster.FaultNotInjected;
 
 /** The program of a node, from its start to its end. */
-interface RunningProgram {
+public interface RunningProgram {
   Duration START_LIMIT = Duration.ofSeconds(20);
 
   ProcessTree program();

@@ -1,5 +1,6 @@
 package minos.process;
 
+import minos.local.LocalProgram;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -24,7 +25,7 @@ final class ScriptInterpreter {
   private ScriptInterpreter() {}
 
   /** Why the command cannot be started, in one line; empty unless its interpreter is missing. */
-  static Optional<String> missing(ServerAdapter.Command command) {
+  static Optional<String> missing(LocalProgram command) {
     String program = command.words().getFirst();
     File folder = command.folder().toFile();
     return find(program, folder)

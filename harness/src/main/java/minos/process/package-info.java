@@ -1,8 +1,4 @@
-/**
- * Clusters of plain programs on this machine, in any language, without containers or root. Minos
- * provides their network: messages go through {@link minos.process.MessageNetwork}, TCP connections
- * through a relay. Read {@link minos.process.MessageProtocol} first.
- */
+/** Plain programs on this machine as nodes and clients, without containers or root. Read {@link minos.process.ClusterPrograms} first; {@code message} and {@code relay} provide their network. */
 @NullMarked
 package minos.process;
 

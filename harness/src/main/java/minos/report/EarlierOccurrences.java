@@ -1,8 +1,9 @@
 package minos.report;
 
+import minos.results.RunOutcome;
 import java.util.List;
 import minos.results.FileAccessException;
-import minos.results.RunExecution;
+import minos.execution.RunExecution;
 import minos.results.runs.EarlierRuns;
 import minos.results.runs.RunSummary;
 
@@ -18,7 +19,7 @@ public record EarlierOccurrences(int examined, List<RunSummary> matching) {
   private static final int RUNS_MAX = 200;
 
   /** Searches earlier runs for the anomaly of this run; returns nothing if this run has none. */
-  static EarlierOccurrences of(RunExecution.Outcome outcome, RunReport run)
+  static EarlierOccurrences of(RunOutcome outcome, RunReport run)
       throws FileAccessException {
     if (run.contradiction().isEmpty()) {
       return NONE;

@@ -1,5 +1,6 @@
 package minos.report;
 
+import minos.fault.FaultValue;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -11,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import minos.cluster.Trouble;
-import minos.fault.ExplicitTargetNodes;
+import minos.fault.target.ExplicitTargetNodes;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
 import minos.fault.FaultExposure;
@@ -89,16 +90,15 @@ public record FaultPeriod(
   /** What the fault hit, unless its name says so: {@code n5 73 ms}. */
   private static String target(FaultRecord fault) {
     if (fault.fault().scope() instanceof ExplicitTargetNodes(List<String> named)
-        && fault.value() instanceof List
-        && fault.nodes().equals(Set.copyOf(named))) {
+        && fault.value() instanceof FaultValue.Nodes && fault.nodes().equals(Set.copyOf(named))) {
       return "";
     }
     Optional<Trouble> trouble = fault.fault().type().trouble();
-    return trouble.isPresent() && fault.value() instanceof Map<?, ?> amounts
+    return trouble.isPresent() && fault.value() instanceof FaultValue.Amounts(Map<String, Long> amounts)
         ? amounts.entrySet().stream()
             .map(each -> each.getKey() + " " + each.getValue() + " " + trouble.get().unit())
             .collect(Collectors.joining(", "))
-        : description(fault.value());
+        : description(fault.storedValue());
   }
 
   private static String description(@Nullable Object value) {

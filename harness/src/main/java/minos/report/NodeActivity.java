@@ -1,14 +1,15 @@
 package minos.report;
 
+import minos.results.RunOutcome;
 import java.util.List;
 import java.util.OptionalLong;
 import minos.check.Validity;
 import minos.history.History;
-import minos.results.ClockOffsetCorrection;
+import minos.results.logs.ClockOffsetCorrection;
 import minos.results.FileAccessException;
-import minos.results.LeadershipReader;
-import minos.results.NodeLogMerger;
-import minos.results.RunExecution;
+import minos.results.logs.LeadershipReader;
+import minos.results.logs.NodeLogMerger;
+import minos.execution.RunExecution;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
 import minos.trace.RunTrace;
@@ -31,7 +32,7 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogMerger.Line> log,
   /**
    * @param run the report so far
    */
-  static NodeActivity of(RunExecution.Outcome outcome, RunReport run) throws FileAccessException {
+  static NodeActivity of(RunOutcome outcome, RunReport run) throws FileAccessException {
     List<String> names = run.test().nodeNames();
     RunTrace timeline =
         new RunTrace(
@@ -56,7 +57,7 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogMerger.Line> log,
   }
 
   private static List<NodeLogMerger.Line> linesBetween(
-      RunExecution.Outcome outcome, long from, long to) throws FileAccessException {
+      RunOutcome outcome, long from, long to) throws FileAccessException {
     return NodeLogMerger.between(
         outcome.folder(),
         outcome.info(),

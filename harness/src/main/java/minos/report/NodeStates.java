@@ -96,7 +96,7 @@ public record NodeStates(String node, List<StatePeriod> periods) {
     boolean pauses = family == Family.PAUSE;
     if ((pauses || ENDING.contains(family))
         && fault.appliedNanos() != null
-        && names(fault.value(), node)) {
+        && fault.nodes().contains(node)) {
       long to = fault.healedNanos() == null ? end : fault.healedNanos();
       periods.add(
           new StatePeriod(
@@ -107,11 +107,4 @@ public record NodeStates(String node, List<StatePeriod> periods) {
     }
   }
 
-  private static boolean names(@Nullable Object victims, String node) {
-    return switch (victims) {
-      case Collection<?> nodes -> nodes.contains(node);
-      case Map<?, ?> byNode -> byNode.containsKey(node);
-      case null, default -> node.equals(victims);
-    };
-  }
 }

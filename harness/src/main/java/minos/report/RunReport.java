@@ -1,5 +1,6 @@
 package minos.report;
 
+import minos.results.RunVerdicts;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -11,7 +12,7 @@ import minos.check.Verdict;
 import minos.check.knossos.SecondOpinion;
 import minos.fault.FaultRecord;
 import minos.history.History;
-import minos.results.RunExecution;
+import minos.execution.RunExecution;
 import minos.results.RunInfo;
 import minos.run.Coverage;
 import minos.run.Test;
@@ -146,7 +147,7 @@ public record RunReport(
     }
     Set<String> ofRun =
         verdict.parts().stream()
-            .filter(part -> part.checker().equals(RunExecution.RUN))
+            .filter(part -> part.checker().equals(RunVerdicts.RUN))
             .filter(part -> part.validity() == Validity.UNKNOWN)
             .flatMap(part -> part.reasons().stream())
             .map(Paint::harmless)

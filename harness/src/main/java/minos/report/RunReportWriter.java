@@ -1,5 +1,6 @@
 package minos.report;
 
+import minos.results.RunOutcome;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +18,7 @@ import minos.history.Operation;
 import minos.report.html.ContradictionImage;
 import minos.report.html.HtmlReport;
 import minos.results.FileAccessException;
-import minos.results.RunExecution;
+import minos.execution.RunExecution;
 import minos.results.RunFolder;
 
 /** Writes the reports of a run into its folder. */
@@ -31,7 +32,7 @@ public final class RunReportWriter {
    * Writes {@code report.html} and {@code figures.json}, and {@code counterexample.*} for a
    * contradiction.
    */
-  public static RunReport write(RunExecution.Outcome outcome) throws FileAccessException {
+  public static RunReport write(RunOutcome outcome) throws FileAccessException {
     RunFolder folder = outcome.folder();
     RunReport outside = report(outcome);
     RunReport report =
@@ -50,14 +51,14 @@ public final class RunReportWriter {
   }
 
   /** Writes only {@code figures.json}, for runs that can be reproduced from their seed. */
-  public static RunReport writeFigures(RunExecution.Outcome outcome) throws FileAccessException {
+  public static RunReport writeFigures(RunOutcome outcome) throws FileAccessException {
     RunReport report = report(outcome);
     outcome.folder().write(FIGURES, StatisticsJson.of(report));
     return report;
   }
 
   /** Creates the report without writing a file. */
-  public static RunReport report(RunExecution.Outcome outcome) {
+  public static RunReport report(RunOutcome outcome) {
     return RunReport.of(
         outcome.info(),
         outcome.folder().path().toString(),

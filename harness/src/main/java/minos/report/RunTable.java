@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
 import minos.check.Validity;
-import minos.results.JsonTrees;
+import minos.json.JsonTrees;
 import minos.results.runs.RunSummary;
 import minos.text.TextTable;
 import minos.time.Durations;

@@ -3,7 +3,7 @@ package minos.report;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.OptionalDouble;
-import minos.results.JsonTrees;
+import minos.json.JsonTrees;
 import minos.schema.StoredJsonFormat;
 
 /** Writes {@code figures.json}: the statistics of a run. */

@@ -1,5 +1,6 @@
 package minos.results;
 
+import minos.json.JsonTrees;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -18,8 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import minos.cluster.BrokenOff;
-import minos.cluster.OwnerProcess;
-import minos.fault.ActiveFaultJournal;
+import minos.local.OwnerProcess;
+import minos.fault.inject.ActiveFaultJournal;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
 
@@ -52,7 +53,7 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
    *
    * @param keep whether the cluster outlives the run
    */
-  static ActiveFaultJournalFile begin(RunFolder folder, String run, boolean keep)
+  public static ActiveFaultJournalFile begin(RunFolder folder, String run, boolean keep)
       throws FileAccessException {
     Path path = folder.path().resolve(FILE);
     try {

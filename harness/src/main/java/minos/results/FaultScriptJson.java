@@ -1,5 +1,6 @@
 package minos.results;
 
+import minos.json.JsonTrees;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -12,7 +13,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import minos.fault.Fault;
-import minos.fault.FaultScript;
+import minos.fault.schedule.FaultScript;
 import minos.text.ClosestMatch;
 
 /**
@@ -57,7 +58,7 @@ final class FaultScriptJson {
       node.put(FAULT, entry.fault().label()).put(BEGIN, entry.begin());
       entry.end().ifPresent(end -> node.put(END, end));
       if (entry.fault() instanceof Fault.Resolved chosen) {
-        node.set(VALUE, JsonTrees.tree(chosen.value()));
+        node.set(VALUE, JsonTrees.tree(chosen.value().stored()));
       }
     }
   }
@@ -133,7 +134,7 @@ final class FaultScriptJson {
     if (value == null) {
       throw new IllegalArgumentException(as.label() + " never took effect: it has no value");
     }
-    return new Fault.Resolved(as, value);
+    return Fault.Resolved.read(as, value);
   }
 
   private static long nanos(JsonNode node, String field) {

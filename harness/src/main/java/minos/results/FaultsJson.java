@@ -1,5 +1,7 @@
 package minos.results;
 
+import minos.fault.FaultValue;
+import minos.json.JsonTrees;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -13,7 +15,7 @@ import java.util.function.Function;
 import minos.fault.Fault;
 import minos.fault.FaultExposure;
 import minos.fault.FaultRecord;
-import minos.fault.FaultScript;
+import minos.fault.schedule.FaultScript;
 import minos.schema.StoredJsonFormat;
 import minos.schema.UnreadableJsonException;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +29,7 @@ public final class FaultsJson {
 
   private FaultsJson() {}
 
-  static String of(List<FaultRecord> faults) {
+  public static String of(List<FaultRecord> faults) {
     ObjectNode root = StoredJsonFormat.FAULTS.newObject();
     var array = root.putArray(FAULTS);
     faults.forEach(fault -> fill(array.addObject(), fault));
@@ -97,7 +99,7 @@ public final class FaultsJson {
   private static FaultRecord record(JsonNode node, Fault fault) {
     return new FaultRecord(
         fault,
-        JsonTrees.value(node.path("value")),
+        value(fault, node.path("value")),
         node.path("askedNanos").asLong(),
         nanos(node, "appliedNanos"),
         texts(node.path("evidence")),
@@ -111,6 +113,14 @@ public final class FaultsJson {
             false,
             Optional.ofNullable(node.path("missed").textValue()),
             Optional.ofNullable(node.path("unobserved").textValue())));
+  }
+
+  private static @Nullable FaultValue value(Fault fault, JsonNode node) {
+    Object stored = JsonTrees.value(node);
+    if (stored == null) {
+      return null;
+    }
+    return node.isEmpty() ? FaultValue.NOBODY : FaultValue.read(fault.family(), stored);
   }
 
   private static @Nullable Long nanos(JsonNode node, String field) {
@@ -143,7 +153,7 @@ public final class FaultsJson {
         .put("askedNanos", fault.askedNanos());
     put(node, "appliedNanos", fault.appliedNanos());
     put(node, "healedNanos", fault.healedNanos());
-    node.set("value", JsonTrees.tree(fault.value()));
+    node.set("value", JsonTrees.tree(fault.storedValue()));
     node.put("operations", fault.operations())
         .put("ok", fault.ok())
         .put("leavesMajority", fault.leavesMajority());

@@ -3,7 +3,7 @@ package minos.results;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
-import minos.fault.FaultScript;
+import minos.fault.schedule.FaultScript;
 import minos.history.History;
 import minos.history.JsonLines;
 import minos.history.MalformedHistoryException;

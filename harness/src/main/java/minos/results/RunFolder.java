@@ -1,5 +1,6 @@
 package minos.results;
 
+import minos.local.Folders;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AtomicMoveNotSupportedException;
@@ -110,9 +111,6 @@ public record RunFolder(Path path) {
     return path.resolve("minos.log");
   }
 
-  public Path report() {
-    return path.resolve("report.html");
-  }
 
   public Path nodes() {
     return path.resolve("nodes");
@@ -147,13 +145,9 @@ public record RunFolder(Path path) {
    * Deletes everything but the summary: for valid simulated runs, whose seed reproduces the rest.
    */
   public void keepSummary() throws FileAccessException {
-    try (Stream<Path> files = Files.walk(path)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        if (!file.equals(path) && !SUMMARY.contains(path.relativize(file).toString())) {
-          Files.delete(file);
-        }
-      }
-    } catch (IOException e) {
+    try {
+Folders.deleteUnless(path, file -> file.equals(path) || SUMMARY.contains(path.relativize(file).toString()));
+} catch (IOException e) {
       throw FileAccessException.writing(path, e);
     }
   }

@@ -1,5 +1,6 @@
 package minos.results;
 
+import minos.json.JsonTrees;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -20,9 +21,9 @@ import minos.cluster.KnownBug;
 import minos.cluster.Latency;
 import minos.cluster.Mishap;
 import minos.cluster.World;
-import minos.fault.FaultScript;
-import minos.fault.FaultTiming;
-import minos.fault.SchedulePattern;
+import minos.fault.schedule.FaultScript;
+import minos.fault.schedule.FaultTiming;
+import minos.fault.schedule.SchedulePattern;
 import minos.run.ClientPlan;
 import minos.run.FaultPlan;
 import minos.run.PartSeeds;
@@ -88,7 +89,7 @@ public record RunInfo(
     return new RunInfo(test, failFast, limits, started, versions, description, knownBug);
   }
 
-  RunInfo withKnownBug(KnownBug found) {
+  public RunInfo withKnownBug(KnownBug found) {
     return new RunInfo(test, failFast, limits, started, versions, cluster, Optional.of(found));
   }
 
@@ -120,12 +121,12 @@ public record RunInfo(
   }
 
   /** A copy with the number of messages that the nodes have sent, if it is known. */
-  RunInfo withMessages(OptionalLong number) {
+  public RunInfo withMessages(OptionalLong number) {
     return withNumber(MESSAGES, number);
   }
 
   /** A copy with the number of times that the planted flaw was reached, if it is known. */
-  RunInfo withFlawDeviations(OptionalLong number) {
+  public RunInfo withFlawDeviations(OptionalLong number) {
     return withNumber(FLAW_DEVIATIONS, number);
   }
 

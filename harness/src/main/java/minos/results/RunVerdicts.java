@@ -1,16 +1,20 @@
 package minos.results;
 
+import minos.execution.RunExecution;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import minos.check.StoreFailure;
 import minos.check.Validity;
 import minos.check.Verdict;
-import minos.run.AvailabilityCheck;
+import minos.run.trust.AvailabilityCheck;
 
 /** Combines the verdict on the clients' history with the verdict on the run itself. */
 public final class RunVerdicts {
-  private RunVerdicts() {}
+  /** The name of the check that covers the run itself, not its history. */
+public static final String RUN = "run";
+
+private RunVerdicts() {}
 
   /**
    * Combines the verdict on the history with that on the run itself: invalid if one of them is, and
@@ -33,7 +37,7 @@ public final class RunVerdicts {
   }
 
   /** Adds a part to the verdict on the run itself. */
-  static Verdict and(Verdict ofRun, Verdict part) {
+  public static Verdict and(Verdict ofRun, Verdict part) {
     return new Verdict(
         ofRun.validity().and(part.validity()),
         ofRun.checker(),
@@ -46,7 +50,7 @@ public final class RunVerdicts {
    * may not have noticed.
    */
   public static boolean hasInternalViolation(RunFolder folder) throws FileAccessException {
-    return VerdictJson.ofRun(folder, RunExecution.RUN)
+    return VerdictJson.ofRun(folder, RUN)
         .filter(ofRun -> ofRun.validity() == Validity.INVALID)
         .filter(ofRun -> ofRun.parts().stream().noneMatch(RunVerdicts::isAboutClients))
         .isPresent();

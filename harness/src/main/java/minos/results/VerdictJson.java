@@ -1,5 +1,6 @@
 package minos.results;
 
+import minos.json.JsonTrees;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
@@ -32,12 +33,12 @@ public final class VerdictJson {
 
   private VerdictJson() {}
 
-  static String of(Verdict verdict, long checkNanos) {
+  public static String of(Verdict verdict, long checkNanos) {
     return JsonTrees.text(tree(verdict, checkNanos));
   }
 
   /** The verdict of a run, with what the run has tested. */
-  static String of(Verdict verdict, long checkNanos, Coverage coverage, List<FaultRecord> faults) {
+  public static String of(Verdict verdict, long checkNanos, Coverage coverage, List<FaultRecord> faults) {
     ObjectNode root = tree(verdict, checkNanos);
     ObjectNode tested = root.putObject("tested");
     fill(tested, coverage.total());

@@ -1,5 +1,6 @@
 package minos.results;
 
+import minos.json.JsonTrees;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedWriter;
 import java.io.IOException;

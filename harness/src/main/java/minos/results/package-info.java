@@ -1,7 +1,4 @@
-/**
- * Executes runs and stores their results, so that the history can be checked even after a crash at
- * any point. Imports {@code run}, {@code check} and what they import.
- */
+/** Reads and writes the files of runs. Read {@link minos.results.RunFolder} first. */
 @NullMarked
 package minos.results;
 

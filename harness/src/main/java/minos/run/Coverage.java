@@ -27,7 +27,7 @@ public record Coverage(
   public record Successes(long reads, long changes) {
     static final Successes NONE = new Successes(0, 0);
 
-    Successes plus(Successes other) {
+    public Successes plus(Successes other) {
       return new Successes(reads + other.reads, changes + other.changes);
     }
   }
@@ -35,7 +35,7 @@ public record Coverage(
   /**
    * @param successes by the name of the node; others count only for the total
    */
-  static Coverage of(
+  public static Coverage of(
       List<String> names,
       Map<String, Successes> successes,
       OptionalInt leaderChanges,

@@ -3,9 +3,9 @@ package minos.run;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import minos.fault.FaultScript;
+import minos.fault.schedule.FaultScript;
 import minos.fault.FaultSupport;
-import minos.fault.FaultTiming;
+import minos.fault.schedule.FaultTiming;
 import minos.fault.NamedFaults;
 
 /**
@@ -28,10 +28,6 @@ public record FaultPlan(
     this(kinds, script, timing, Optional.empty());
   }
 
-  /** A copy in which the store has to recover within this time, if one is given. */
-  public FaultPlan promising(Optional<Duration> promised) {
-    return new FaultPlan(kinds, script, timing, promised);
-  }
 
   /**
    * Why these faults cannot be injected, in one line; empty if they can. Without a fault that the

@@ -21,7 +21,7 @@ import minos.generate.Seed;
  * @param nodes names of the nodes
  * @param operations the operations of the workload
  */
-record NodeSwitches(Seed seed, int reads, List<String> nodes, Generator operations)
+public record NodeSwitches(Seed seed, int reads, List<String> nodes, Generator operations)
     implements Generator {
 
   @Override
@@ -59,12 +59,12 @@ record NodeSwitches(Seed seed, int reads, List<String> nodes, Generator operatio
   }
 
   /** Repeats each read of a generator at every node. */
-  static Generator atEachNode(List<String> nodes, Generator reads) {
+  public static Generator atEachNode(List<String> nodes, Generator reads) {
     return new AtEachNode(nodes, List.of(), reads);
   }
 
   /** A copy that the client may send to any node. */
-  static Invocation anywhere(Invocation invocation) {
+  public static Invocation anywhere(Invocation invocation) {
     if (!invocation.extra().containsKey(Client.CONTINUE_AT)) {
       return invocation;
     }
@@ -80,7 +80,7 @@ record NodeSwitches(Seed seed, int reads, List<String> nodes, Generator operatio
   }
 
   /** A copy that the client sends to this node. */
-  static Invocation at(String node, Invocation invocation) {
+  public static Invocation at(String node, Invocation invocation) {
     Map<String, Object> extra = new HashMap<>(invocation.extra());
     extra.put(Client.CONTINUE_AT, node);
     return new Invocation(invocation.f(), invocation.key(), invocation.value(), extra);

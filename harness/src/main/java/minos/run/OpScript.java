@@ -47,7 +47,7 @@ public record OpScript(List<Op> load, List<Op> finals) {
     return Generators.each(finals.stream().map(OpScript::invocation).toList());
   }
 
-  static Invocation invocation(Op op) {
+  public static Invocation invocation(Op op) {
     return new Invocation(op.f(), op.key(), op.value(), op.extra());
   }
 }

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  * @param reads whether its result shows the state of the objects
  * @param changes whether it may change them
  */
-record OperationEffect(boolean reads, boolean changes) {
+public record OperationEffect(boolean reads, boolean changes) {
   private static final OperationEffect READ = new OperationEffect(true, false);
   private static final OperationEffect CHANGE = new OperationEffect(false, true);
   private static final OperationEffect BOTH = new OperationEffect(true, true);
 
-  static OperationEffect of(String f, @Nullable Object value) {
+  public static OperationEffect of(String f, @Nullable Object value) {
     return switch (f) {
       case "read", "get", "read-all", "poll", "poll-all" -> READ;
       case "write", "put", "add", "append", "enqueue", "delete", "broadcast", "send" -> CHANGE;
@@ -36,7 +36,7 @@ record OperationEffect(boolean reads, boolean changes) {
    * The objects that an operation reads, or those that it changes. A workload without keys has one
    * object.
    */
-  static List<Object> objects(Op op, boolean read) {
+  public static List<Object> objects(Op op, boolean read) {
     if (!op.f().equals("txn")) {
       return List.of(Objects.requireNonNullElse(op.key(), ""));
     }

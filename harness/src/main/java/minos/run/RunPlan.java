@@ -1,5 +1,6 @@
 package minos.run;
 
+import minos.cluster.capability.ClientRouting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -12,8 +13,8 @@ import minos.cluster.Capability;
 import minos.cluster.StartProgress;
 import minos.cluster.SystemUnderTest;
 import minos.fault.Fault;
-import minos.fault.FaultSchedule;
-import minos.fault.FaultScript;
+import minos.fault.schedule.FaultSchedule;
+import minos.fault.schedule.FaultScript;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
 import minos.generate.Generator;
@@ -95,7 +96,7 @@ public record RunPlan(
   public static RunPlan of(Test test, Workload workload, FaultSupport support) {
     Seed operations = new Seed(test.seed(Part.OPERATIONS));
     Seed faults = new Seed(test.seed(Part.FAULTS));
-    Workload.Options options = test.clients().options(operations.child("workload").state());
+    Workload.Options options = test.workloadOptions();
     Generator load = load(test, workload, options, operations.child("node"));
     List<NamedFaults> kinds = kinds(test, support);
     return new RunPlan(
@@ -132,7 +133,7 @@ public record RunPlan(
    *
    * @param test the one of this plan
    */
-  public RunPlan adaptedTo(SystemUnderTest system, Test test) {
+  public RunPlan adaptedTo(ClientRouting system, Test test) {
     boolean routes = system.clientsSwitchNodes();
     return new RunPlan(
         load,
@@ -179,7 +180,7 @@ public record RunPlan(
     return pause == 0 ? reads : Generators.delay(pause, reads);
   }
 
-  private static List<NamedFaults> kinds(Test test, FaultSupport support) {
+  static List<NamedFaults> kinds(Test test, FaultSupport support) {
     return test.faults()
         .script()
         .map(FaultScript::kinds)
@@ -190,33 +191,5 @@ public record RunPlan(
                 .used(NamedFaults.of(test.faults().kinds(), support), support.nodes()));
   }
 
-  /**
-   * What a system needs to start the cluster of a test.
-   *
-   * @param run name of the run
-   * @param keep whether to keep the cluster when it is closed
-   * @param watched whether the cluster checks its own invariants, if it can
-   */
-  public static SystemUnderTest.Setup setup(
-      Test test, SystemUnderTest system, String run, boolean keep, boolean watched) {
-    return new SystemUnderTest.Setup(
-        run,
-        test.deployment(),
-        test.seed(Part.NETWORK),
-        test.clients().workload(),
-        needs(test, FaultSupport.of(system, test.deployment())),
-        watched,
-        keep,
-        Optional.empty(),
-        StartProgress.NONE,
-        test.clients().settings().values());
-  }
 
-  /** The capabilities that the faults of a test need. */
-  private static Set<Capability> needs(Test test, FaultSupport support) {
-    return kinds(test, support).stream()
-        .flatMap(kind -> kind.faults().stream())
-        .map(Fault::needs)
-        .collect(Collectors.toCollection(TreeSet::new));
-  }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.fault.FaultRecord;
-import minos.fault.FaultScript;
+import minos.fault.schedule.FaultScript;
 import minos.fault.NamedFaults;
 import minos.generate.Generator.Invocation;
 import org.HdrHistogram.Histogram;
@@ -49,7 +49,7 @@ public record RunResult(
       return ok + fail + info;
     }
 
-    static Counts total(Collection<Counts> all) {
+    public static Counts total(Collection<Counts> all) {
       return all.stream()
           .reduce(
               new Counts(0, 0, 0, 0),

@@ -39,7 +39,7 @@ public record RunTimeouts(
   }
 
   /** A copy in which the store must recover within this time. */
-  RunTimeouts promising(Duration promised) {
+  public RunTimeouts promising(Duration promised) {
     return new RunTimeouts(op, faultCall, promised, recoveryWhenStopped, true);
   }
 
@@ -48,7 +48,7 @@ public record RunTimeouts(
    *
    * @param takeover see {@link minos.cluster.Cluster#takeover()}
    */
-  Duration recovery(Duration takeover) {
+  public Duration recovery(Duration takeover) {
     Duration elections = takeover.multipliedBy(TAKEOVERS);
     return promisesRecovery || elections.compareTo(recovery) < 0 ? recovery : elections;
   }

@@ -1,5 +1,6 @@
 package minos.run;
 
+import minos.generate.Seed;
 import java.time.Duration;
 import java.util.List;
 import minos.cluster.Deployment;
@@ -49,8 +50,12 @@ public record Test(
     return deployment.nodeNames();
   }
 
+  /** The options of the workload; later checks of the same history use the same ones. */
+  public Workload.Options workloadOptions() { return clients.options(new Seed(seed(PartSeeds.Part.OPERATIONS)).child("workload").state()); }
+
+  /** Whether it runs in virtual time. */
+  public boolean isSimulated() { return deployment.world().hasVirtualTime(); }
+
   /** The name of the folder for runs of this test, made of system and workload. */
-  public String name() {
-    return deployment.system() + "-" + clients.workload();
-  }
+  public String name() { return deployment.system() + "-" + clients.workload(); }
 }

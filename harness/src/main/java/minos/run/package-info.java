@@ -1,9 +1,4 @@
-/**
- * Runs a test: generator, clients and nemesis on one event loop, and the history that they produce.
- * Imports {@code generate}, {@code fault}, {@code cluster}, {@code check}. Read {@link
- * minos.run.Workload} and {@link minos.run.Test} first, then {@link minos.run.Runner}, whose phases
- * are the life of a run.
- */
+/** What a run is: its test, its plan and its result. Read {@link minos.run.Workload} and {@link minos.run.Test} first, then {@link minos.run.RunnableTest}. {@code loop} performs a run, and {@code trust} judges it. */
 @NullMarked
 package minos.run;
 

@@ -1,5 +1,6 @@
 package minos.schema;
 
+import static minos.json.JsonTrees.JSON;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -30,7 +31,6 @@ public enum StoredJsonFormat {
   /** The beginning of the parser's message about an incomplete text. */
   private static final String CUT_OFF = "Unexpected end-of-input";
 
-  private static final ObjectMapper MAPPER = new ObjectMapper();
 
   private final String file;
   private final int version;
@@ -52,7 +52,7 @@ public enum StoredJsonFormat {
 
   /** Creates a JSON object that begins with the schema version. */
   public ObjectNode newObject() {
-    return MAPPER.createObjectNode().put(VERSION, version);
+    return JSON.createObjectNode().put(VERSION, version);
   }
 
   /**
@@ -63,7 +63,7 @@ public enum StoredJsonFormat {
    */
   public JsonNode read(String source, String text) {
     try {
-      JsonNode root = MAPPER.readTree(text);
+      JsonNode root = JSON.readTree(text);
       if (root.isMissingNode()) {
         throw UnreadableJsonException.damaged(source, "is empty");
       }

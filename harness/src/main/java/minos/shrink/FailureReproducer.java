@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
-import minos.fault.FaultScript;
+import minos.fault.schedule.FaultScript;
 import minos.history.History;
 import minos.hunt.BugDetector;
 import minos.hunt.Trial;

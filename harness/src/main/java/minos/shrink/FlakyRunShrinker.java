@@ -29,7 +29,7 @@ public final class FlakyRunShrinker<R> {
   private final FailedRun<R> recorded;
   private final boolean fixedNodes;
   private final ShrinkDeadline deadline;
-  private final ParallelScheduleRunner<R> runs;
+  private final CandidateBatches<R> runs;
 
   /** The recorded run, and then smaller and smaller ones. */
   private final Deque<FailedRun<R>> failures = new ArrayDeque<>();
@@ -76,7 +76,7 @@ public final class FlakyRunShrinker<R> {
     this.recorded = recorded;
     this.fixedNodes = fixedNodes;
     this.deadline = deadline;
-    this.runs = new ParallelScheduleRunner<>(runs, together, deadline, listener);
+    this.runs = new CandidateBatches<>(runs, together, deadline, listener);
     this.smallest = recorded;
     failures.add(recorded);
   }
@@ -134,7 +134,7 @@ public final class FlakyRunShrinker<R> {
   /** Whether at least half of the repeats failed. */
   private boolean repeat(FailedRun<R> run, int times) {
     Reduction again = new Reduction("the same again", run.schedule());
-    ParallelScheduleRunner.Batch<R> batch =
+    CandidateBatches.Batch<R> batch =
         runs.run(Collections.nCopies(times, again).iterator(), Integer.MAX_VALUE, 0);
     if (run.equals(smallest)) {
       repeats += batch.finished();

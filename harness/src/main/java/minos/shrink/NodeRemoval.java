@@ -1,5 +1,11 @@
 package minos.shrink;
 
+import minos.cluster.Grudge;
+import minos.fault.NodeChange;
+import minos.fault.FaultValue;
+import java.util.TreeMap;
+import java.util.Set;
+import java.util.Collection;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import minos.cluster.Mishap;
 import minos.fault.Fault;
-import minos.fault.FaultScript;
+import minos.fault.schedule.FaultScript;
 
 /** Removes nodes from the faults of a schedule, and renumbers the remaining nodes. */
 final class NodeRemoval {
@@ -40,41 +46,44 @@ final class NodeRemoval {
         .filter(mishap -> left.contains(mishap.source()) && left.contains(mishap.target()))
         .map(mishap ->
             new Mishap(
-                text(mishap.source()).orElseThrow(),
-                text(mishap.target()).orElseThrow(),
+                newName(mishap.source()).orElseThrow(),
+                newName(mishap.target()).orElseThrow(),
                 mishap.number(),
                 mishap.lateMicros()))
         .toList();
   }
 
   private Optional<FaultScript.Entry> of(FaultScript.Entry fault) {
-    return fault.fault() instanceof Fault.Resolved(Fault as, Object was)
-        ? value(was)
+    return fault.fault() instanceof Fault.Resolved(Fault as, FaultValue was)
+        ? Optional.of(renamed(was)).filter(value -> !value.nodes().isEmpty())
             .map(value ->
                 new FaultScript.Entry(new Fault.Resolved(as, value), fault.begin(), fault.end()))
         : Optional.of(fault);
   }
 
-  /** Converts the value of a fault: a list of nodes, or a map by node; empty if nothing is left. */
-  private Optional<Object> value(Object value) {
+  private FaultValue renamed(FaultValue value) {
     return switch (value) {
-      case List<?> list -> {
-        List<Object> some = new ArrayList<>();
-        list.forEach(each -> text(each).ifPresent(some::add));
-        yield some.isEmpty() ? Optional.empty() : Optional.of(some);
+      case FaultValue.Nodes(List<String> names) -> new FaultValue.Nodes(renamed(names));
+      case FaultValue.Amounts(Map<String, Long> amounts) -> new FaultValue.Amounts(renamed(amounts));
+      case FaultValue.Changes(Map<String, NodeChange> changes) -> new FaultValue.Changes(renamed(changes));
+      case FaultValue.CutLinks(Grudge grudge) -> {
+        Map<String, Set<String>> drops = renamed(grudge.drops());
+        drops.replaceAll((node, dropped) -> Set.copyOf(renamed(dropped)));
+        yield new FaultValue.CutLinks(new Grudge(drops));
       }
-      case Map<?, ?> map -> {
-        Map<String, Object> some = new LinkedHashMap<>();
-        map.forEach((node, what) ->
-            text(node).ifPresent(name -> value(what).ifPresent(it -> some.put(name, it))));
-        yield some.isEmpty() ? Optional.empty() : Optional.of(some);
-      }
-      default -> Optional.of(value);
     };
   }
 
-  private Optional<String> text(Object text) {
-    String name = text.toString();
+  private List<String> renamed(Collection<String> names) { return names.stream().flatMap(name -> newName(name).stream()).toList(); }
+
+  private <T> Map<String, T> renamed(Map<String, T> byNode) {
+    Map<String, T> kept = new TreeMap<>();
+    byNode.forEach((node, value) -> newName(node).ifPresent(name -> kept.put(name, value)));
+    return kept;
+  }
+
+  /** The new name of a node; empty if it is removed. Clients keep theirs. */
+private Optional<String> newName(String name) {
     int number = left.indexOf(name);
     return number >= 0
         ? Optional.of(before.get(number))

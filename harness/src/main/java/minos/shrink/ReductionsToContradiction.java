@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
-import minos.fault.FaultScript;
+import minos.fault.schedule.FaultScript;
 import minos.history.Op;
 import minos.shrink.ExecutedOperations.Executed;
 

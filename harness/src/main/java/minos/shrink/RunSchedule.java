@@ -19,7 +19,7 @@ import minos.cluster.Latency;
 import minos.cluster.Mishap;
 import minos.cluster.SystemUnderTest;
 import minos.fault.BuiltInFaultType;
-import minos.fault.FaultScript;
+import minos.fault.schedule.FaultScript;
 import minos.fault.FaultType;
 import minos.history.History;
 import minos.history.Op;

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.fault.Fault;
-import minos.fault.FaultScript;
+import minos.fault.schedule.FaultScript;
 
 /**
  * Reduces a schedule as long as it still fails: fewer operations, faults, nodes and clients, and

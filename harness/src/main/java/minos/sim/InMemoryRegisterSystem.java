@@ -1,5 +1,6 @@
 package minos.sim;
 
+import minos.cluster.SystemUnderTest.Setup;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;

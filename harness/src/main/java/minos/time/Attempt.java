@@ -21,4 +21,13 @@ public sealed interface Attempt<T> {
       return new Failed<>(new IllegalStateException("work failed with " + e, e));
     }
   }
+
+  /** Returns the value, or throws the exception; wrapped, unless it is unchecked or of this kind. */
+  default <E extends Exception> T orThrow(Class<E> expected) throws E {
+    return switch (this) {
+      case Succeeded<T>(T value) -> value;
+      case Failed<T>(Exception cause) when expected.isInstance(cause) -> throw expected.cast(cause);
+      case Failed<T>(Exception cause) -> throw cause instanceof RuntimeException bug ? bug : new IllegalStateException(cause);
+    };
+  }
 }

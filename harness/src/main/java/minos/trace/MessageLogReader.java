@@ -1,5 +1,6 @@
 package minos.trace;
 
+import static minos.json.JsonTrees.JSON;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -26,7 +27,6 @@ import minos.history.Op;
  * that is sent, received or lost.
  */
 public final class MessageLogReader {
-  private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final TypeReference<Map<String, Object>> FIELDS = new TypeReference<>() {};
   private static final Pattern NUMBER = Pattern.compile("\\d{1,9}$");
 
@@ -73,7 +73,7 @@ public final class MessageLogReader {
     while (lines.hasNext()) {
       number++;
       try {
-        log.add(MAPPER.readTree(lines.next()), start);
+        log.add(JSON.readTree(lines.next()), start);
         log.keepSinceBegin();
       } catch (JsonProcessingException e) {
         throw new IllegalArgumentException("line %d is not JSON".formatted(number), e);
@@ -155,6 +155,6 @@ public final class MessageLogReader {
   /** The {@code body} of the message if it has one, else the whole message. */
   private static Map<String, Object> body(JsonNode message) {
     JsonNode body = message.path("body").isObject() ? message.path("body") : message;
-    return MAPPER.convertValue(body, FIELDS);
+    return JSON.convertValue(body, FIELDS);
   }
 }

@@ -8,9 +8,9 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.Traced;
 import minos.history.Op;
-import minos.run.RunAbortedException;
+import minos.run.loop.RunAbortedException;
 import minos.run.RunResult;
-import minos.run.SimulatedRun;
+import minos.run.loop.SimulatedRun;
 import minos.run.Test;
 import minos.run.Workload;
 

@@ -1,5 +1,6 @@
 package minos.trace;
 
+import static minos.json.JsonTrees.JSON;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -18,7 +19,6 @@ import minos.history.Op;
  * model, because no line depends on a later one.
  */
 public final class TraceJsonLines {
-  private static final ObjectMapper MAPPER = new ObjectMapper();
 
   private TraceJsonLines() {}
 
@@ -39,7 +39,7 @@ public final class TraceJsonLines {
               .put("message", sent.message())
               .put("from", sent.from())
               .put("to", sent.to())
-              .set("body", MAPPER.valueToTree(MessageBodyConverter.of(sent.body())));
+              .set("body", JSON.valueToTree(MessageBodyConverter.of(sent.body())));
       case Traced.Received received -> line(received, "receive").put("message", received.message());
       case Traced.Dropped dropped ->
           line(dropped, "drop").put("message", dropped.message()).put("why", dropped.why());
@@ -49,17 +49,17 @@ public final class TraceJsonLines {
   }
 
   private static ObjectNode node(Op op) {
-    ObjectNode node = MAPPER.createObjectNode().put("time", op.time()).put("what", "op");
+    ObjectNode node = JSON.createObjectNode().put("time", op.time()).put("what", "op");
     return node.set("op", parsed(JsonLines.line(op)));
   }
 
   private static ObjectNode line(Traced event, String what) {
-    return MAPPER.createObjectNode().put("time", event.nanos()).put("what", what);
+    return JSON.createObjectNode().put("time", event.nanos()).put("what", what);
   }
 
   private static JsonNode parsed(String json) {
     try {
-      return MAPPER.readTree(json);
+      return JSON.readTree(json);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException("not JSON: " + json, e);
     }

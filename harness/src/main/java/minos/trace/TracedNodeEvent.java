@@ -1,5 +1,6 @@
 package minos.trace;
 
+import static minos.json.JsonTrees.JSON;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -13,11 +14,10 @@ import minos.cluster.Traced;
  */
 public record TracedNodeEvent(
     long nanos, String node, String event, long term, long index, String line) {
-  private static final ObjectMapper MAPPER = new ObjectMapper();
 
   static TracedNodeEvent of(Traced.Noted noted) {
     try {
-      JsonNode says = MAPPER.readTree(noted.line());
+      JsonNode says = JSON.readTree(noted.line());
       return new TracedNodeEvent(
           noted.nanos(),
           noted.node(),

@@ -1,5 +1,6 @@
 package minos.cli;
 
+import minos.cli.ci.CiReportOptions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

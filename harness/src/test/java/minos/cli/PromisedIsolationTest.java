@@ -1,5 +1,6 @@
 package minos.cli;
 
+import minos.cli.options.TestOptions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Optional;

@@ -1,5 +1,8 @@
 package minos.cli;
 
+import minos.execution.RunRequest;
+import minos.cli.options.OptionConverters;
+import minos.cli.run.RunCommand;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,7 +25,7 @@ import minos.cluster.Cluster;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.results.RepeatCommandBuilder;
-import minos.results.RunExecution;
+import minos.execution.RunExecution;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
 import minos.results.SoftwareVersions;
@@ -119,14 +122,14 @@ class RepeatCommandBuilderTest {
   @ParameterizedTest
   @MethodSource("options")
   void has_the_option_and_asks_for_the_same_run(String option) throws Exception {
-    RunExecution.Request asked = asked(Objects.requireNonNull(TYPED.get(option)));
+    RunRequest asked = asked(Objects.requireNonNull(TYPED.get(option)));
 
     String command = RepeatCommandBuilder.of(asked.test(), asked.failFast(), asked.limits());
 
     List<String> words = asShellSplits(command);
     assertEquals(List.of("./minos", "run"), words.subList(0, 2));
     assertTrue(words.contains(option), command);
-    RunExecution.Request again = asked(words.subList(2, words.size()));
+    RunRequest again = asked(words.subList(2, words.size()));
     assertEquals(asked.test(), again.test(), command);
     assertEquals(asked.failFast(), again.failFast(), command);
     assertEquals(asked.limits(), again.limits(), command);
@@ -135,7 +138,7 @@ class RepeatCommandBuilderTest {
   @ParameterizedTest
   @MethodSource("options")
   void is_the_same_after_run_json_was_written_and_read(String option) throws Exception {
-    RunExecution.Request asked = asked(Objects.requireNonNull(TYPED.get(option)));
+    RunRequest asked = asked(Objects.requireNonNull(TYPED.get(option)));
     RunInfo info =
         new RunInfo(
             asked.test(),
@@ -155,7 +158,7 @@ class RepeatCommandBuilderTest {
   @ParameterizedTest
   @MethodSource("options")
   void asks_for_the_same_run_as_a_suite_with_these_options(String option) throws Exception {
-    RunExecution.Request asked = asked(Objects.requireNonNull(TYPED.get(option)));
+    RunRequest asked = asked(Objects.requireNonNull(TYPED.get(option)));
     StringBuilder suite = new StringBuilder("suite: s\nscenarios:\n  - name: a\n");
     RepeatCommandBuilder.options(asked.test(), false, asked.limits())
         .forEach((name, value) ->
@@ -171,7 +174,7 @@ class RepeatCommandBuilderTest {
 
   @Test
   void names_what_another_system_would_not_take_by_default() throws Exception {
-    RunExecution.Request asked =
+    RunRequest asked =
         asked(
             List.of(
                 "--in",
@@ -234,7 +237,7 @@ class RepeatCommandBuilderTest {
     }
   }
 
-  private static RunExecution.Request asked(List<String> words) throws BadArguments {
+  private static RunRequest asked(List<String> words) throws BadArguments {
     InstalledExtensions catalogue = new Systems();
     RunCommand run = new RunCommand(quiet(), catalogue);
     CommandLine.ParseResult parsed =

@@ -50,7 +50,7 @@ public record TestCommandLine(Optional<String> obstacle) {
     return new TestCommandLine(Optional.of("no Docker engine responds"));
   }
 
-  static TestCommandLine withDocker() {
+  public static TestCommandLine withDocker() {
     return new TestCommandLine(Optional.empty());
   }
 

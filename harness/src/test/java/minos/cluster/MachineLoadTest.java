@@ -1,5 +1,6 @@
 package minos.cluster;
 
+import minos.local.MachineLoad;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Optional;

@@ -1,5 +1,7 @@
 package minos.docker;
 
+import minos.local.CommandResult;
+import minos.docker.image.ToolsImage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

@@ -1,5 +1,8 @@
 package minos.docker;
 
+import minos.host.clock.ServerClocks;
+import minos.docker.node.ContainerNode;
+import minos.docker.image.ToolsImage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -89,7 +92,7 @@ class ClocksInAnyImageTest {
     n1.clock().set(new ClockSetting.Jump(3_600_000));
     n1.kill();
 
-    ContainerClock.rightForNextStart(n1);
+    ServerClocks.rightForNextStart(n1);
     n1.start();
 
     assertEquals(0.0, secondsAhead(), 5.0);

@@ -1,5 +1,6 @@
 package minos.docker;
 
+import minos.docker.engine.EngineErrorExplainer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,5 +1,8 @@
 package minos.docker;
 
+import org.testcontainers.dockerclient.TransportConfig;
+import minos.docker.engine.ContainerLogs;
+import minos.docker.engine.DockerClientLogging;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -34,7 +37,7 @@ class ContainerLogsTest {
     server.createContext("/", this::answer);
     server.start();
     engine =
-        Engine.connect(List.of(URI.create("tcp://127.0.0.1:" + server.getAddress().getPort())));
+        Engine.connect(List.of(TransportConfig.builder().dockerHost(URI.create("tcp://127.0.0.1:" + server.getAddress().getPort())).build()));
   }
 
   @AfterEach

@@ -1,5 +1,6 @@
 package minos.docker;
 
+import minos.docker.engine.VolumeAccessCheck;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

@@ -1,5 +1,9 @@
 package minos.docker;
 
+import minos.local.LocalProgram;
+import minos.docker.network.ContainerAddressingProbe;
+import minos.docker.network.ContainerReachability;
+import minos.docker.node.NodeShell;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -36,8 +40,8 @@ class ContainerReachabilityTest {
     boolean root = "root".equals(System.getProperty("user.name"));
     assumeTrue(
         root
-            && LocalCommand.find("dockerd").isPresent()
-            && LocalCommand.find("unshare").isPresent(),
+            && LocalProgram.find("dockerd").isPresent()
+            && LocalProgram.find("unshare").isPresent(),
         "a second engine needs root, dockerd and unshare");
     engine = Engine.connect();
     elsewhere = RemoteEngine.start(engine);

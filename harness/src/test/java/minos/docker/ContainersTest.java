@@ -1,5 +1,7 @@
 package minos.docker;
 
+import minos.docker.node.NodeShell;
+import minos.host.net.PartitionScripts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;

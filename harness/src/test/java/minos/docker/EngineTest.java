@@ -1,5 +1,6 @@
 package minos.docker;
 
+import org.testcontainers.dockerclient.TransportConfig;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
@@ -87,7 +88,7 @@ class EngineTest {
 
   private static String lastErrorLine(URI endpoint) {
     ClusterFailed failure =
-        assertThrows(ClusterFailed.class, () -> Engine.connect(List.of(endpoint)));
+        assertThrows(ClusterFailed.class, () -> Engine.connect(List.of(TransportConfig.builder().dockerHost(endpoint).build())));
     return String.valueOf(failure.getMessage());
   }
 }

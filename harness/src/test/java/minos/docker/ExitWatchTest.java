@@ -42,12 +42,9 @@ class ExitWatchTest {
   void restarts_a_server_although_an_earlier_one_cannot_be_started() throws Exception {
     try (Containers cluster =
         start("rm /bin/bash; exit 1", "test -e /ran && " + LAST + "; touch /ran; exit 2")) {
-      ExitWatch watch = cluster.watch(true);
-
-      watch.begin();
+      cluster.ready(true);
 
       assertTrue(time.await(LIMIT, () -> hasRestarted(cluster, "n2")));
-      watch.close();
     }
   }
 
@@ -55,12 +52,9 @@ class ExitWatchTest {
   void reports_a_server_once_that_exits_again_and_again() throws Exception {
     try (Containers cluster =
         start("echo run >> /runs; test $(wc -l < /runs) = 4 && " + LAST + "; exit 3")) {
-      ExitWatch watch = cluster.watch(true);
-
-      watch.begin();
+      cluster.ready(true);
 
       assertTrue(time.await(LIMIT, () -> hasRestarted(cluster, "n1")));
-      watch.close();
       assertEquals(
           List.of("n1 exited with code 3; last output: none; it exited 3 times"), cluster.deaths());
     }
@@ -71,12 +65,9 @@ class ExitWatchTest {
     try (Containers cluster =
         start("sleep 1000", "test -e /ran && " + LAST + "; touch /ran; exit 2")) {
       cluster.nodes().getFirst().kill();
-      ExitWatch watch = cluster.watch(true);
-
-      watch.begin();
+      cluster.ready(true);
 
       assertTrue(time.await(LIMIT, () -> hasRestarted(cluster, "n2")));
-      watch.close();
       assertEquals(State.GONE, cluster.nodes().getFirst().state());
     }
   }

@@ -1,5 +1,6 @@
 package minos.docker;
 
+import minos.docker.engine.DockerLabels;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,6 @@
 package minos.docker;
 
+import minos.docker.engine.LeftoverRemover;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,5 +1,11 @@
 package minos.docker;
 
+import minos.local.CommandResult;
+import minos.local.LocalProgram;
+import minos.docker.node.ContainerNode;
+import minos.docker.node.HostDataFolders;
+import minos.host.disk.LoopDisk;
+import minos.host.disk.SlowDisk;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -205,7 +211,7 @@ class LoopDiskTest {
     cluster.close();
 
     assertEquals(List.of(), LabelledResources.of(engine, RUN));
-    LocalCommand.Result loops = LocalCommand.of(Duration.ofSeconds(5), "losetup", "-a").run("");
+    CommandResult loops = LocalProgram.of("losetup", "-a").run(Duration.ofSeconds(5));
     assertFalse(loops.output().contains(RUN), loops.output());
   }
 
@@ -216,13 +222,13 @@ class LoopDiskTest {
   }
 
   private static void signal(String name, ProcessHandle process) {
-    LocalCommand.Result sent =
-        LocalCommand.of(Duration.ofSeconds(5), "kill", "-" + name, Long.toString(process.pid()))
-            .run("");
+    CommandResult sent =
+        LocalProgram.of("kill", "-" + name, Long.toString(process.pid()))
+            .run(Duration.ofSeconds(5));
     assertTrue(sent.succeeded(), sent::output);
   }
 
   private String in(String script) throws FaultNotInjected {
-    return node.run(script).output().strip();
+    return node.host().run(script).output().strip();
   }
 }

@@ -1,5 +1,8 @@
 package minos.docker;
 
+import minos.local.LocalProgram;
+import org.testcontainers.dockerclient.TransportConfig;
+import minos.docker.engine.EnginePing;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -71,7 +74,7 @@ record RemoteEngine(Path folder, Process daemon, Engine engine) implements AutoC
       if (!answers) {
         throw new IOException("no answer: " + Files.readString(folder.resolve("log")));
       }
-      RemoteEngine started = new RemoteEngine(folder, daemon, Engine.connect(List.of(socket)));
+      RemoteEngine started = new RemoteEngine(folder, daemon, Engine.connect(List.of(TransportConfig.builder().dockerHost(socket).build())));
       try (InputStream image = other.client().saveImageCmd(Images.BASE).exec()) {
         started.engine().client().loadImageCmd(image).exec();
       }
@@ -117,6 +120,6 @@ record RemoteEngine(Path folder, Process daemon, Engine engine) implements AutoC
   private static void end(Process daemon, Path folder) throws IOException {
     daemon.destroy();
     daemon.onExit().completeOnTimeout(daemon, START_LIMIT.toSeconds(), TimeUnit.SECONDS).join();
-    LocalCommand.of(START_LIMIT, "rm", "-rf", "--one-file-system", folder.toString()).run("");
+    LocalProgram.of("rm", "-rf", "--one-file-system", folder.toString()).run(START_LIMIT);
   }
 }

@@ -44,7 +44,7 @@ class FaultRecordTest {
   }
 
   private static FaultRecord record(Object value, @Nullable Long applied, List<String> evidence) {
-    return new FaultRecord(
+    return StoredFaults.record(
         Fault.byLabel("kill-one").orElseThrow(),
         value,
         1,
@@ -59,7 +59,7 @@ class FaultRecordTest {
   }
 
   private static FaultRecord asked(long nanos) {
-    return new FaultRecord(
+    return StoredFaults.record(
         Fault.byLabel("pause-one").orElseThrow(),
         List.of("n2"),
         nanos,

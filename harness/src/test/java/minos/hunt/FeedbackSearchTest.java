@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import minos.cluster.Deployment;
 import minos.cluster.World;
-import minos.fault.FaultTiming;
+import minos.fault.schedule.FaultTiming;
 import minos.report.SampleReports;
 import minos.run.FaultPlan;
 import minos.run.PartSeeds;

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import minos.cluster.Capability;
-import minos.fault.SchedulePattern;
+import minos.fault.schedule.SchedulePattern;
 import minos.report.SampleReports;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;

@@ -12,7 +12,7 @@ import java.util.stream.LongStream;
 import minos.fault.BuiltInFaultType;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
-import minos.fault.SchedulePattern;
+import minos.fault.schedule.SchedulePattern;
 import minos.report.SampleReports;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;

@@ -1,5 +1,6 @@
 package minos.process;
 
+import minos.local.LocalProgram;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -67,7 +68,7 @@ class ProcessNodeTest {
     Script(String node, String script, ProgramOutput output) throws IOException {
       program =
           ProcessTree.start(
-              new ServerAdapter.Command(List.of("sh", "-c", script), folder), output, node, true);
+              new LocalProgram(List.of("sh", "-c", script), folder, Map.of()), output, node, true);
     }
 
     @Override

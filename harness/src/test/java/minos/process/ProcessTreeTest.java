@@ -1,5 +1,6 @@
 package minos.process;
 
+import minos.local.LocalProgram;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -30,7 +31,7 @@ class ProcessTreeTest {
     String children = "while :; do /bin/true & /bin/true & /bin/true; done";
     ProcessTree program =
         ProcessTree.start(
-            new ServerAdapter.Command(List.of("sh", "-c", children), folder),
+            new LocalProgram(List.of("sh", "-c", children), folder, Map.of()),
             new ProgramOutput(folder),
             "n1",
             false);
@@ -65,7 +66,7 @@ class ProcessTreeTest {
 
   private String failureOfScript(String text) throws IOException {
     assertTrue(Files.writeString(folder.resolve("node"), text).toFile().setExecutable(true));
-    ServerAdapter.Command command = new ServerAdapter.Command(List.of("./node"), folder);
+    LocalProgram command = new LocalProgram(List.of("./node"), folder, Map.of());
     ProgramOutput output = new ProgramOutput(folder);
     IOException failure =
         assertThrows(IOException.class, () -> ProcessTree.start(command, output, "n1", false));

@@ -80,7 +80,7 @@ class FaultPeriodTest {
 
   private static String label(String fault, Object value) {
     return FaultPeriod.of(
-            new FaultRecord(
+            StoredFaults.record(
                 Fault.byLabel(fault).orElseThrow(),
                 value,
                 1,

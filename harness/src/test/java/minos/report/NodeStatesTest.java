@@ -85,7 +85,7 @@ class NodeStatesTest {
 
   private static FaultRecord fault(
       String label, Object value, @Nullable Long applied, @Nullable Long healed) {
-    return new FaultRecord(
+    return StoredFaults.record(
         Fault.recorded(label).orElseThrow(),
         value,
         0,

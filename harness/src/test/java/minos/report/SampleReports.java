@@ -1,5 +1,6 @@
 package minos.report;
 
+import minos.results.RunVerdicts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,11 +22,11 @@ import minos.cluster.Deployment;
 import minos.cluster.World;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
-import minos.fault.FaultTiming;
+import minos.fault.schedule.FaultTiming;
 import minos.history.History;
 import minos.history.Op;
 import minos.history.Operation;
-import minos.results.RunExecution;
+import minos.execution.RunExecution;
 import minos.results.RunInfo;
 import minos.results.SoftwareVersions;
 import minos.run.ClientPlan;
@@ -127,7 +128,7 @@ public final class SampleReports {
         List.of(
             "Node failed without an injected fault: n1 exited.",
             "The machine was overloaded, which may explain this: load 40 on 2 processors.");
-    Verdict run = new Verdict(Validity.UNKNOWN, RunExecution.RUN, doubts, List.of());
+    Verdict run = new Verdict(Validity.UNKNOWN, RunVerdicts.RUN, doubts, List.of());
     List<String> reasons = new ArrayList<>(sure.verdict().reasons());
     reasons.addAll(doubts);
     Verdict both =
@@ -200,7 +201,7 @@ public final class SampleReports {
     }
     long end = story.ops.getLast().time();
     FaultRecord kill =
-        new FaultRecord(
+        StoredFaults.record(
             Fault.byLabel("kill-leader").orElseThrow(),
             List.of("n3"),
             end / 4,
@@ -213,7 +214,7 @@ public final class SampleReports {
             0,
             false);
     FaultRecord unproven =
-        new FaultRecord(
+        StoredFaults.record(
             Fault.byLabel("pause-one").orElseThrow(),
             List.of("n2"),
             end / 2 + end / 8,
@@ -248,7 +249,7 @@ public final class SampleReports {
   static FaultRecord partition() {
     Map<String, Object> grudge = new LinkedHashMap<>();
     grudge.put("n1", List.of("n2", "n3"));
-    return new FaultRecord(
+    return StoredFaults.record(
         Fault.byLabel("partition-halves").orElseThrow(),
         grudge,
         12_990 * MILLI,

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import minos.cluster.BrokenOff;
 import minos.cluster.ClusterFailed;
-import minos.cluster.OwnerProcess;
+import minos.local.OwnerProcess;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
 import org.junit.jupiter.api.DisplayName;

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
-import minos.fault.FaultScript;
+import minos.fault.schedule.FaultScript;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -35,7 +35,7 @@ class FaultsJsonTest {
     String json =
         FaultsJson.of(
             List.of(
-                new FaultRecord(
+                StoredFaults.record(
                     Fault.byLabel("partition-halves").orElseThrow(),
                     cut,
                     5,
@@ -47,7 +47,7 @@ class FaultsJsonTest {
                     3,
                     0,
                     false),
-                new FaultRecord(
+                StoredFaults.record(
                     Fault.byLabel("kill-leader").orElseThrow(),
                     List.of("n3"),
                     20,
@@ -150,7 +150,7 @@ class FaultsJsonTest {
   }
 
   private static Fault.Resolved chosen(String label, Object value) {
-    return new Fault.Resolved(Fault.byLabel(label).orElseThrow(), value);
+    return Fault.Resolved.read(Fault.byLabel(label).orElseThrow(), value);
   }
 
   private Path written(String text) throws IOException {

@@ -20,8 +20,8 @@ import minos.cluster.Latency;
 import minos.cluster.Mishap;
 import minos.cluster.World;
 import minos.fault.Fault;
-import minos.fault.FaultScript;
-import minos.fault.FaultTiming;
+import minos.fault.schedule.FaultScript;
+import minos.fault.schedule.FaultTiming;
 import minos.history.Op;
 import minos.run.ClientPlan;
 import minos.run.FaultPlan;
@@ -75,13 +75,13 @@ class RunInfoTest {
             "results/old/faults.json",
             List.of(
                 new FaultScript.Entry(
-                    new Fault.Resolved(
+                    Fault.Resolved.read(
                         Fault.byLabel("partition-one").orElseThrow(),
                         Map.of("n1", List.of("n2", "n3"))),
                     5,
                     OptionalLong.of(9)),
                 new FaultScript.Entry(
-                    new Fault.Resolved(
+                    Fault.Resolved.read(
                         Fault.byLabel("kill-all").orElseThrow(), List.of("n1", "n3")),
                     20,
                     OptionalLong.empty())));

@@ -1,5 +1,7 @@
 package minos.run;
 
+import minos.run.trust.RunTrustCheck;
+import minos.run.loop.Runner;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -131,7 +133,7 @@ class FaultExposureTest {
 
     FaultRecord fault = runs.run().faults().getFirst();
 
-    assertEquals(List.of("n4"), fault.value());
+    assertEquals(List.of("n4"), fault.storedValue());
     assertTrue(fault.effective());
   }
 

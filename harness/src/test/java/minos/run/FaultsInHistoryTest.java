@@ -1,5 +1,7 @@
 package minos.run;
 
+import minos.run.trust.RunTrustCheck;
+import minos.run.loop.Runner;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;

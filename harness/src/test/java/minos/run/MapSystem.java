@@ -30,9 +30,9 @@ import minos.time.Time;
  * operation names, else to node p modulo n, which refuses while it is gone and is silent while it
  * is paused. Its vices are switched on by a test.
  */
-final class MapSystem implements Cluster {
+public final class MapSystem implements Cluster {
   /** What a client does wrong, or not. */
-  enum Vice {
+  public enum Vice {
     NONE,
     LOSES_WRITES,
     NEVER_ANSWERS,
@@ -49,39 +49,39 @@ final class MapSystem implements Cluster {
 
   static final long LATE_NANOS = 7_000_000_000L;
 
-  final List<Server> servers;
-  final Map<Object, Object> map = new HashMap<>();
-  final List<Long> indicesOfWrites = new ArrayList<>();
-  final List<Integer> opened = new ArrayList<>();
-  final List<Integer> closed = new ArrayList<>();
-  Vice vice = Vice.NONE;
-  Optional<String> overload = Optional.empty();
-  final Set<String> refusing = new HashSet<>();
+  public final List<Server> servers;
+  public final Map<Object, Object> map = new HashMap<>();
+  public final List<Long> indicesOfWrites = new ArrayList<>();
+  public final List<Integer> opened = new ArrayList<>();
+  public final List<Integer> closed = new ArrayList<>();
+  public Vice vice = Vice.NONE;
+  public Optional<String> overload = Optional.empty();
+  public final Set<String> refusing = new HashSet<>();
   boolean servesWhileDown;
-  boolean isUnkillable;
-  boolean isUnresumable;
-  boolean isUnhealable;
-  boolean isSilentOnCuts;
-  int healsAsked;
+  public boolean isUnkillable;
+  public boolean isUnresumable;
+  public boolean isUnhealable;
+  public boolean isSilentOnCuts;
+  public int healsAsked;
   Grudge grudge = Grudge.NONE;
-  Optional<String> leader = Optional.of("n1");
-  boolean answersWhoLeads;
-  boolean isExtinct;
-  List<String> deaths = List.of();
-  Duration takeover = Cluster.USUAL_TAKEOVER;
+  public Optional<String> leader = Optional.of("n1");
+  public boolean answersWhoLeads;
+  public boolean isExtinct;
+  public List<String> deaths = List.of();
+  public Duration takeover = Cluster.USUAL_TAKEOVER;
 
   /** Until its clients can send their first request. */
-  long clientStartNanos;
+  public long clientStartNanos;
 
   private final Time time;
   private Seed latency = new Seed(99);
 
-  MapSystem(Time time, int nodes) {
+  public MapSystem(Time time, int nodes) {
     this.time = time;
     this.servers = IntStream.rangeClosed(1, nodes).mapToObj(i -> new Server("n" + i)).toList();
   }
 
-  boolean isWhole() {
+  public boolean isWhole() {
     return grudge.equals(Grudge.NONE)
         && servers.stream().allMatch(server -> server.state == Node.State.RUNNING);
   }
@@ -251,7 +251,7 @@ final class MapSystem implements Cluster {
   }
 
   /** A node of it. */
-  final class Server implements Node {
+  public final class Server implements Node {
     private final String name;
     State state = State.RUNNING;
 

@@ -1,5 +1,6 @@
 package minos.run;
 
+import minos.run.loop.Runner;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -15,7 +16,7 @@ import minos.check.Verdict;
 import minos.cluster.Deployment;
 import minos.cluster.World;
 import minos.fault.FaultSupport;
-import minos.fault.FaultTiming;
+import minos.fault.schedule.FaultTiming;
 import minos.fault.NamedFaults;
 import minos.generate.Generator;
 import minos.generate.Generator.Context;

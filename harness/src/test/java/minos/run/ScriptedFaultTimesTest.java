@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import minos.cluster.Node.State;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
-import minos.fault.FaultScript;
+import minos.fault.schedule.FaultScript;
 import minos.time.Attempt;
 import minos.time.Time;
 import org.junit.jupiter.api.DisplayName;

@@ -1,5 +1,6 @@
 package minos.run;
 
+import minos.run.loop.Runner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,10 +8,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import minos.fault.FaultScript;
+import minos.fault.schedule.FaultScript;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
-import minos.fault.SequentialSchedule;
+import minos.fault.schedule.SequentialSchedule;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
@@ -21,32 +22,32 @@ import minos.time.Time;
 import minos.time.VirtualTime;
 
 /** A run of the map on virtual time, as a test sets it up. */
-final class SimulatedMapRun {
+public final class SimulatedMapRun {
   static final int NODES = 5;
-  static final int CONCURRENCY = 10;
+  public static final int CONCURRENCY = 10;
   private static final int KEYS = 3;
 
-  final VirtualTime time = new VirtualTime();
-  final MapSystem system = new MapSystem(time, NODES);
-  final List<Op> history = new ArrayList<>();
-  final List<RunStatus> statuses = new ArrayList<>();
-  Consumer<Op> sink = history::add;
+  public final VirtualTime time = new VirtualTime();
+  public final MapSystem system = new MapSystem(time, NODES);
+  public final List<Op> history = new ArrayList<>();
+  public final List<RunStatus> statuses = new ArrayList<>();
+  public Consumer<Op> sink = history::add;
   Consumer<RunStatus> listener = statuses::add;
-  Duration length = Duration.ofSeconds(30);
-  String faults = "none";
+  public Duration length = Duration.ofSeconds(30);
+  public String faults = "none";
   Optional<Duration> faultInterval = Optional.empty();
-  Optional<FaultScript> faultScript = Optional.empty();
-  long seed = 1;
-  double rate = 100;
-  int surge = 1;
-  int concurrency = CONCURRENCY;
-  boolean routesClients;
-  RunTimeouts limits = RunTimeouts.DEFAULT;
-  Generator load = readsAndWrites(new Seed(7));
-  Generator finalReads = Generators.each(reads());
-  UnaryOperator<Invocation> nextAttempt = UnaryOperator.identity();
+  public Optional<FaultScript> faultScript = Optional.empty();
+  public long seed = 1;
+  public double rate = 100;
+  public int surge = 1;
+  public int concurrency = CONCURRENCY;
+  public boolean routesClients;
+  public RunTimeouts limits = RunTimeouts.DEFAULT;
+  public Generator load = readsAndWrites(new Seed(7));
+  public Generator finalReads = Generators.each(reads());
+  public UnaryOperator<Invocation> nextAttempt = UnaryOperator.identity();
 
-  Runner runner() {
+  public Runner runner() {
     return runner(time);
   }
 
@@ -54,7 +55,7 @@ final class SimulatedMapRun {
     return new Runner(plan(), system, time, op -> sink.accept(op), listener);
   }
 
-  RunPlan plan() {
+  public RunPlan plan() {
     Seed root = new Seed(seed);
     List<NamedFaults> kinds = NamedFaults.parse(faults, FaultSupport.all(NODES));
     SequentialSchedule.Pace pace =
@@ -81,15 +82,15 @@ final class SimulatedMapRun {
         true);
   }
 
-  RunResult run() {
+  public RunResult run() {
     return runner().run();
   }
 
-  List<Op> nemesisOps() {
+  public List<Op> nemesisOps() {
     return history.stream().filter(Op::isByNemesis).toList();
   }
 
-  List<Op> clientOps(Op.Type type) {
+  public List<Op> clientOps(Op.Type type) {
     return history.stream().filter(op -> !op.isByNemesis() && op.type() == type).toList();
   }
 
@@ -105,7 +106,7 @@ final class SimulatedMapRun {
                     (n, s) -> new Invocation("write", "k" + s.below(KEYS), n)))));
   }
 
-  static List<Invocation> reads() {
+  public static List<Invocation> reads() {
     return IntStream.range(0, KEYS).mapToObj(SimulatedMapRun::read).toList();
   }
 

@@ -1,5 +1,6 @@
 package minos.run;
 
+import minos.run.trust.AvailabilityCheck;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;

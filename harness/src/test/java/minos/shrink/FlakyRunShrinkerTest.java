@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import minos.fault.Fault;
-import minos.fault.FaultScript;
+import minos.fault.schedule.FaultScript;
 import minos.history.History;
 import minos.history.Op;
 import minos.history.Operation;
@@ -217,7 +217,7 @@ class FlakyRunShrinkerTest {
 
   private static FaultScript.Entry kill(String node, long second) {
     return new FaultScript.Entry(
-        new Fault.Resolved(Fault.byLabel("kill-one").orElseThrow(), List.of(node)),
+        Fault.Resolved.read(Fault.byLabel("kill-one").orElseThrow(), List.of(node)),
         second * SECOND,
         OptionalLong.of((second + 3) * SECOND));
   }

@@ -1,5 +1,6 @@
 package minos.shrink;
 
+import minos.fault.FaultValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,8 +17,8 @@ import minos.cluster.Mishap;
 import minos.cluster.World;
 import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
-import minos.fault.FaultScript;
-import minos.fault.FaultTiming;
+import minos.fault.schedule.FaultScript;
+import minos.fault.schedule.FaultTiming;
 import minos.history.History;
 import minos.history.Op;
 import minos.run.ClientPlan;
@@ -78,7 +79,7 @@ class ShrinkerTest {
             it.nodes() >= 3
                 && it.faults().stream()
                     .anyMatch(entry ->
-                        entry.fault() instanceof Fault.Resolved(Fault as, Object value)
+                        entry.fault() instanceof Fault.Resolved(Fault as, FaultValue value)
                             && value.equals(Map.of("n3", List.of("n1", "n2"))));
 
     RunSchedule least =
@@ -206,7 +207,7 @@ class ShrinkerTest {
 
   private static FaultScript.Entry fault(String label, Object value, long second) {
     return new FaultScript.Entry(
-        new Fault.Resolved(Fault.byLabel(label).orElseThrow(), value),
+        Fault.Resolved.read(Fault.byLabel(label).orElseThrow(), value),
         second * SECOND,
         OptionalLong.of((second + 3) * SECOND));
   }

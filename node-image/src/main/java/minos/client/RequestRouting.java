@@ -1,5 +1,6 @@
 package minos.client;
 
+import minos.cluster.ServerLogFormat;
 import java.util.List;
 import java.util.Optional;
 import minos.raft.NodeId;

@@ -21,7 +21,7 @@ import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.gallery.fetch.PackagesUnavailableException;
 import minos.gallery.fetch.StoreCache;
-import minos.systems.exec.DescribedStoreSystem;
+import minos.store.DescribedStoreSystem;
 import minos.time.Time;
 
 /**

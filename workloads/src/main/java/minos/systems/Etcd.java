@@ -1,5 +1,6 @@
 package minos.systems;
 
+import minos.text.BundledText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -17,9 +18,9 @@ import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.docker.ContainerCluster;
 import minos.docker.Engine;
-import minos.docker.ImagePuller;
+import minos.docker.image.ImagePuller;
 import minos.docker.Images;
-import minos.systems.exec.DescribedStoreSystem;
+import minos.store.DescribedStoreSystem;
 import minos.time.Time;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +38,7 @@ public final class Etcd implements SystemUnderTest {
   /** Delays parsing the store description until this system is used. */
   private static final class Described {
     static final DescribedStoreSystem SYSTEM =
-        DescribedStoreSystem.described(DESCRIPTION, resource(DESCRIPTION));
+        DescribedStoreSystem.described(DESCRIPTION, BundledText.of(Etcd.class, DESCRIPTION));
   }
 
   @Override
@@ -104,7 +105,7 @@ public final class Etcd implements SystemUnderTest {
   }
 
   private static void ensureImage(StartProgress progress) throws ClusterFailed {
-    String dockerfile = resource(DOCKERFILE);
+    String dockerfile = BundledText.of(Etcd.class, DOCKERFILE);
     String fingerprint = dockerfile.replaceAll("\\s+", " ");
     try (Engine engine = Engine.connect()) {
       if (Images.current(engine, IMAGE, fingerprint).isEmpty()) {
@@ -120,14 +121,4 @@ public final class Etcd implements SystemUnderTest {
     }
   }
 
-  private static String resource(String name) {
-    try (InputStream in = Etcd.class.getResourceAsStream(name)) {
-      if (in == null) {
-        throw new IllegalStateException(name + " is missing in this build; build Minos with Maven");
-      }
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new IllegalStateException(name + " cannot be read from this build", e);
-    }
-  }
 }

@@ -1,5 +1,6 @@
 package minos.systems;
 
+import static minos.json.JsonTrees.JSON;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import minos.docker.NodeControl;
 /** Sends commands for fault injection to the admin endpoint of a node of the reference store. */
 final class HttpNodeControl implements NodeControl {
   private static final Duration PATIENCE = Duration.ofSeconds(3);
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final String node;
   private final URI uri;

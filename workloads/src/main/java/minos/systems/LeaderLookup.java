@@ -1,5 +1,6 @@
 package minos.systems;
 
+import static minos.json.JsonTrees.JSON;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -24,7 +25,6 @@ public final class LeaderLookup implements AutoCloseable {
   /** A node that takes longer is down or paused. */
   private static final Duration PATIENCE = Duration.ofMillis(400);
 
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Map<String, InetSocketAddress> endpoints;
   private final StatusRequest status;

@@ -1,36 +1,21 @@
 package minos.systems;
 
+import minos.cluster.OperationArguments;
 import java.util.List;
 import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the key and the arguments of an operation, and checks their types. */
 public final class OpArguments {
-  /** The key for operations that name no key. */
-  private static final String ONLY_KEY = "the-object";
-
   private OpArguments() {}
 
-  public static String key(Op op) {
-    return op.key() == null ? ONLY_KEY : op.key().toString();
-  }
+  public static String key(Op op) { return OperationArguments.key(op); }
 
-  /** Returns the value as text; it must be a whole number. */
-  public static String text(Op op) {
-    return Long.toString(number(op, op.value()));
-  }
+  public static String text(Op op) { return OperationArguments.text(op); }
 
-  /**
-   * @throws IllegalArgumentException if the value is not a whole number
-   */
-  public static long number(Op op, @Nullable Object value) {
-    if (value instanceof Long number) {
-      return number;
-    }
-    throw new IllegalArgumentException(op.f() + " needs a whole number, not " + value);
-  }
+  public static long number(Op op, @Nullable Object value) { return OperationArguments.number(op, value); }
 
-  static List<Long> numbers(List<String> texts) {
+  public static List<Long> numbers(List<String> texts) {
     return texts.stream().map(Long::valueOf).toList();
   }
 
@@ -38,7 +23,7 @@ public final class OpArguments {
    * @param object kind of object, in the plural
    * @param known operations of that kind
    */
-  static IllegalArgumentException unknown(Op op, String object, String known) {
+  public static IllegalArgumentException unknown(Op op, String object, String known) {
     return new IllegalArgumentException(
         "raft-kv %s support %s, not %s".formatted(object, known, op.f()));
   }

@@ -1,5 +1,8 @@
 package minos.systems;
 
+import minos.docker.EngineFaultLimits;
+import minos.systems.simulated.RaftKvSimulation;
+import minos.systems.simulated.SimulatedKvSettings;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -18,7 +21,7 @@ import minos.cluster.World;
 import minos.docker.ContainerCluster;
 import minos.docker.Containers;
 import minos.docker.Kernel;
-import minos.docker.VolumeAccessCheck;
+import minos.docker.engine.VolumeAccessCheck;
 import minos.raft.RaftRules;
 import minos.raft.flaw.Flaw;
 import minos.raft.flaw.Flaws;
@@ -88,72 +91,38 @@ public final class RaftKv implements SystemUnderTest {
 
   @Override
   public Optional<String> unavailable(World world) {
-    return world == World.DOCKER
-        ? ContainerCluster.unavailable(RaftKvImage.NAME)
+    return world.runsImages() ? ContainerCluster.unavailable(RaftKvImage.NAME)
         : Optional.empty();
   }
 
   @Override
   public Map<Capability, String> lacks(World world) {
-    return switch (world) {
-      case SIM ->
-          Map.of(
-              Capability.MEMORY,
-              "simulated nodes have no memory limit",
-              Capability.KILL_FOR_GOOD,
-              NO_LOSS,
-              Capability.UPGRADE,
-              ONE_VERSION);
-      case DOCKER -> {
-        Map<Capability, String> lacks = new EnumMap<>(Capability.class);
-        lacks.putAll(Kernel.of(RaftKvImage.NAME).lacks());
-        lacks.put(Capability.KILL_FOR_GOOD, NO_LOSS);
-        lacks.put(Capability.UPGRADE, ONE_VERSION);
-        Containers.clientCutObstacle()
-            .ifPresent(why -> lacks.put(Capability.PARTITION_CLIENT, why));
-        Containers.limitObstacle()
-            .ifPresent(why -> {
-              lacks.put(Capability.CPU, why);
-              lacks.put(Capability.MEMORY, why);
-            });
-        VolumeAccessCheck.obstacle()
-            .ifPresent(why -> {
-              lacks.put(Capability.DISK_ROT, why);
-              lacks.put(Capability.WIPE, why);
-              lacks.put(Capability.WIPE_RESTART, why);
-            });
-        yield lacks;
-      }
-      case PROCESS -> Map.of();
-    };
+    Map<Capability, String> lacks = new EnumMap<>(Capability.class);
+    lacks.put(Capability.KILL_FOR_GOOD, NO_LOSS);
+    lacks.put(Capability.UPGRADE, ONE_VERSION);
+    lacks.putAll(world.runsImages() ? EngineFaultLimits.of(RaftKvImage.NAME) : Map.of(Capability.MEMORY, "simulated nodes have no memory limit"));
+    return lacks;
   }
 
   @Override
-  public Map<Capability, String> means(World world) {
-    return switch (world) {
-      case SIM -> Map.of();
-      case DOCKER -> Kernel.of(RaftKvImage.NAME).means();
-      case PROCESS -> Map.of();
-    };
-  }
+  public Map<Capability, String> means(World world) { return world.runsImages() ? Kernel.of(RaftKvImage.NAME).means() : Map.of(); }
 
   @Override
   public List<String> removeLeftovers(World world, List<BrokenOff> broken) throws ClusterFailed {
-    return world == World.DOCKER ? ContainerCluster.removeLeftovers(broken) : List.of();
+    return world.runsImages() ? ContainerCluster.removeLeftovers(broken) : List.of();
   }
 
   @Override
   public Cluster start(Setup setup, Time time) throws ClusterFailed {
-    return switch (setup.deployment().world()) {
-      case SIM -> simulate(setup, time);
-      case DOCKER -> {
-        requireInImage(rules(setup.deployment().flaws())); // before any container starts
-        yield RaftKvContainers.start(setup, time);
-      }
-      case PROCESS ->
-          throw new ClusterFailed(
-              "raft-kv does not run as plain processes; use --in sim or --in docker");
-    };
+    World world = setup.deployment().world();
+    if (!worlds().contains(world)) {
+      throw new ClusterFailed("raft-kv does not run in " + world.label() + "; use --in sim or --in docker");
+    }
+    if (world.hasVirtualTime()) {
+      return simulate(setup, time);
+    }
+    requireInImage(rules(setup.deployment().flaws())); // before any container starts
+    return RaftKvContainers.start(setup, time);
   }
 
   @Override

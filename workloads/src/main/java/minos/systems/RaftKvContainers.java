@@ -1,5 +1,9 @@
 package minos.systems;
 
+import minos.systems.kv.RaftKvFileClassifier;
+import minos.systems.kv.RaftKvMembers;
+import minos.systems.simulated.RaftKvSimulation;
+import minos.systems.kv.SocketKvClient;
 import java.net.InetSocketAddress;
 import java.net.http.HttpClient;
 import java.time.Duration;
@@ -29,7 +33,7 @@ import minos.secure.Credentials;
 import minos.time.Time;
 
 /** Runs the reference store in containers. */
-final class RaftKvContainers implements ContainerCluster.Service {
+public final class RaftKvContainers implements ContainerCluster.Service {
   private static final int PORT = 7000;
   private static final int ADMIN_PORT = 7001;
 
@@ -39,11 +43,6 @@ final class RaftKvContainers implements ContainerCluster.Service {
    */
   private static final String EVENTS = "/opt/minos/events.jsonl";
 
-  /**
-   * The clock drift that leases tolerate: one clock may run almost twice as fast as another, which
-   * is more than any clock fault causes.
-   */
-  static final double LEASE_DRIFT = 0.99;
 
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(1);
 
@@ -176,7 +175,7 @@ final class RaftKvContainers implements ContainerCluster.Service {
       words.addAll(List.of("--disk", torn ? "torn" : "volatile"));
     }
     if (setup.needsAny(Capability.CLOCK_RATE, Capability.CLOCK_WALL)) {
-      words.addAll(List.of("--lease-reads", String.valueOf(Math.round(LEASE_DRIFT * 100))));
+      words.addAll(List.of("--lease-reads", String.valueOf(Math.round(RaftKvSimulation.LEASE_DRIFT * 100))));
     }
     if (setup.needsAny(
         Capability.CRASH_POINT,

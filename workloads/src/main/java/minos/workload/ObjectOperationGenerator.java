@@ -22,7 +22,7 @@ import minos.run.Workload;
  * @param objects objects in use, with their changes so far
  * @param isSurging whether all operations concern the first object
  */
-record ObjectOperationGenerator(
+public record ObjectOperationGenerator(
     Kind kind, Seed seed, int concurrency, long fresh, List<Asked> objects, boolean isSurging)
     implements Generator {
   /** After this many changes, a growing object is read half as often as a new one. */
@@ -35,7 +35,7 @@ record ObjectOperationGenerator(
   static final long CHANGES_MAX = 2_000;
 
   /** Creates the operations of one kind of object. */
-  interface Kind {
+  public interface Kind {
     Invocation read(long key);
 
     /**

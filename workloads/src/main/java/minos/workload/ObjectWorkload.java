@@ -7,7 +7,7 @@ import minos.run.Workload;
 import minos.run.WorkloadSettings;
 
 /** A workload on a few objects of one kind: see {@link ObjectOperationGenerator}. */
-interface ObjectWorkload extends Workload {
+public interface ObjectWorkload extends Workload {
   ObjectOperationGenerator.Kind kind();
 
   @Override

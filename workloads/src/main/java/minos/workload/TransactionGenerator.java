@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param stepsMax greatest number of steps in a transaction
  * @param writesMax number of writes to an object before a new one replaces it
  */
-record TransactionGenerator(
+public record TransactionGenerator(
     String write,
     Seed seed,
     List<Long> keys,
@@ -36,8 +36,8 @@ record TransactionGenerator(
   /** The name of the setting for the number of steps. */
   static final String STEPS = "max-txn-length";
 
-  static final String WRITES = "max-writes-per-key";
-  static final String WRITES_MEANING =
+  public static final String WRITES = "max-writes-per-key";
+  public static final String WRITES_MEANING =
       "number of writes to a key before a new one replaces it (default: 16)";
 
   /** The name of the steps that append to a list. */
@@ -51,7 +51,7 @@ record TransactionGenerator(
   }
 
   /** Creates a generator of transactions with one step each. */
-  static TransactionGenerator ofSingleSteps(Workload.Options options, String write) {
+  public static TransactionGenerator ofSingleSteps(Workload.Options options, String write) {
     return of(options, write, 1);
   }
 

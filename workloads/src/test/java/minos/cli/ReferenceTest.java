@@ -18,7 +18,7 @@ import minos.check.aggregate.AggregateChecks;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.fault.NamedFaults;
-import minos.fault.SchedulePattern;
+import minos.fault.schedule.SchedulePattern;
 import minos.run.Workload;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;

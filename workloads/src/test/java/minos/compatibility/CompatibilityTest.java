@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cli.OfferedCommands;
 import minos.node.config.ServerOptions;
-import minos.shell.verb.Verbs;
+import minos.app.shell.verb.Verbs;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;

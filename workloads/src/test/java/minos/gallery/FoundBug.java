@@ -13,13 +13,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import minos.results.JsonTrees;
+import minos.json.JsonTrees;
 
 /**
  * The last run that found a known bug.
  *
  * @param seconds from the first operation to the verdict
- * @param load of the machine when the run began, as {@link minos.cluster.MachineLoad} prints it
+ * @param load of the machine when the run began, as {@link minos.local.MachineLoad} prints it
  * @param contradiction its smallest contradiction, as a table of operations
  */
 record FoundBug(long seconds, String load, String contradiction) {

@@ -1,5 +1,7 @@
 package minos.systems;
 
+import minos.execution.RunRequest;
+import minos.systems.cs3700.Cs3700;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,8 +10,8 @@ import minos.check.Limits;
 import minos.check.Validity;
 import minos.cluster.ClusterFailed;
 import minos.results.FileAccessException;
-import minos.results.RunExecution;
-import minos.results.RunListener;
+import minos.execution.RunExecution;
+import minos.execution.RunListener;
 import minos.run.Test;
 import minos.time.WallClock;
 import minos.workload.ReadWriteWorkload;
@@ -43,16 +45,8 @@ public final class Cs3700Programs {
    * @param results where its folder goes
    */
   static Validity judged(Test test, Path results) throws ClusterFailed, FileAccessException {
-    RunExecution.Request request =
-        new RunExecution.Request(
-            test,
-            new ReadWriteWorkload(),
-            new Cs3700(),
-            results,
-            WallClock.system().now(),
-            false,
-            true,
-            Limits.DEFAULT);
+    RunRequest request =
+        RunRequest.of(test, new ReadWriteWorkload(), new Cs3700(), results).with(RunRequest.Mode.FAIL_FAST, true);
     return new RunExecution(request, RunListener.NONE).execute().verdict().validity();
   }
 

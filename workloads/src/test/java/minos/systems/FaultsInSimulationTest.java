@@ -14,8 +14,8 @@ import minos.check.Validity;
 import minos.cluster.World;
 import minos.fault.Fault.Family;
 import minos.fault.FaultRecord;
-import minos.fault.FaultTiming;
-import minos.fault.SchedulePattern;
+import minos.fault.schedule.FaultTiming;
+import minos.fault.schedule.SchedulePattern;
 import minos.time.VirtualTime;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -153,7 +153,7 @@ class FaultsInSimulationTest {
 
     Set<String> losers = new TreeSet<>();
     for (FaultRecord fault : run.result().faults()) {
-      Map<?, ?> ways = assertInstanceOf(Map.class, fault.value());
+      Map<?, ?> ways = assertInstanceOf(Map.class, fault.storedValue());
       ways.keySet().forEach(node -> losers.add(String.valueOf(node)));
     }
     run.assertSurvived();

@@ -1,5 +1,6 @@
 package minos.systems;
 
+import minos.run.RunnableTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -17,14 +18,14 @@ import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
 import minos.fault.FaultRecord;
 import minos.fault.FaultSupport;
-import minos.fault.FaultTiming;
+import minos.fault.schedule.FaultTiming;
 import minos.history.History;
 import minos.history.Op;
 import minos.run.ClientPlan;
 import minos.run.FaultPlan;
 import minos.run.RunPlan;
 import minos.run.RunResult;
-import minos.run.Runner;
+import minos.run.loop.Runner;
 import minos.run.Workload;
 import minos.time.Time;
 import minos.workload.RegisterWorkload;
@@ -55,15 +56,14 @@ record FaultyRun(RunResult result, Verdict verdict) {
             length,
             seed);
     RaftKv system = new RaftKv();
-    Setup setup =
-        RunPlan.setup(test, system, "faulty-" + fault + "-" + System.nanoTime(), false, false);
-    Workload workload = new RegisterWorkload();
+    RunnableTest run = new RunnableTest(test, new RegisterWorkload(), system);
+Setup setup = run.setup( "faulty-" + fault + "-" + System.nanoTime(), false, false);
+    
     List<Op> history = new ArrayList<>();
     try (Cluster cluster = system.start(setup, time)) {
       RunResult result =
           new Runner(
-                  RunPlan.of(test, workload, FaultSupport.of(system, test.deployment()))
-                      .adaptedTo(system, test),
+                  run.plan(cluster),
                   cluster,
                   time,
                   history::add,

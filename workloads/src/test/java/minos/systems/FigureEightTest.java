@@ -14,8 +14,8 @@ import minos.check.Validity;
 import minos.cluster.Deployment;
 import minos.cluster.World;
 import minos.fault.Fault;
-import minos.fault.FaultScript;
-import minos.fault.FaultTiming;
+import minos.fault.schedule.FaultScript;
+import minos.fault.schedule.FaultTiming;
 import minos.history.Op;
 import minos.run.ClientPlan;
 import minos.run.FaultPlan;
@@ -83,7 +83,7 @@ class FigureEightTest {
       together.forEach(node -> drops.put(node, others));
     }
     return new FaultScript.Entry(
-        new Fault.Resolved(Fault.byLabel("partition-halves").orElseThrow(), drops),
+        Fault.Resolved.read(Fault.byLabel("partition-halves").orElseThrow(), drops),
         fromMillis * MILLI,
         OptionalLong.of(toMillis * MILLI));
   }

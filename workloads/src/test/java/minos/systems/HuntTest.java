@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import minos.cluster.Deployment;
 import minos.cluster.World;
-import minos.fault.FaultTiming;
+import minos.fault.schedule.FaultTiming;
 import minos.hunt.BugDetector;
 import minos.hunt.FlawResult;
 import minos.hunt.Hunt;
@@ -167,7 +167,7 @@ class HuntTest {
                 1),
             new RegisterWorkload(),
             new RaftKv())
-        .run();
+        .run(EnumSet.allOf(BugDetector.class));
   }
 
   /** Who asks the next server after 0.2 s never hears from a leader that gives up after 0.6 s. */

@@ -1,5 +1,9 @@
 package minos.systems;
 
+import minos.systems.simulated.RaftKvSimulation;
+import minos.systems.simulated.SimulatedKvServer;
+import minos.systems.simulated.SimulatedKvSettings;
+import minos.systems.simulated.SimulatedKvStorage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

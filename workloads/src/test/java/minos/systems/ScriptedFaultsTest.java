@@ -1,5 +1,6 @@
 package minos.systems;
 
+import minos.run.RunnableTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -29,18 +30,18 @@ import minos.cluster.World;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
 import minos.fault.FaultRecord;
-import minos.fault.FaultScript;
-import minos.fault.FaultScript.Entry;
+import minos.fault.schedule.FaultScript;
+import minos.fault.schedule.FaultScript.Entry;
 import minos.fault.FaultSupport;
-import minos.fault.FaultTiming;
+import minos.fault.schedule.FaultTiming;
 import minos.generate.Seed;
 import minos.history.Op;
 import minos.run.ClientPlan;
 import minos.run.FaultPlan;
 import minos.run.RunPlan;
 import minos.run.RunResult;
-import minos.run.RunTrustCheck;
-import minos.run.Runner;
+import minos.run.trust.RunTrustCheck;
+import minos.run.loop.Runner;
 import minos.time.VirtualTime;
 import minos.workload.RegisterWorkload;
 import org.junit.jupiter.api.DisplayName;
@@ -144,7 +145,7 @@ class ScriptedFaultsTest {
     RaftKv system = new RaftKv();
     VirtualTime time = new VirtualTime();
     try (Cluster cluster =
-        system.start(RunPlan.setup(test, system, "scripted", false, false), time)) {
+        system.start(new RunnableTest(test, new RegisterWorkload(), system).setup( "scripted", false, false), time)) {
       RunPlan plan = RunPlan.of(test, new RegisterWorkload(), FaultSupport.all(5));
       Runner runner = new Runner(plan, cluster, time, history::add, status -> {});
       script.stream()
@@ -222,7 +223,7 @@ class ScriptedFaultsTest {
     return script.stream()
         .filter(entry -> entry.fault().family() == family)
         .filter(entry -> entry.begin() <= now && now < entry.end().orElseThrow())
-        .map(entry -> ((Fault.Resolved) entry.fault()).value())
+        .map(entry -> ((Fault.Resolved) entry.fault()).value().stored())
         .toList();
   }
 
@@ -297,6 +298,6 @@ class ScriptedFaultsTest {
   }
 
   private static Fault chosen(String label, Object value) {
-    return new Fault.Resolved(Fault.byLabel(label).orElseThrow(), value);
+    return Fault.Resolved.read(Fault.byLabel(label).orElseThrow(), value);
   }
 }

@@ -1,5 +1,10 @@
 package minos.workload;
 
+import minos.workload.maelstrom.BroadcastWorkload;
+import minos.workload.maelstrom.GCounterWorkload;
+import minos.workload.maelstrom.GSetWorkload;
+import minos.workload.maelstrom.KafkaWorkload;
+import minos.workload.maelstrom.PnCounterWorkload;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -11,7 +16,7 @@ import java.util.stream.Stream;
 import minos.cluster.Deployment;
 import minos.cluster.World;
 import minos.fault.FaultSupport;
-import minos.fault.FaultTiming;
+import minos.fault.schedule.FaultTiming;
 import minos.generate.Generator;
 import minos.generate.Generator.Next;
 import minos.history.Op;

@@ -1,5 +1,8 @@
 package minos.check.knossos;
 
+import java.time.Duration;
+import minos.local.LocalProgram;
+import minos.local.CommandResult;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -99,18 +102,15 @@ public final class KnossosInstaller {
                 "-Dmaven.wagon.http.connectionTimeout=" + CONNECT_MILLIS,
                 "-Daether.connector.connectTimeout=" + CONNECT_MILLIS));
     properties.forEach(property -> words.add("-D" + property));
-    Process maven;
-    try {
-      maven =
-          new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(log.toFile()).start();
-    } catch (IOException e) {
-      throw new KnossosMissingException("Knossos is fetched with Maven, which is not installed");
+    CommandResult maven = LocalProgram.of(words).runInto(Duration.ofMinutes(LIMIT_MINUTES), log);
+if (maven.lacksProgram()) {
+throw new KnossosMissingException("Knossos is fetched with Maven, which is not installed");
     }
-    if (!hasEnded(maven)) {
+    if (maven.exit() == CommandResult.TIMED_OUT) {
       throw new KnossosMissingException(
           "Knossos was not fetched from %s within %d minutes".formatted(repository, LIMIT_MINUTES));
     }
-    if (maven.exitValue() != 0) {
+    if (!maven.succeeded()) {
       throw new KnossosMissingException(
           "Knossos cannot be fetched from "
               + repository
@@ -118,17 +118,6 @@ public final class KnossosInstaller {
     }
   }
 
-  private static boolean hasEnded(Process maven) {
-    try {
-      return maven.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    } finally {
-      maven.descendants().forEach(ProcessHandle::destroyForcibly);
-      maven.destroyForcibly();
-    }
-  }
 
   private static Optional<String> firstError(Path log) throws IOException {
     String mark = "[ERROR] ";

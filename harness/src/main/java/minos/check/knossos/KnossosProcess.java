@@ -1,5 +1,6 @@
 package minos.check.knossos;
 
+import minos.local.LocalProgram;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -41,14 +42,12 @@ final class KnossosProcess implements AutoCloseable {
   KnossosProcess(String classPath, long heapBytes) throws IOException {
     errors = Files.createTempFile("minos-knossos-", ".log");
     process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx" + (heapBytes >> 10) + "k",
+        LocalProgram.java().and("-Xmx" + (heapBytes >> 10) + "k",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-cp",
                 ownClasses() + File.pathSeparator + classPath,
                 KnossosMain.class.getName())
-            .redirectError(errors.toFile())
+            .builder().redirectError(errors.toFile())
             .start();
     Thread.ofVirtual().start(this::listen);
   }

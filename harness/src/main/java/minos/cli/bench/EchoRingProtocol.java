@@ -7,8 +7,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import minos.cluster.Client;
-import minos.process.MessageNetwork;
-import minos.process.MessageProtocol;
+import minos.process.message.MessageNetwork;
+import minos.process.message.MessageProtocol;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -12,7 +12,7 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.Deployment;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
-import minos.process.MessagingProgramCluster;
+import minos.process.message.MessagingProgramCluster;
 import minos.time.Durations;
 import minos.time.RealTime;
 import minos.time.Time;

@@ -1,5 +1,7 @@
 package minos.cli.bench;
 
+import minos.execution.RunRequest;
+import minos.local.Folders;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -23,16 +25,16 @@ import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ExitCode;
 import minos.cli.InstalledExtensions;
-import minos.cli.RepeatedRuns;
-import minos.cli.TestOptions;
+import minos.cli.run.RepeatedRuns;
+import minos.cli.options.TestOptions;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.history.JsonLines;
 import minos.results.FileAccessException;
-import minos.results.RunExecution;
-import minos.results.RunListener;
-import minos.run.SimulatedRun;
+import minos.execution.RunExecution;
+import minos.execution.RunListener;
+import minos.run.loop.SimulatedRun;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.time.Durations;
@@ -105,30 +107,22 @@ public final class SimBenchCommand implements Callable<Integer> {
     }
     Path folder = Files.createTempDirectory("minos-bench-");
     try {
-      RunExecution.Request first = request(folder);
+      RunRequest first = request(folder);
       Validity oneByOne = oneByOne(first);
       Validity together = together(first);
       return isRepeated(first.test()) ? ExitCode.of(oneByOne.and(together)) : ExitCode.FAILED;
     } finally {
-      remove(folder);
+      Folders.delete(folder);
     }
   }
 
-  private RunExecution.Request request(Path folder) throws BadArguments {
+  private RunRequest request(Path folder) throws BadArguments {
     long seed = options.seedOr(() -> FIRST_SEED);
     SystemUnderTest system = options.system(catalogue);
-    return new RunExecution.Request(
-        options.test(World.SIM, seed, system),
-        catalogue.workload(options.workload(system)),
-        system,
-        folder,
-        WallClock.system().now(),
-        false,
-        false,
-        Limits.DEFAULT);
+    return RunRequest.of(options.test(World.SIM, seed, system), catalogue.workload(options.workload(system)), system, folder);
   }
 
-  private Validity oneByOne(RunExecution.Request first) throws FileAccessException, ClusterFailed {
+  private Validity oneByOne(RunRequest first) throws FileAccessException, ClusterFailed {
     List<RepeatedRuns.Result> results = new ArrayList<>();
     new RepeatedRuns(first, runs, 1, RunListener.NONE).run(results::add);
     List<Long> nanos = results.stream().map(RepeatedRuns.Result::nanos).sorted().toList();
@@ -145,7 +139,7 @@ public final class SimBenchCommand implements Callable<Integer> {
     return worst(results);
   }
 
-  private Validity together(RunExecution.Request first) throws FileAccessException, ClusterFailed {
+  private Validity together(RunRequest first) throws FileAccessException, ClusterFailed {
     int threads = Runtime.getRuntime().availableProcessors();
     List<RepeatedRuns.Result> results = new ArrayList<>();
     long begun = clock.nanos();
@@ -238,11 +232,4 @@ public final class SimBenchCommand implements Callable<Integer> {
     console.say("simulation, " + line);
   }
 
-  private static void remove(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
-  }
 }

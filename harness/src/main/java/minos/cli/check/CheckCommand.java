@@ -14,10 +14,10 @@ import minos.check.knossos.Knossos;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ExitCode;
-import minos.cli.HistoryFieldsOption;
+import minos.cli.options.HistoryFieldsOption;
 import minos.cli.InstalledExtensions;
-import minos.cli.KnossosOptions;
-import minos.cli.ResultsOption;
+import minos.cli.options.KnossosOptions;
+import minos.cli.options.ResultsOption;
 import minos.cli.check.CheckOptions.Algorithm;
 import minos.cli.check.infer.JepsenTest;
 import minos.cli.check.infer.UnusedInput;
@@ -29,14 +29,14 @@ import minos.history.MissingEventCounts;
 import minos.history.TransactionSteps;
 import minos.report.OperationCounts;
 import minos.results.FileAccessException;
-import minos.results.RunExecution;
+import minos.execution.RunExecution;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
 import minos.results.RunVerdicts;
-import minos.results.TimedCheck;
+import minos.execution.TimedCheck;
 import minos.results.VerdictJson;
 import minos.run.RunChecker;
-import minos.run.SuccessRate;
+import minos.run.trust.SuccessRate;
 import minos.run.Workload;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -304,7 +304,7 @@ public final class CheckCommand implements Callable<Integer> {
     warn(loaded.warnings());
     String name = folder.path().toString();
     Workload workload = catalogue.workload(info.test().clients().workload());
-    Checker own = RunChecker.of(workload, RunExecution.options(info.test()));
+    Checker own = RunChecker.of(workload, info.test().workloadOptions());
     ChosenChecker choice = ChosenChecker.ofRun(workload, own);
     HistoryChecker.CheckResult checkResult;
     if (options.overridesRun() || checkers.usesKnossos()) {
@@ -319,10 +319,10 @@ public final class CheckCommand implements Callable<Integer> {
     }
     writeWitness(loaded.columns(), choice.checker(), checkResult.verdict());
     Verdict ofRun =
-        VerdictJson.ofRun(folder, RunExecution.RUN)
+        VerdictJson.ofRun(folder, RunVerdicts.RUN)
             .orElseGet(() ->
                 Verdict.unknown(
-                    RunExecution.RUN,
+                    RunVerdicts.RUN,
                     "The run was aborted before its verdict, so it is unknown whether its faults "
                         + "took effect."));
     HistoryChecker.CheckResult whole =

@@ -1,5 +1,6 @@
 package minos.cli.check;
 
+import minos.results.RunVerdicts;
 import java.util.Optional;
 import minos.check.Verdict;
 import minos.cli.Console;
@@ -12,7 +13,7 @@ import minos.report.Paint;
 import minos.report.VerdictLine;
 import minos.report.WordWrap;
 import minos.results.FileAccessException;
-import minos.results.RunExecution;
+import minos.execution.RunExecution;
 import minos.results.VerdictJson;
 
 /**
@@ -38,11 +39,11 @@ record CheckResultPrinter(Console console, boolean json, boolean explain, PageOp
       boolean alone)
       throws FileAccessException {
     Verdict verdict = checkResult.verdict();
-    boolean ofRun = verdict.checker().equals(RunExecution.RUN);
+    boolean ofRun = verdict.checker().equals(RunVerdicts.RUN);
     CheckReportText.Summary summary =
         new CheckReportText.Summary(
             name,
-            ofRun ? VerdictLine.property(RunExecution.RUN) : choice.property(),
+            ofRun ? VerdictLine.property(RunVerdicts.RUN) : choice.property(),
             choice.model().label() + checkResult.notes(),
             counts,
             omissions.lines(),

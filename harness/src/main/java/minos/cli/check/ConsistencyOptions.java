@@ -14,7 +14,7 @@ import minos.check.linear.Linearizability;
 import minos.check.weaker.BoundedStaleness;
 import minos.check.weaker.SequentialConsistency;
 import minos.cli.BadArguments;
-import minos.cli.CompletionCandidates;
+import minos.cli.options.CompletionCandidates;
 import minos.cli.InstalledExtensions;
 import minos.model.Model;
 import minos.model.NilReads;

@@ -16,7 +16,7 @@ import minos.history.OpStream;
 import minos.model.Model;
 import minos.report.OperationCounts;
 import minos.run.RunResult;
-import minos.run.SuccessRate;
+import minos.run.trust.SuccessRate;
 import minos.time.RealTime;
 import picocli.CommandLine.Option;
 

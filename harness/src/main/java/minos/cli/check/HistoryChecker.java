@@ -11,12 +11,12 @@ import minos.check.knossos.KnossosMissingException;
 import minos.check.knossos.SecondOpinion;
 import minos.cli.BadArguments;
 import minos.cli.JepsenRunFolder;
-import minos.cli.KnossosOptions;
+import minos.cli.options.KnossosOptions;
 import minos.history.Columns;
 import minos.history.JepsenResults;
 import minos.history.LoadedHistory;
 import minos.report.VerdictLine;
-import minos.results.TimedCheck;
+import minos.execution.TimedCheck;
 
 /**
  * Checks histories with Minos, Knossos, or both.

@@ -9,7 +9,7 @@ import minos.history.HistoryReader;
 import minos.history.LoadedHistory;
 import minos.history.MalformedHistoryException;
 import minos.results.FileAccessException;
-import minos.results.TimedCheck;
+import minos.execution.TimedCheck;
 
 /**
  * Loads the inputs of {@code minos check}.

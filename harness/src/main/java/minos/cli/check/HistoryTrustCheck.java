@@ -5,7 +5,7 @@ import minos.check.Verdict;
 import minos.history.MissingEventCounts;
 import minos.history.TransactionSteps;
 import minos.results.RunVerdicts;
-import minos.run.SuccessRate;
+import minos.run.trust.SuccessRate;
 
 /**
  * Makes the verdict on a recorded history unknown if hardly any operation succeeded, or if skipped

@@ -23,7 +23,7 @@ import minos.model.Model;
 import minos.model.MultiRegister;
 import minos.model.OneValue;
 import minos.report.Contradiction;
-import minos.results.TimedCheck;
+import minos.execution.TimedCheck;
 
 /**
  * Suggests {@code --initial} if only a wrong initial value makes a history invalid: checks the

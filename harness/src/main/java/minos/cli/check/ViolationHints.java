@@ -19,7 +19,7 @@ import minos.history.TransactionSteps;
 import minos.model.Models;
 import minos.model.NilReads;
 import minos.model.OneValue;
-import minos.results.TimedCheck;
+import minos.execution.TimedCheck;
 
 /**
  * Names the option that makes a violation disappear, if it rests on something that Minos assumed:

@@ -13,7 +13,7 @@ import minos.check.proof.Witness;
 import minos.cli.BadArguments;
 import minos.history.Columns;
 import minos.results.FileAccessException;
-import minos.results.TimedCheck;
+import minos.execution.TimedCheck;
 import minos.results.WitnessWriter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

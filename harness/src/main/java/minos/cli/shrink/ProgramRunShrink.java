@@ -1,5 +1,6 @@
 package minos.cli.shrink;
 
+import minos.results.RunVerdicts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -13,14 +14,14 @@ import minos.check.Verdict;
 import minos.cli.Console;
 import minos.cli.ConsoleTestRun;
 import minos.cli.ExitCode;
-import minos.cli.ResultsOption;
+import minos.cli.options.ResultsOption;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.results.FileAccessException;
 import minos.results.RecordedRun;
-import minos.results.RunExecution;
-import minos.results.RunExecution.Outcome;
-import minos.results.TemporaryResultsFolder;
+import minos.execution.RunExecution;
+import minos.results.RunOutcome;
+import minos.execution.TemporaryResultsFolder;
 import minos.results.VerdictJson;
 import minos.run.RunChecker;
 import minos.run.Test;
@@ -40,14 +41,14 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
   int run(RecordedRun recorded, Workload workload, SystemUnderTest system)
       throws FileAccessException {
     Test test = recorded.info().test();
-    Verdict verdict = check(recorded, RunChecker.of(workload, RunExecution.options(test)));
+    Verdict verdict = check(recorded, RunChecker.of(workload, test.workloadOptions()));
     boolean byClients = verdict.validity() == Validity.INVALID;
     if (!byClients && !hasDeadNodes(recorded)) {
       console.complain(
           recorded.folder().path() + " has no violation, so there is nothing to shrink");
       return ExitCode.UNKNOWN;
     }
-    FailedRun<Optional<Outcome>> whole =
+    FailedRun<Optional<RunOutcome>> whole =
         new FailedRun<>(
             RunSchedule.of(test, recorded.history(), recorded.faults(), true).byRole(system),
             recorded.history(),
@@ -65,7 +66,7 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
           "the smallest run that has failed is kept",
           deadline::bringForward,
           () -> {});
-      FlakyRunShrinker.Result<Optional<Outcome>> result =
+      FlakyRunShrinker.Result<Optional<RunOutcome>> result =
           new FlakyRunShrinker<>(
                   whole,
                   system.definedNodes().isPresent(),
@@ -75,7 +76,7 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
                   progress)
               .run();
       progress.end(result);
-      Optional<Outcome> smallest = result.smallest().recording();
+      Optional<RunOutcome> smallest = result.smallest().recording();
       if (smallest.isEmpty()) {
         console.complain(
             "%s remains the smallest run that has failed".formatted(recorded.folder().path()));
@@ -108,7 +109,7 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
     if (!system.runsSideBySide(world)) {
       return 1;
     }
-    return world == World.DOCKER ? cores : 2 * cores;
+    return world.runsImages() ? cores : 2 * cores;
   }
 
   /** Finds the contradiction again, since the files of the run only name its operations. */
@@ -121,7 +122,7 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
   }
 
   private static boolean hasDeadNodes(RecordedRun recorded) throws FileAccessException {
-    return VerdictJson.ofRun(recorded.folder(), RunExecution.RUN).stream()
+    return VerdictJson.ofRun(recorded.folder(), RunVerdicts.RUN).stream()
         .flatMap(verdict -> verdict.parts().stream())
         .anyMatch(part -> part.checker().equals(NODES) && part.validity() != Validity.VALID);
   }

@@ -1,5 +1,6 @@
 package minos.cli.shrink;
 
+import minos.execution.RunRequest;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -8,13 +9,13 @@ import minos.check.Validity;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Mishap;
 import minos.cluster.SystemUnderTest;
-import minos.process.MessageDeliveryFaults;
+import minos.process.message.MessageDeliveryFaults;
 import minos.results.FileAccessException;
-import minos.results.RunExecution;
-import minos.results.RunExecution.Outcome;
+import minos.execution.RunExecution;
+import minos.results.RunOutcome;
 import minos.results.RunFolder;
-import minos.results.RunListener;
-import minos.results.TemporaryResultsFolder;
+import minos.execution.RunListener;
+import minos.execution.TemporaryResultsFolder;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.shrink.FailedRun;
@@ -23,7 +24,7 @@ import minos.shrink.ScheduleExecution;
 import minos.time.WallClock;
 
 /** Runs a schedule with all files of a run, and keeps them only if it has failed. */
-final class ShrinkCandidateRun implements ScheduleExecution<Optional<Outcome>> {
+final class ShrinkCandidateRun implements ScheduleExecution<Optional<RunOutcome>> {
   private final Setting setting;
   private final RunSchedule schedule;
   private final RunExecution execution;
@@ -44,24 +45,16 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<Outcome>> {
   ShrinkCandidateRun(Setting setting, RunSchedule schedule) {
     this.setting = setting;
     this.schedule = schedule;
-    RunExecution.Request request =
-        new RunExecution.Request(
-            schedule.toTest(setting.pattern()),
-            setting.workload(),
-            setting.system(),
-            setting.files().folder(),
-            WallClock.system().now(),
-            false,
-            true,
-            Limits.DEFAULT);
+    RunRequest request =
+        RunRequest.of(schedule.toTest(setting.pattern()), setting.workload(), setting.system(), setting.files().folder()).with(RunRequest.Mode.FAIL_FAST, true);
     this.execution =
         new RunExecution(
-            setting.byNodes() ? request.checkingInvariants() : request, RunListener.NONE);
+            request.with(RunRequest.Mode.CHECK_INVARIANTS, setting.byNodes()), RunListener.NONE);
   }
 
   @Override
-  public Ending<Optional<Outcome>> execute() {
-    Outcome outcome;
+  public Ending<Optional<RunOutcome>> execute() {
+    RunOutcome outcome;
     try {
       outcome = execution.execute();
     } catch (ClusterFailed | FileAccessException | RuntimeException e) {
@@ -87,8 +80,8 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<Outcome>> {
    * Returns the outcome with a test that has only the executed operations and faults, so that a
    * repetition does the same.
    */
-  private Outcome of(RunSchedule executed, Outcome outcome) {
-    return new Outcome(
+  private RunOutcome of(RunSchedule executed, RunOutcome outcome) {
+    return new RunOutcome(
         outcome.folder(),
         outcome.info().of(executed.toTest(setting.pattern())),
         outcome.history(),

@@ -8,7 +8,7 @@ import minos.check.Validity;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.InstalledExtensions;
-import minos.cli.ResultsOption;
+import minos.cli.options.ResultsOption;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
@@ -92,7 +92,7 @@ public final class ShrinkCommand implements Callable<Integer> {
     SystemUnderTest system =
         catalogue.system(test.deployment().system(), test.deployment().program());
     Workload workload = catalogue.workload(test.clients().workload());
-    return test.deployment().world() == World.SIM
+    return test.isSimulated()
         ? new SimulatedRunShrink(console, deadline, results).run(recorded, workload, system)
         : new ProgramRunShrink(console, deadline, results).run(recorded, workload, system);
   }
@@ -119,7 +119,7 @@ public final class ShrinkCommand implements Callable<Integer> {
    */
   private static boolean isValid(RunFolder folder) throws FileAccessException {
     boolean mayFailInside =
-        RunInfo.read(folder).test().deployment().world() == World.SIM
+        RunInfo.read(folder).test().isSimulated()
             && Files.exists(folder.history());
     return !mayFailInside && VerdictJson.validity(folder).equals(Optional.of(Validity.VALID));
   }

@@ -1,18 +1,20 @@
 package minos.cli.shrink;
 
+import minos.execution.RunRequest;
+import minos.results.RunOutcome;
 import java.time.Duration;
 import java.util.Optional;
 import minos.check.Limits;
 import minos.cli.Console;
 import minos.cli.ConsoleTestRun;
 import minos.cli.ExitCode;
-import minos.cli.ResultsOption;
+import minos.cli.options.ResultsOption;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.hunt.BugDetector;
 import minos.results.FileAccessException;
 import minos.results.RecordedRun;
-import minos.results.RunExecution;
+import minos.execution.RunExecution;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.shrink.FailureReproducer;
@@ -44,21 +46,13 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
     }
     RunSchedule least = smallest(found.get());
     results.prepare(console);
-    RunExecution.Request last =
-        new RunExecution.Request(
-            least.toTest(test),
-            workload,
-            system,
-            results.folder(),
-            WallClock.system().now(),
-            false,
-            false,
-            Limits.DEFAULT);
+    RunRequest last =
+        RunRequest.of(least.toTest(test), workload, system, results.folder());
     boolean seenByClients = found.get().failing().detector() == BugDetector.HISTORY;
     ConsoleTestRun smallest = new ConsoleTestRun(console);
-    RunExecution.Outcome outcome =
+    RunOutcome outcome =
         smallest
-            .executeWithoutReport(seenByClients ? last : last.checkingInvariants())
+            .executeWithoutReport(seenByClients ? last : last.with(RunRequest.Mode.CHECK_INVARIANTS, true))
             .shrunk(ScheduleSizeText.shrunkFrom(recorded.folder().path(), found.get().schedule()));
     smallest.report(outcome);
     return ExitCode.of(outcome.verdict().validity());

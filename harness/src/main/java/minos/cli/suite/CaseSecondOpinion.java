@@ -3,7 +3,7 @@ package minos.cli.suite;
 import java.util.List;
 import java.util.Optional;
 import minos.check.knossos.Knossos;
-import minos.cli.SecondOpinionOptions;
+import minos.cli.options.SecondOpinionOptions;
 import minos.run.Workload;
 
 /**

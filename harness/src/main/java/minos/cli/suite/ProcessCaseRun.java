@@ -1,5 +1,6 @@
 package minos.cli.suite;
 
+import minos.local.LocalProgram;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -84,17 +85,10 @@ final class ProcessCaseRun implements CaseRun {
   }
 
   private Process start(Path answer) throws IOException {
-    List<String> words = new ArrayList<>();
-    words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    words.addAll(optionsOfThisJvm());
-    words.addAll(
-        List.of("-cp", System.getProperty("java.class.path"), Main.class.getName(), "run"));
-    words.addAll(one.arguments());
-    words.addAll(moreArguments);
-    words.addAll(List.of("--results", results.toString(), "--json", answer.toString()));
-    ProcessBuilder builder =
-        new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(log.toFile());
-    // The suite itself writes the annotations.
+    ProcessBuilder builder = LocalProgram.java().and(optionsOfThisJvm())
+  .and("-cp", System.getProperty("java.class.path"), Main.class.getName(), "run").and(one.arguments()).and(moreArguments)
+  .and("--results", results.toString(), "--json", answer.toString()).builder().redirectErrorStream(true).redirectOutput(log.toFile());
+// The suite itself writes the annotations.
     builder.environment().remove("GITHUB_ACTIONS");
     engine.ifPresent(endpoint -> builder.environment().put("DOCKER_HOST", endpoint));
     return builder.start();

@@ -1,18 +1,20 @@
 package minos.cli.suite;
 
+import minos.execution.RunRequest;
+import minos.results.RunOutcome;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import minos.check.Validity;
 import minos.check.knossos.Knossos;
 import minos.cli.BadArguments;
-import minos.cli.CaseRunResultFactory;
+import minos.cli.ci.CaseRunResultFactory;
 import minos.cluster.ClusterFailed;
 import minos.report.RunReport;
 import minos.report.RunReportWriter;
 import minos.results.FileAccessException;
-import minos.results.RunExecution;
-import minos.results.RunListener;
+import minos.execution.RunExecution;
+import minos.execution.RunListener;
 import minos.suite.CaseRunResult;
 import minos.time.RealTime;
 import minos.time.WallClock;
@@ -29,15 +31,7 @@ final class SimulatedCaseRun implements CaseRun {
     this.results = results;
     this.run =
         new RunExecution(
-            new RunExecution.Request(
-                    meaning.test(seed),
-                    meaning.workload(),
-                    meaning.system(),
-                    results,
-                    WallClock.system().now(),
-                    false,
-                    false,
-                    meaning.limits())
+            RunRequest.of(meaning.test(seed), meaning.workload(), meaning.system(), results).with(meaning.limits())
                 .confirmedBy(knossos),
             RunListener.NONE);
   }
@@ -46,7 +40,7 @@ final class SimulatedCaseRun implements CaseRun {
   public CaseRunResult execute() throws FileAccessException {
     long begun = clock.nanos();
     try {
-      RunExecution.Outcome outcome = run.execute();
+      RunOutcome outcome = run.execute();
       RunReport report = writeReport(outcome);
       return CaseRunResultFactory.of(outcome, report, results, clock.nanos() - begun);
     } catch (ClusterFailed | RuntimeException e) {
@@ -58,7 +52,7 @@ final class SimulatedCaseRun implements CaseRun {
   }
 
   /** Keeps only a summary of a valid run, since its seed reproduces the rest. */
-  private static RunReport writeReport(RunExecution.Outcome outcome) throws FileAccessException {
+  private static RunReport writeReport(RunOutcome outcome) throws FileAccessException {
     if (outcome.verdict().validity() != Validity.VALID) {
       return RunReportWriter.write(outcome);
     }

@@ -1,11 +1,12 @@
 package minos.cli.suite;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import minos.cli.BadArguments;
-import minos.cli.CompletionCandidates;
+import minos.cli.options.CompletionCandidates;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.results.RunOptionDefaults;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Option;
 /** The options that replace the store in a suite's file. */
 final class StoreOverrideOptions {
   /** Worlds with real servers come first. */
-  private static final List<World> PREFERRED = List.of(World.DOCKER, World.PROCESS, World.SIM);
+  private static final List<World> PREFERRED = Stream.of(World.values()).sorted(Comparator.comparing(World::hasVirtualTime)).toList();
 
   @Option(
       names = "--system",

@@ -1,5 +1,7 @@
 package minos.cli.suite;
 
+import minos.run.ParallelRuns;
+import minos.time.Attempt;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
@@ -50,9 +52,8 @@ final class SuiteRunner {
 
   private final Deque<Integer> pending = new ArrayDeque<>();
   private final CaseAttempts progress;
-  private final Map<Integer, CaseRun> active = new ConcurrentHashMap<>();
-  private final BlockingQueue<Ended> ended = new LinkedBlockingQueue<>();
-  private int gracePeriod;
+  private final ParallelRuns<Started, CaseRunResult> pool = new ParallelRuns<>();
+private int gracePeriod;
   private volatile @Nullable String stopReason;
   private volatile boolean interrupted;
 
@@ -101,9 +102,7 @@ final class SuiteRunner {
     void progress(int done, int cases, Duration elapsed);
   }
 
-  /** The result of a run, from the thread of the run. */
-  private record Ended(
-      int index, @Nullable CaseRunResult attempt, @Nullable FileAccessException broken) {}
+  private record Started(int index, CaseRun run) {}
 
   SuiteRunner(Rules rules, CaseRuns runs, SuiteFolder folder, ProgressListener listener) {
     this.rules = rules;
@@ -138,15 +137,13 @@ final class SuiteRunner {
   List<CaseReport> run() throws FileAccessException, BadArguments {
     while (true) {
       startCases();
-      if (active.isEmpty()) {
+      if (pool.active().isEmpty()) {
         break;
       }
       try {
-        Ended one = ended.poll(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-        if (one != null) {
-          handle(one);
-        }
-      } catch (InterruptedException e) {
+        Optional<ParallelRuns.Ended<Started, CaseRunResult>> one = pool.next(POLL_INTERVAL);
+if (one.isPresent()) { handle(one.get().job().index(), one.get().result()); }
+} catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         interrupt();
       }
@@ -167,7 +164,7 @@ final class SuiteRunner {
   /** Starts no further run, and stops the clients of running ones. From any thread. */
   void stop(String why) {
     stopReason = why;
-    active.values().forEach(CaseRun::stop);
+    pool.active().forEach(started -> started.run().stop());
   }
 
   /**
@@ -184,7 +181,7 @@ final class SuiteRunner {
 
   /** Aborts all runs, before the program ends. From any thread. */
   void abandon() {
-    active.values().forEach(CaseRun::abandon);
+    pool.active().forEach(started -> started.run().abandon());
   }
 
   private void startCases() throws FileAccessException, BadArguments {
@@ -218,9 +215,8 @@ final class SuiteRunner {
   private boolean hasCapacity(SuiteCase one) {
     boolean simulated = one.isSimulated();
     boolean alike =
-        active.keySet().stream()
-            .allMatch(index -> rules.cases().get(index).isSimulated() == simulated);
-    return alike && active.size() < (simulated ? rules.parallel() : runs.realTimeParallelism());
+        pool.active().stream().allMatch(other -> rules.cases().get(other.index()).isSimulated() == simulated);
+    return alike && pool.active().size() < (simulated ? rules.parallel() : runs.realTimeParallelism());
   }
 
   private boolean fitsBudget(SuiteCase one) {
@@ -231,42 +227,31 @@ final class SuiteRunner {
   private void start(int index, SuiteCase one) throws FileAccessException, BadArguments {
     List<CaseRunResult> before = progress.attempts(index);
     CaseRun run = runs.start(index, one.afterMissed(CaseReport.missed(before)), before.size() + 1);
-    active.put(index, run);
-    Thread.ofPlatform()
-        .name("case-" + index)
-        .start(() -> {
-          try {
-            ended.add(new Ended(index, run.execute(), null));
-          } catch (FileAccessException e) {
-            ended.add(new Ended(index, null, e));
-          }
-        });
+    pool.start(new Started(index, run), run::execute);
   }
 
-  private void handle(Ended one) throws FileAccessException {
-    active.remove(one.index());
-    runs.release(one.index());
-    CaseRunResult attempt = one.attempt();
-    if (attempt == null) {
+  private void handle(int index, Attempt<CaseRunResult> result) throws FileAccessException {
+    runs.release(index);
+    if (result instanceof Attempt.Failed<CaseRunResult>) {
       stop("the results could not be written");
-      throw one.broken() == null ? new FileAccessException("no attempt") : one.broken();
     }
-    SuiteCase asked = rules.cases().get(one.index());
+    CaseRunResult attempt = result.orThrow(FileAccessException.class);
+SuiteCase asked = rules.cases().get(index);
     if (stopReason != null && attempt.ending() != CaseRunResult.Ending.INVALID) {
-      finish(one.index(), CaseReport.notRun(asked, "stopped early: " + stopReason));
+      finish(index, CaseReport.notRun(asked, "stopped early: " + stopReason));
       return;
     }
     if (stopReason == null && attempt.ending() != CaseRunResult.Ending.ERROR) {
       forecast.took(asked, attempt.wall());
     }
     CaseRunResult known = runs.withFirstSeen(attempt);
-    progress.attempted(one.index(), known);
-    folder.append(new AttemptJson.Line(one.index(), elapsed(), known));
-    if (progress.shouldRetry(one.index())) {
+    progress.attempted(index, known);
+    folder.append(new AttemptJson.Line(index, elapsed(), known));
+    if (progress.shouldRetry(index)) {
       listener.retrying(asked, known);
-      pending.addFirst(one.index());
+      pending.addFirst(index);
     } else {
-      finish(one.index(), progress.outcome(one.index()));
+      finish(index, progress.outcome(index));
     }
   }
 

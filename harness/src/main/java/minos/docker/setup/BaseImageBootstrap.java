@@ -1,5 +1,6 @@
 package minos.docker.setup;
 
+import minos.local.LocalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,8 +45,8 @@ final class BaseImageBootstrap {
       fill(root);
       build(engine, folder, root);
     } finally {
-      LocalCommand.of(LIMIT, "umount", root + "/proc", root + "/sys").runInto(log);
-      LocalCommand.of(LIMIT, "rm", "-rf", "--one-file-system", folder.toString()).runInto(log);
+      LocalProgram.of("umount", root + "/proc", root + "/sys").runInto(LIMIT, log);
+      LocalProgram.of("rm", "-rf", "--one-file-system", folder.toString()).runInto(LIMIT, log);
     }
   }
 
@@ -56,12 +57,12 @@ final class BaseImageBootstrap {
     // Without a mirror, as on other distributions, debootstrap uses its default.
     mirror().ifPresent(words::add);
     say.accept(String.join(" ", words) + ", log file " + log);
-    LocalCommand command = LocalCommand.of(LIMIT, words.toArray(String[]::new));
+    LocalProgram command = LocalProgram.of(words.toArray(String[]::new));
     String proxy = aptProxy();
     if (!proxy.isEmpty()) {
       command = command.with("http_proxy", proxy).with("https_proxy", proxy);
     }
-    if (!command.runInto(log).succeeded()) {
+    if (!command.runInto(LIMIT, log).succeeded()) {
       throw new ClusterFailed("debootstrap failed, see " + log);
     }
   }
@@ -75,8 +76,8 @@ final class BaseImageBootstrap {
   }
 
   private static String aptProxy() {
-    return LocalCommand.of(Duration.ofSeconds(10), "apt-config", "dump", "Acquire::http::Proxy")
-        .run("")
+    return LocalProgram.of("apt-config", "dump", "Acquire::http::Proxy")
+        .run(Duration.ofSeconds(10))
         .output()
         .replaceAll("(?s)^[^\"]*\"?([^\"]*).*$", "$1")
         .strip();
@@ -85,8 +86,8 @@ final class BaseImageBootstrap {
   private void build(Engine engine, Path folder, Path root) throws ClusterFailed {
     say.accept("building " + Images.BASE);
     Path context = folder.resolve("context");
-    LocalCommand tar =
-        LocalCommand.of(LIMIT, "tar", "-C", root.toString(), "-c")
+    LocalProgram tar =
+        LocalProgram.of("tar", "-C", root.toString(), "-c")
             .and("-f", context.resolve("root.tar").toString())
             .and("--exclude=./var/cache/apt/*", "--exclude=./var/lib/apt/lists/*")
             .and("--exclude=./proc/*", "--exclude=./sys/*", ".");
@@ -97,7 +98,7 @@ final class BaseImageBootstrap {
     } catch (IOException e) {
       throw new ClusterFailed("cannot write " + context + ": " + e.getMessage(), e);
     }
-    if (!tar.runInto(log).succeeded()) {
+    if (!tar.runInto(LIMIT, log).succeeded()) {
       throw new ClusterFailed("tar failed, see " + log);
     }
     String id = Images.build(engine, Images.BASE, context, Map.of(), line -> {});

@@ -1,5 +1,6 @@
 package minos.docker.setup;
 
+import minos.local.LocalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,12 +38,12 @@ final class DockerDaemon {
     long began = time.nanos();
     if (Files.isDirectory(Path.of("/run/systemd/system"))) {
       say.accept("starting the docker service");
-      LocalCommand.of(START_LIMIT, "systemctl", "start", "docker").runInto(log);
+      LocalProgram.of("systemctl", "start", "docker").runInto(START_LIMIT, log);
     } else {
       removeStalePidFile();
       say.accept("starting dockerd, log file " + log);
       // A session of its own, so that it survives Ctrl-C and the end of Minos.
-      LocalCommand.of(START_LIMIT, "setsid", "--fork", "dockerd").runInto(log);
+      LocalProgram.of("setsid", "--fork", "dockerd").runInto(START_LIMIT, log);
     }
     AtomicReference<Engine> engine = new AtomicReference<>();
     boolean answers =

@@ -1,5 +1,7 @@
 package minos.docker.setup;
 
+import minos.local.LocalProgram;
+import minos.local.CommandResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,7 +11,7 @@ import java.util.function.Consumer;
 import minos.cluster.ClusterFailed;
 import minos.cluster.StartProgress;
 import minos.docker.Engine;
-import minos.docker.ImagePuller;
+import minos.docker.image.ImagePuller;
 import minos.docker.Images;
 import minos.docker.LocalCommand;
 import minos.text.MinosCommandName;
@@ -71,7 +73,7 @@ public final class DockerInstaller {
   }
 
   private static void mayChangeThisMachine(String what) throws ClusterFailed {
-    boolean apt = LocalCommand.find("apt-get").isPresent();
+    boolean apt = LocalProgram.find("apt-get").isPresent();
     boolean root = "root".equals(System.getProperty("user.name"));
     if (!apt || !root) {
       throw new ClusterFailed(
@@ -86,7 +88,7 @@ public final class DockerInstaller {
   }
 
   private void install(String program, String... packages) throws ClusterFailed {
-    if (LocalCommand.find(program).isPresent()) {
+    if (LocalProgram.find(program).isPresent()) {
       say(program + " is installed");
       return;
     }
@@ -106,10 +108,10 @@ public final class DockerInstaller {
     }
   }
 
-  private LocalCommand.Result apt(List<String> words) {
-    return LocalCommand.of(INSTALL_LIMIT, words.toArray(String[]::new))
+  private CommandResult apt(List<String> words) {
+    return LocalProgram.of(words.toArray(String[]::new))
         .with("DEBIAN_FRONTEND", "noninteractive")
-        .runInto(log);
+        .runInto(INSTALL_LIMIT, log);
   }
 
   private boolean pull(Engine engine) {

@@ -1,5 +1,6 @@
 package minos.docker.setup;
 
+import minos.local.LocalProgram;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,12 +8,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import minos.cluster.ClusterFailed;
-import minos.docker.ContainerReachability;
+import minos.docker.network.ContainerReachability;
 import minos.docker.Engine;
-import minos.docker.EngineRequirements;
-import minos.docker.ImagePuller;
+import minos.docker.engine.EngineRequirements;
+import minos.docker.image.ImagePuller;
 import minos.docker.Images;
-import minos.docker.LeftoverRemover;
+import minos.docker.engine.LeftoverRemover;
 import minos.docker.LocalCommand;
 import minos.text.MinosCommandName;
 
@@ -145,7 +146,7 @@ public final class Doctor {
   private static DoctorFinding browser() {
     List<Path> found = new ArrayList<>();
     Stream.of("chromium", "chromium-browser", "google-chrome", "firefox")
-        .map(LocalCommand::find)
+        .map(LocalProgram::find)
         .flatMap(Optional::stream)
         .forEach(found::add);
     return found.isEmpty()

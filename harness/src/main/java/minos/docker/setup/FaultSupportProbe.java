@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import minos.cluster.ClusterFailed;
 import minos.docker.Engine;
-import minos.docker.OneShotContainer;
+import minos.docker.image.OneShotContainer;
 import minos.text.MinosCommandName;
 
 /** Tests in a container which network and clock faults are available. */

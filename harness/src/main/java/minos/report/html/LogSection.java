@@ -2,7 +2,7 @@ package minos.report.html;
 
 import minos.report.NodeActivity;
 import minos.report.RunReport;
-import minos.results.NodeLogMerger;
+import minos.results.logs.NodeLogMerger;
 
 /** Shows the log lines of all nodes around the contradiction or the end of the run. */
 final class LogSection {

@@ -7,7 +7,7 @@ import minos.history.Op;
 import minos.report.FaultPeriod;
 import minos.report.OperationSpan;
 import minos.report.RunReport;
-import minos.results.NodeLogMerger;
+import minos.results.logs.NodeLogMerger;
 import minos.trace.RunTrace;
 import minos.trace.TracedNodeEvent;
 

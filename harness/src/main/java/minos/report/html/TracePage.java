@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import minos.report.FaultPeriod;
 import minos.report.RunReport;
-import minos.results.NodeLogMerger;
+import minos.results.logs.NodeLogMerger;
 import minos.trace.RunTrace;
 
 /**

@@ -1,5 +1,6 @@
 package minos.results.runs;
 
+import minos.local.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,11 +127,7 @@ public final class RunPruner {
   public void remove(List<Removed> removed) throws FileAccessException {
     for (Removed each : removed) {
       Path folder = results.resolve(each.run().path());
-      try (Stream<Path> files = Files.walk(folder)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      } catch (IOException e) {
+      try { Folders.delete(folder);} catch (IOException e) {
         throw FileAccessException.writing(folder, e);
       }
     }

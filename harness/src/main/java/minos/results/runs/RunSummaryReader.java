@@ -1,5 +1,6 @@
 package minos.results.runs;
 
+import static minos.json.JsonTrees.JSON;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
@@ -17,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the summary of a run from its folder, without its history. */
 final class RunSummaryReader {
-  private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final int WHY_MAX = 300;
 
   private RunSummaryReader() {}
@@ -46,7 +46,7 @@ final class RunSummaryReader {
               Files.exists(verdict) ? head(verdict) : new Head(RunSummary.UNFINISHED, "", "", 0),
               Files.exists(figures)
                   ? read(StoredJsonFormat.FIGURES, figures)
-                  : MAPPER.createObjectNode()));
+                  : JSON.createObjectNode()));
     } catch (UnreadableJsonException e) {
       return Optional.of(RunSummary.unreadable(path, modified, why(e)));
     } catch (IOException e) {
@@ -119,13 +119,13 @@ final class RunSummaryReader {
     String failure = "";
     String why = "";
     long millis = 0;
-    try (JsonParser in = MAPPER.getFactory().createParser(file.toFile())) {
+    try (JsonParser in = JSON.getFactory().createParser(file.toFile())) {
       in.nextToken();
       while (in.nextToken() == JsonToken.FIELD_NAME) {
         String field = in.currentName();
         JsonToken value = in.nextToken();
         if (StoredJsonFormat.isVersionField(field)) {
-          StoredJsonFormat.VERDICT.requireKnown(name, MAPPER.readTree(in));
+          StoredJsonFormat.VERDICT.requireKnown(name, JSON.readTree(in));
           continue;
         }
         switch (field) {

@@ -1,5 +1,6 @@
 package minos.suite.report;
 
+import static minos.json.JsonTrees.JSON;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -31,8 +32,6 @@ import minos.suite.SuiteShard;
 public final class SuiteJson {
   private static final String MUST_RUN = "mustRun";
   private static final String ATTEMPTS_MAX = "attemptsMax";
-  private static final ObjectMapper MAPPER =
-      JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
   private SuiteJson() {}
 
@@ -57,7 +56,7 @@ public final class SuiteJson {
     var cases = root.putArray("cases");
     report.cases().forEach(each -> fill(cases.addObject(), each));
     try {
-      return MAPPER.writeValueAsString(root) + "\n";
+      return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(root) + "\n";
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("internal error: cannot write the suite report as JSON", e);
     }
@@ -103,14 +102,14 @@ public final class SuiteJson {
 
   static JsonNode parse(String text) {
     try {
-      return MAPPER.readTree(text);
+      return JSON.readTree(text);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException("not valid JSON: " + e.getOriginalMessage(), e);
     }
   }
 
   static ObjectNode object() {
-    return MAPPER.createObjectNode();
+    return JSON.createObjectNode();
   }
 
   private static void fill(ObjectNode node, CaseReport report) {

@@ -23,7 +23,7 @@ import minos.history.LoadedHistory;
 import minos.history.convert.HistoryConverter;
 import minos.model.Model;
 import minos.model.Register;
-import minos.results.TimedCheck;
+import minos.execution.TimedCheck;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;

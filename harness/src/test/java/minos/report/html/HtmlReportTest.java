@@ -29,7 +29,7 @@ import minos.report.NodeActivity;
 import minos.report.NodeStates;
 import minos.report.RunReport;
 import minos.report.SampleReports;
-import minos.results.NodeLogMerger;
+import minos.results.logs.NodeLogMerger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -298,10 +298,8 @@ class HtmlReportTest {
                 new Op(3, 12_000, 1, Op.Type.OK, ATTACK, ATTACK, ATTACK, Map.of())));
 
     FaultRecord fault =
-        new FaultRecord(
-            Fault.byLabel("kill-one").orElseThrow(),
-            ATTACK,
-            0,
+        StoredFaults.record(
+            Fault.byLabel("kill-one").orElseThrow(), List.of(ATTACK), 0,
             1L,
             List.of(ATTACK),
             2L,

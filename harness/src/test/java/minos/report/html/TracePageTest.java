@@ -20,7 +20,7 @@ import minos.fault.FaultRecord;
 import minos.history.History;
 import minos.history.Op;
 import minos.report.OperationSpan;
-import minos.results.NodeLogMerger;
+import minos.results.logs.NodeLogMerger;
 import minos.trace.RunTrace;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -147,7 +147,7 @@ class TracePageTest {
             new Op(0, asked, 4, Op.Type.INVOKE, "read", null, null, Map.of()),
             new Op(1, asked + MILLI, 4, Op.Type.OK, "read", null, 7L, Map.of("node", "n1")));
     FaultRecord cut =
-        new FaultRecord(
+        StoredFaults.record(
             Fault.byLabel("partition-one").orElseThrow(),
             new TreeMap<>(Map.of("n1", List.of("n2"), "n2", List.of("n1"))),
             0,

@@ -1,5 +1,6 @@
 package minos.gallery.fetch;
 
+import minos.local.LocalProgram;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -71,15 +72,9 @@ record RegistryClientRunner(String path, StartProgress progress) {
     if (missing.isPresent()) {
       throw new PackagesUnavailableException(missing.get());
     }
-    List<String> words = new ArrayList<>();
-    words.add(find(client.program()).orElseThrow().toString());
-    words.addAll(arguments);
-    ProcessBuilder builder =
-        new ProcessBuilder(words).directory(folder.toFile()).redirectErrorStream(true);
-    builder.environment().put("PATH", path);
-    builder.environment().put("LC_ALL", "C.UTF-8");
-    try {
-      return output(client, builder.start());
+    LocalProgram program = LocalProgram.of(find(client.program()).orElseThrow().toString()).and(arguments).in(folder).with("PATH", path).with("LC_ALL", "C.UTF-8");
+try {
+      return output(client, program.start());
     } catch (IOException e) {
       throw new PackagesUnavailableException(
           "cannot run " + client.program() + ": " + e.getMessage());

@@ -1,5 +1,6 @@
 package minos.gallery.fetch;
 
+import minos.local.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,12 +125,12 @@ public record StoreCache(Path root, String path) {
   /** Fetches packages. The folder is complete, and will be used, once it has its checksums. */
   private void fetch(StorePackages packages, Path folder, RegistryClientRunner clients)
       throws IOException, PackagesUnavailableException {
-    delete(folder);
+    Folders.delete(folder);
     Files.createDirectory(folder);
     try {
       fetchInto(folder, packages, clients);
     } catch (IOException | PackagesUnavailableException e) {
-      delete(folder);
+      Folders.delete(folder);
       throw e;
     }
     Path sums = folder.resolveSibling(folder.getFileName() + "." + CHECKSUMS);
@@ -199,13 +200,4 @@ public record StoreCache(Path root, String path) {
     return compiled.toFile().lastModified() > folder.resolve(source).toFile().lastModified();
   }
 
-  private static void delete(Path folder) throws IOException {
-    if (Files.exists(folder)) {
-      try (Stream<Path> files = Files.walk(folder)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      }
-    }
-  }
 }

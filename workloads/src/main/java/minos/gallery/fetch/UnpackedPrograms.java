@@ -9,7 +9,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import minos.systems.exec.StoreCommandFactory;
+import minos.store.request.StoreCommandFactory;
 
 /**
  * Makes programs usable that were unpacked but not installed. Each gets a script that starts it

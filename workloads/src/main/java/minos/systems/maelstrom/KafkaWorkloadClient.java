@@ -1,5 +1,6 @@
 package minos.systems.maelstrom;
 
+import static minos.json.JsonTrees.JSON;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -18,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * position in each, and creates the requests for each operation.
  */
 final class KafkaWorkloadClient {
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final String OFFSETS = "offsets";
 
   /** The logs that clients of the run have used. */

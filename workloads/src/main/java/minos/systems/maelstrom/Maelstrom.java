@@ -8,10 +8,10 @@ import minos.cluster.Capability;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.World;
-import minos.process.MessagingProgramCluster;
+import minos.process.message.MessagingProgramCluster;
 import minos.process.ProgramSystemUnderTest;
 import minos.time.Time;
-import minos.workload.BroadcastTopology;
+import minos.workload.maelstrom.BroadcastTopology;
 
 /** The system for programs that were written for Maelstrom; see {@link MaelstromProtocol}. */
 public final class Maelstrom implements ProgramSystemUnderTest {

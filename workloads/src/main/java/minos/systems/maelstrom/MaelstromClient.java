@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import minos.cluster.Client;
 import minos.history.Op;
-import minos.process.MessageNetwork;
+import minos.process.message.MessageNetwork;
 import org.jspecify.annotations.Nullable;
 
 /** A client that uses Maelstrom's protocol. It never retries. */

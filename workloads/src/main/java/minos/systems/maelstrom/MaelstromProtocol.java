@@ -13,9 +13,9 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import minos.cluster.Client;
-import minos.process.MessageNetwork;
-import minos.process.MessageProtocol;
-import minos.workload.BroadcastTopology;
+import minos.process.message.MessageNetwork;
+import minos.process.message.MessageProtocol;
+import minos.workload.maelstrom.BroadcastTopology;
 
 /**
  * Maelstrom's protocol: one JSON object per line, with {@code src}, {@code dest} and {@code body}.

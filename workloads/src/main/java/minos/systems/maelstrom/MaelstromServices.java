@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import minos.process.MessageNetwork;
+import minos.process.message.MessageNetwork;
 
 /**
  * The services that Maelstrom provides for nodes (doc/services.md), each under its name on the

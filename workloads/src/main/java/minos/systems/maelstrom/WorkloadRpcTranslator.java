@@ -1,5 +1,6 @@
 package minos.systems.maelstrom;
 
+import static minos.json.JsonTrees.JSON;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -55,7 +56,6 @@ record WorkloadRpcTranslator(String workload) {
    */
   private static final Set<Integer> DEFINITE = Set.of(1, 10, 11, 12, 14, 20, 21, 22, 30);
 
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   /** Whether the operation reads from all nodes and returns each node's answer. */
   static boolean isReadAll(Op op) {

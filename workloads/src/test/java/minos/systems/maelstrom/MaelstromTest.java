@@ -14,7 +14,7 @@ import javax.tools.ToolProvider;
 import minos.check.Validity;
 import minos.cluster.ClusterFailed;
 import minos.run.RunResult;
-import minos.run.RunTrustCheck;
+import minos.run.trust.RunTrustCheck;
 import minos.systems.InstalledInterpreter;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;

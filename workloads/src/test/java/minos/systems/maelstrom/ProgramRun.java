@@ -1,5 +1,6 @@
 package minos.systems.maelstrom;
 
+import minos.run.RunnableTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,7 @@ import minos.cluster.SystemUnderTest;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
 import minos.fault.FaultSupport;
-import minos.fault.FaultTiming;
+import minos.fault.schedule.FaultTiming;
 import minos.generate.Generator;
 import minos.generate.Generator.Context;
 import minos.generate.Generator.Next;
@@ -25,7 +26,7 @@ import minos.run.FaultPlan;
 import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.run.RunTimeouts;
-import minos.run.Runner;
+import minos.run.loop.Runner;
 import minos.run.Workload;
 import minos.time.RealTime;
 
@@ -93,7 +94,7 @@ public record ProgramRun(Verdict verdict, RunResult result) {
                 FaultTiming.DEFAULT),
             LOAD,
             seed);
-    Setup setup = RunPlan.setup(test, system, "test", false, false);
+    Setup setup = new RunnableTest(test, workload, system).setup( "test", false, false);
     RunPlan plan =
         hurried(
             RunPlan.of(test, workload, FaultSupport.of(system, test.deployment()))

@@ -1,0 +1,143 @@
+package minos.cli.ci;
+
+import minos.results.RunOutcome;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import minos.check.StoreFailure;
+import minos.check.Validity;
+import minos.check.knossos.SecondOpinion;
+import minos.cluster.KnownBug;
+import minos.fault.FaultRecord;
+import minos.report.Contradiction;
+import minos.report.FaultPeriod;
+import minos.report.OperationStatistics;
+import minos.report.RunReport;
+import minos.report.VerdictLine;
+import minos.execution.RunExecution;
+import minos.results.RunInfo;
+import minos.run.trust.RunTrustCheck;
+import minos.run.Test;
+import minos.suite.CaseRunResult;
+import minos.suite.ViolationFingerprint;
+import minos.time.WallClock;
+
+/** Converts the outcome of a run to the result that a suite records for its case. */
+public final class CaseRunResultFactory {
+  private CaseRunResultFactory() {}
+
+  /**
+   * @param results the folder that the run's folder is relative to
+   * @param wallNanos real time from start to verdict
+   */
+  public static CaseRunResult of(
+      RunOutcome outcome, RunReport report, Path results, long wallNanos) {
+    Validity validity = outcome.verdict().validity();
+    Optional<StoreFailure> failure = StoreFailure.in(outcome.verdict());
+    return new CaseRunResult(
+        WallClock.system().now(),
+        switch (validity) {
+          case VALID -> CaseRunResult.Ending.VALID;
+          case UNKNOWN -> CaseRunResult.Ending.UNKNOWN;
+          case INVALID -> CaseRunResult.Ending.INVALID;
+        },
+        why(report, failure),
+        Optional.of(outcome.info().repeatCommand(report.folder())),
+        Optional.of(relative(results, outcome.folder().path())),
+        validity == Validity.INVALID || failure.filter(it -> isCertain(it, outcome)).isPresent()
+            ? Optional.of(finding(outcome, failure))
+            : Optional.empty(),
+        SecondOpinion.in(outcome.verdict()).map(opinion -> opinion.comparison().label()),
+        Duration.ofNanos(wallNanos),
+        Duration.ofNanos(outcome.checkNanos()),
+        figures(report, faults(outcome.faults())));
+  }
+
+  /** Whether it is the store that failed: a slow machine may be why it did not recover in time. */
+  private static boolean isCertain(StoreFailure failure, RunOutcome outcome) {
+    return failure == StoreFailure.SERVER_FAILED || !RunTrustCheck.blamesLoad(outcome.verdict());
+  }
+
+  static String relative(Path results, Path folder) {
+    return results
+        .toAbsolutePath()
+        .normalize()
+        .relativize(folder.toAbsolutePath().normalize())
+        .toString()
+        .replace('\\', '/');
+  }
+
+  /**
+   * The reasons, and whether an undetected flaw was reached. The first reason begins with the words
+   * of the failure, since CI shows only that.
+   */
+  private static List<String> why(RunReport report, Optional<StoreFailure> failure) {
+    List<String> why = new ArrayList<>(report.why());
+    failure.ifPresent(
+        it -> why.set(0, it.words().toUpperCase(Locale.ROOT) + ": " + why.getFirst()));
+    report.undetectedFlaw().ifPresent(words -> why.add("Flaw " + words + "."));
+    return List.copyOf(why);
+  }
+
+  private static CaseRunResult.Finding finding(
+      RunOutcome outcome, Optional<StoreFailure> failure) {
+    String anomaly =
+        failure
+            .map(StoreFailure::words)
+            .or(() -> Contradiction.of(outcome.verdict()).map(Contradiction::rule))
+            .orElse("not linearizable");
+    Test test = outcome.info().test();
+    return new CaseRunResult.Finding(
+        anomaly,
+        ViolationFingerprint.of(test.clients().workload(), anomaly, system(outcome.info())),
+        Optional.empty(),
+        outcome.info().knownBug().map(KnownBug::toString));
+  }
+
+  /** The name of the system with its program, its version and its flaws. */
+  private static String system(RunInfo info) {
+    Test test = info.test();
+    return VerdictLine.tested(test.deployment())
+        + " "
+        + info.cluster().getOrDefault("version", info.versions().minos())
+        + " "
+        + String.join(",", test.deployment().flaws());
+  }
+
+  private static CaseRunResult.Faults faults(List<FaultRecord> records) {
+    List<FaultRecord> hits = records.stream().filter(fault -> !fault.hitNobody()).toList();
+    return new CaseRunResult.Faults(
+        hits.size(),
+        hits.stream().filter(FaultRecord::proven).count(),
+        hits.stream().filter(FaultRecord::healed).count());
+  }
+
+  private static CaseRunResult.Figures figures(RunReport report, CaseRunResult.Faults faults) {
+    Map<String, Long> recovery = new TreeMap<>();
+    for (FaultPeriod band : report.faultPeriods()) {
+      report
+          .availability()
+          .impactOf(band)
+          .nanosToFirstOk()
+          .ifPresent(nanos -> recovery.merge(band.family(), nanos / 1_000_000, Math::max));
+    }
+    return new CaseRunResult.Figures(
+        report.statistics().ok(),
+        report.statistics().fail(),
+        report.statistics().info(),
+        p99Micros(report),
+        faults,
+        recovery);
+  }
+
+  private static OptionalLong p99Micros(RunReport report) {
+    OperationStatistics.Latency all = report.statistics().all();
+    return all.count() == 0 ? OptionalLong.empty() : OptionalLong.of(all.p99() / 1_000);
+  }
+}

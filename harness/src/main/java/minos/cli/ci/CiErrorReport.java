@@ -1,0 +1,72 @@
+package minos.cli.ci;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import minos.results.FileAccessException;
+import minos.suite.report.JUnitXml;
+
+/**
+ * Writes an error into the report files for CI if a command ends without a verdict: they may still
+ * contain the verdict of an earlier command.
+ *
+ * @param junitXml the value of {@code --junit-xml}
+ * @param report the value of {@code --report}
+ */
+public record CiErrorReport(Optional<Path> junitXml, Optional<Path> report) {
+  private static final List<String> COMMANDS = List.of("run", "suite", "self-test", "merge");
+
+  /**
+   * Finds the names of the report files in a command line that is invalid.
+   *
+   * @param arguments the whole command line, beginning with the command
+   */
+  public static CiErrorReport of(List<String> arguments) {
+    return arguments.isEmpty() || !COMMANDS.contains(arguments.getFirst())
+        ? new CiErrorReport(Optional.empty(), Optional.empty())
+        : new CiErrorReport(value(arguments, "--junit-xml"), value(arguments, "--report"));
+  }
+
+  /** Writes this error as a single test case, which CI systems show as failed. */
+  public void write(String why) throws FileAccessException {
+    if (report.isPresent()) {
+      new CiReportFolder(report.get()).clear();
+      write(report.get().resolve(CiReportFolder.JUNIT_XML), why);
+    }
+    if (junitXml.isPresent()) {
+      write(junitXml.get(), why);
+    }
+  }
+
+  private static void write(Path file, String why) throws FileAccessException {
+    try {
+      Path folder = file.toAbsolutePath().getParent();
+      if (folder != null) {
+        Files.createDirectories(folder);
+      }
+      Files.writeString(file, JUnitXml.error(why));
+    } catch (IOException e) {
+      throw FileAccessException.writingNamed(file, e);
+    }
+  }
+
+  private static Optional<Path> value(List<String> arguments, String option) {
+    Optional<String> text = Optional.empty();
+    for (int i = 0; i < arguments.size(); i++) {
+      String word = arguments.get(i);
+      if (word.equals(option) && i + 1 < arguments.size()) {
+        text = Optional.of(arguments.get(i + 1));
+      } else if (word.startsWith(option + "=")) {
+        text = Optional.of(word.substring(option.length() + 1));
+      }
+    }
+    try {
+      return text.filter(name -> !name.isBlank() && !name.startsWith("-")).map(Path::of);
+    } catch (InvalidPathException e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,111 @@
+package minos.cli.ci;
+
+import minos.local.Folders;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import minos.results.FileAccessException;
+import minos.results.RunFolder;
+import minos.schema.StoredJsonFormat;
+import minos.suite.CaseReport;
+import minos.suite.CaseRunResult;
+import minos.suite.SuiteReport;
+import minos.suite.report.HtmlSummary;
+import minos.suite.report.JUnitXml;
+import minos.suite.report.MarkdownSummary;
+import minos.suite.report.SuiteJson;
+
+/**
+ * The folder that {@code --report} writes for CI: the reports of a suite, and the runs that failed.
+ */
+public record CiReportFolder(Path path) {
+  static final String JUNIT_XML = "junit.xml";
+  private static final String SUITE_JSON = StoredJsonFormat.SUITE.file();
+  private static final String INDEX = "index.html";
+  private static final String SUMMARY = "summary.md";
+  private static final String RUNS = "failed-runs";
+  private static final int RUNS_MAX = 100;
+
+  /** Whether the folder contains a report. */
+  public boolean exists() {
+    return Files.isRegularFile(path.resolve(SUITE_JSON))
+        && Files.isRegularFile(path.resolve(INDEX));
+  }
+
+  /** The folder of the failed runs, with the same layout as the results folder. */
+  public Path runs() {
+    return path.resolve(RUNS);
+  }
+
+  /** Removes an earlier report, and no other files. */
+  void clear() throws FileAccessException {
+    try {
+      if (exists() && Files.isDirectory(runs())) {
+        Folders.delete(runs());
+}
+for (String name : List.of(INDEX, JUNIT_XML, SUMMARY, SUITE_JSON)) {
+        Files.deleteIfExists(path.resolve(name));
+      }
+    } catch (IOException e) {
+      throw FileAccessException.writingNamed(path, e);
+    }
+  }
+
+  /**
+   * @param results the folder of the runs
+   */
+  void write(SuiteReport report, Path results) throws FileAccessException {
+    clear();
+    try {
+      Files.createDirectories(path);
+    } catch (IOException e) {
+      throw FileAccessException.writingNamed(path, e);
+    }
+    RunFolder folder = new RunFolder(path);
+    folder.write(INDEX, HtmlSummary.of(report, RUNS + "/"));
+    folder.write(JUNIT_XML, JUnitXml.of(report));
+    folder.write(SUMMARY, MarkdownSummary.of(report));
+    folder.write(SUITE_JSON, SuiteJson.of(report));
+    List<String> failed =
+        report.cases().stream()
+            .filter(each -> each.status().isBad())
+            .sorted(Comparator.comparing(CaseReport::status))
+            .flatMap(each -> each.last().flatMap(CaseRunResult::folder).stream())
+            .limit(RUNS_MAX)
+            .toList();
+    for (String run : failed) {
+      copy(results.resolve(run), runs().resolve(run));
+    }
+  }
+
+  /**
+   * Copies a folder with its contents.
+   *
+   * @throws FileAccessException if a file exists already, or cannot be copied
+   */
+  public static void copy(Path from, Path to) throws FileAccessException {
+    if (!Files.isDirectory(from)) {
+      return;
+    }
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.toList()) {
+        Path target = to.resolve(from.relativize(file).toString());
+        if (Files.isDirectory(file)) {
+          Files.createDirectories(target);
+        } else {
+          Files.copy(file, target, StandardCopyOption.COPY_ATTRIBUTES);
+        }
+      }
+    } catch (FileAlreadyExistsException e) {
+      throw new FileAccessException(
+          e.getFile() + " exists already; name a new folder, such as --results merged");
+    } catch (IOException e) {
+      throw FileAccessException.writingNamed(to, e);
+    }
+  }
+}

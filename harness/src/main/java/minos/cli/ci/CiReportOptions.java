@@ -1,0 +1,123 @@
+package minos.cli.ci;
+
+import minos.cli.Console;
+import minos.cli.EmbeddedCommandLine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import minos.results.FileAccessException;
+import minos.suite.SuiteReport;
+import minos.suite.report.GitHubAnnotations;
+import minos.suite.report.JUnitXml;
+import minos.suite.report.MarkdownSummary;
+import minos.suite.report.SuiteJson;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that write reports for CI systems. */
+public final class CiReportOptions {
+  @Option(
+      names = "--junit-xml",
+      paramLabel = "FILE",
+      description = "Write JUnit XML, with a test case for each run.")
+  private @Nullable Path junitXml;
+
+  @Option(
+      names = "--report",
+      paramLabel = "DIR",
+      description =
+          "Write a folder for CI to keep: index.html, junit.xml, summary.md, suite.json, and the"
+              + " runs that failed.")
+  private @Nullable Path report;
+
+  @Option(
+      names = "--markdown",
+      paramLabel = "FILE",
+      description =
+          "Write a summary in Markdown, failures first (GitHub Actions gets one by default).")
+  private @Nullable Path markdown;
+
+  @Option(
+      names = "--json",
+      paramLabel = "FILE",
+      description = "Write the whole report as JSON (see docs/suite.schema.json).")
+  private @Nullable Path json;
+
+  public boolean isRequested() {
+    return junitXml != null
+        || report != null
+        || markdown != null
+        || json != null
+        || isGitHub(System.getenv());
+  }
+
+  /**
+   * Replaces the reports of an earlier command by an error, so that CI does not read them as the
+   * result of this command if it is killed.
+   */
+  public void replaceOldReports() throws FileAccessException {
+    new CiErrorReport(Optional.ofNullable(junitXml), Optional.ofNullable(this.report))
+        .write("Minos was stopped before it reached a verdict: killed, or out of time.");
+    for (Path file : Stream.of(markdown, json).filter(Objects::nonNull).toList()) {
+      try {
+        Files.deleteIfExists(file);
+      } catch (IOException e) {
+        throw FileAccessException.writingNamed(file, e);
+      }
+    }
+  }
+
+  /**
+   * Writes the requested reports, and annotations if the job runs on GitHub.
+   *
+   * @param results the folder of the runs
+   */
+  public void write(SuiteReport report, Path results, Console console) throws FileAccessException {
+    if (this.report != null) {
+      new CiReportFolder(this.report).write(report, results);
+    }
+    write(junitXml, JUnitXml.of(report));
+    write(markdown, MarkdownSummary.of(report));
+    write(json, SuiteJson.of(report));
+    Map<String, String> environment = System.getenv();
+    if (isGitHub(environment)) {
+      GitHubAnnotations.of(report).forEach(console::annotate);
+      String summary = environment.getOrDefault("GITHUB_STEP_SUMMARY", "");
+      if (!summary.isEmpty()) {
+        append(Path.of(summary), MarkdownSummary.of(report));
+      }
+    }
+  }
+
+  private static boolean isGitHub(Map<String, String> environment) {
+    return !EmbeddedCommandLine.isActive() && "true".equals(environment.get("GITHUB_ACTIONS"));
+  }
+
+  private static void write(@Nullable Path file, String content) throws FileAccessException {
+    if (file == null) {
+      return;
+    }
+    try {
+      Path folder = file.toAbsolutePath().getParent();
+      if (folder != null) {
+        Files.createDirectories(folder);
+      }
+      Files.writeString(file, content);
+    } catch (IOException e) {
+      throw FileAccessException.writingNamed(file, e);
+    }
+  }
+
+  private static void append(Path file, String content) throws FileAccessException {
+    try {
+      Files.writeString(file, content, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    } catch (IOException e) {
+      throw FileAccessException.writingNamed(file, e);
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package minos.cli.ci;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import minos.results.RepeatCommandBuilder;
+import minos.results.RunInfo;
+import minos.results.SoftwareVersions;
+import minos.suite.CaseReport;
+import minos.suite.CaseRunResult;
+import minos.suite.SuiteCase;
+import minos.suite.SuitePlan;
+import minos.suite.SuiteReport;
+import minos.time.WallClock;
+
+/**
+ * Writes the runs of {@code minos run} as a suite report, so that CI gets the same files as from
+ * {@code minos suite}.
+ */
+public final class RunSuiteReportWriter {
+  private static final String NAME = "run";
+
+  private final Instant started = WallClock.system().now();
+  private final String store;
+  private final List<CaseReport> cases = new ArrayList<>();
+
+  /**
+   * @param store the name of the store in reports
+   */
+  public RunSuiteReportWriter(String store) {
+    this.store = store;
+  }
+
+  public void add(RunInfo info, CaseRunResult attempt) {
+    LocalDate today = LocalDate.ofInstant(started, ZoneOffset.UTC);
+    cases.add(CaseReport.of(asCase(info).withStoreName(store), List.of(attempt), List.of(), today));
+  }
+
+  /**
+   * @param asked the number of runs that were requested
+   */
+  public SuiteReport report(int asked, Duration wall) {
+    List<String> findings =
+        cases.size() == asked
+            ? List.of()
+            : List.of("Stopped after " + cases.size() + " of " + asked + " runs.");
+    return new SuiteReport(
+        NAME,
+        "",
+        "",
+        started,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        wall,
+        true,
+        versions(),
+        findings,
+        List.copyOf(cases));
+  }
+
+  public static Map<String, String> versions() {
+    SoftwareVersions versions = SoftwareVersions.current();
+    Map<String, String> words = new LinkedHashMap<>();
+    words.put("minos", versions.minos());
+    words.put("java", versions.java());
+    words.put("os", versions.os());
+    return words;
+  }
+
+  private static SuiteCase asCase(RunInfo info) {
+    Map<String, String> options =
+        RepeatCommandBuilder.options(info.test(), info.failFast(), info.limits());
+    return new SuiteCase(
+        NAME,
+        SuitePlan.name(options),
+        options,
+        SuiteCase.Expectation.VALID,
+        false,
+        "the command line");
+  }
+}

@@ -1,0 +1,109 @@
+package minos.cli.folder;
+
+import minos.cli.BadArguments;
+import minos.cli.Console;
+import minos.cli.ExitCode;
+import minos.cli.options.MemorySize;
+import minos.cli.options.ResultsOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import minos.results.FileAccessException;
+import minos.results.runs.RunIndex;
+import minos.results.runs.RunPruner;
+import minos.results.runs.RunPruner.Limits;
+import minos.results.runs.RunPruner.Removed;
+import minos.results.runs.RunSummary;
+import minos.time.WallClock;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code minos clean}: removes old runs. */
+@Command(
+    name = "clean",
+    header = "Remove old runs by age, number or size.",
+    description = {
+      "",
+      "Removes runs until the results are within all given limits: the oldest valid runs first,"
+          + " failed runs last. Keeps runs in progress, and folders whose name is not a time,"
+          + " such as golden. With search words, as in minos results, removes only matching runs.",
+      ""
+    },
+    mixinStandardHelpOptions = true,
+    footer = {
+      "  minos clean --older-than 30d",
+      "  minos clean --keep 200 --max-size 5g",
+      "  minos clean --older-than 7d verdict=valid --dry-run"
+    })
+public final class CleanCommand implements Callable<Integer> {
+  private static final double BYTES_PER_MEGABYTE = 1 << 20;
+
+  private final Console console;
+
+  @Parameters(
+      paramLabel = "WORD",
+      description = "Remove only runs that match, as in minos results (default: all).")
+  private List<String> words = new ArrayList<>();
+
+  @Option(
+      names = "--older-than",
+      paramLabel = "30d",
+      description = "Remove runs that started longer ago than this.")
+  private @Nullable Duration age;
+
+  @Option(names = "--keep", paramLabel = "N", description = "Keep at most N runs.")
+  private @Nullable Integer keep;
+
+  @Option(names = "--max-size", paramLabel = "5g", description = "Keep at most this many bytes.")
+  private @Nullable MemorySize size;
+
+  @Option(names = "--dry-run", description = "Only list what would be removed.")
+  private boolean dryRun;
+
+  @Mixin private ResultsOption results = new ResultsOption();
+
+  public CleanCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws BadArguments, FileAccessException {
+    Instant now = WallClock.system().now();
+    Limits limits = limits(now);
+    List<RunSummary> all = new RunIndex(results.folder()).runs();
+    RunPruner cleaning = new RunPruner(results.folder(), now);
+    List<Removed> removed = cleaning.choose(all, ResultsCommand.query(words, "").of(all), limits);
+    if (dryRun) {
+      removed.forEach(each -> console.say(each.run().path() + "  " + each.run().verdict()));
+    } else {
+      cleaning.remove(removed);
+    }
+    console.say(
+        "%s %,d of %,d runs in %s (%,.1f MB)"
+            .formatted(
+                dryRun ? "would remove" : "removed",
+                removed.size(),
+                all.size(),
+                results.folder(),
+                removed.stream().mapToLong(Removed::bytes).sum() / BYTES_PER_MEGABYTE));
+    return ExitCode.VALID;
+  }
+
+  private Limits limits(Instant now) throws BadArguments {
+    if (age == null && keep == null && size == null) {
+      throw new BadArguments("clean needs a limit: --older-than 30d, --keep 200 or --max-size 5g");
+    }
+    if (keep != null && keep < 0) {
+      throw new BadArguments("--keep " + keep + ": must be at least 0");
+    }
+    return new Limits(
+        age == null ? "" : now.minus(age).toString(),
+        keep == null ? Long.MAX_VALUE : keep,
+        size == null ? Long.MAX_VALUE : size.bytes());
+  }
+}

@@ -1,0 +1,124 @@
+package minos.cli.folder;
+
+import minos.cli.BadArguments;
+import minos.cli.Console;
+import minos.cli.ExitCode;
+import minos.cli.options.ResultsOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import minos.check.Validity;
+import minos.report.Paint;
+import minos.report.RunTable;
+import minos.results.FileAccessException;
+import minos.results.runs.RunIndex;
+import minos.results.runs.RunQuery;
+import minos.results.runs.RunSummary;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code minos results}: lists recorded runs. */
+@Command(
+    name = "results",
+    header = "List recorded runs, newest first.",
+    description = {
+      "",
+      "Lists the runs that match all given words. A word is FIELD=VALUE, FIELD!=VALUE, or "
+          + "any text in the run's line. Fields: verdict, in and seed (exact values); system, "
+          + "workload, faults, flaw, rule, why, version and path (a part is enough); since (a day "
+          + "or a time, UTC).",
+      ""
+    },
+    mixinStandardHelpOptions = true,
+    footer = {
+      "  minos results verdict=invalid workload=register",
+      "  minos results since=2026-11-20 --sort=-p99 --limit 10",
+      "  minos results 'stale read'"
+    })
+public final class ResultsCommand implements Callable<Integer> {
+  private final Console console;
+
+  @Parameters(paramLabel = "WORD", description = "Show only runs that match.")
+  private List<String> words = new ArrayList<>();
+
+  @Option(
+      names = "--sort",
+      paramLabel = "FIELD",
+      defaultValue = "",
+      description =
+          "Sort by started, verdict, test, in, seed, flaws, ops, availability, p99, recovery, seen"
+              + " or rule; with a leading dash (--sort=-p99) in descending order (default:"
+              + " -started).")
+  private String sort = "";
+
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      defaultValue = "40",
+      description = "Maximum number of lines; 0 for all (default: ${DEFAULT-VALUE}).")
+  private int limit = 40;
+
+  @Option(names = "--json", description = "Print each run as a JSON object, one per line.")
+  private boolean json;
+
+  @Mixin private ResultsOption results = new ResultsOption();
+
+  public ResultsCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws BadArguments, FileAccessException {
+    List<RunSummary> all = new RunIndex(results.folder()).runs();
+    List<RunSummary> fitting = query(words, sort).of(all);
+    List<RunSummary> shown = limit <= 0 ? fitting : fitting.stream().limit(limit).toList();
+    if (json) {
+      shown.forEach(run -> console.say(RunTable.json(run)));
+      return ExitCode.VALID;
+    }
+    Paint paint = console.paint();
+    RunTable.of(shown, paint, console.columns()).forEach(console::say);
+    console.say(sum(all, fitting, shown));
+    return ExitCode.VALID;
+  }
+
+  /** Parses the filter words of a command line. */
+  static RunQuery query(List<String> words, String sort) throws BadArguments {
+    try {
+      return RunQuery.parse(String.join(" ", words), sort);
+    } catch (IllegalArgumentException e) {
+      throw new BadArguments(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private String sum(List<RunSummary> all, List<RunSummary> fitting, List<RunSummary> shown) {
+    if (all.isEmpty()) {
+      return "no runs in " + results.folder() + " yet; start one with: minos run";
+    }
+    String runs = "%,d of %,d runs in %s".formatted(fitting.size(), all.size(), results.folder());
+    String counts =
+        ": %,d valid, %,d invalid, %,d unknown, %,d unfinished"
+            .formatted(
+                count(fitting, Validity.VALID),
+                count(fitting, Validity.INVALID),
+                count(fitting, Validity.UNKNOWN),
+                count(fitting, RunSummary.UNFINISHED));
+    long unreadable = count(fitting, RunSummary.UNREADABLE);
+    int more = fitting.size() - shown.size();
+    return runs
+        + counts
+        + (unreadable == 0 ? "" : ", %,d unreadable".formatted(unreadable))
+        + (more == 0 ? "" : "; %,d more: --limit 0".formatted(more));
+  }
+
+  private static long count(List<RunSummary> runs, Validity validity) {
+    return count(runs, validity.name().toLowerCase(Locale.ROOT));
+  }
+
+  private static long count(List<RunSummary> runs, String verdict) {
+    return runs.stream().filter(run -> run.verdict().equals(verdict)).count();
+  }
+}

@@ -1,0 +1,68 @@
+package minos.cli.options;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+
+/**
+ * The results folder if the user names none: the usual one, or a temporary folder of this user if
+ * the usual one is not writable.
+ *
+ * @param usual {@code results} in the current folder, or the folder that the launcher sets
+ * @param temporary the same for all commands of a user, so that they find each other's runs
+ */
+record DefaultResultsFolder(Path usual, Path temporary) {
+
+  static DefaultResultsFolder of(String usual, Path temporaryFiles, String user) {
+    return new DefaultResultsFolder(
+        Path.of(usual),
+        temporaryFiles.resolve("minos-results-" + user.replaceAll("[^A-Za-z0-9_.-]", "_")));
+  }
+
+  /** The folder to read runs from. */
+  Path toRead() {
+    return !isWritable(usual) && Files.isDirectory(temporary) ? temporary : usual;
+  }
+
+  /** The folder to write runs to; creates the temporary folder if needed. */
+  Path toWrite() {
+    if (isWritable(usual)) {
+      return usual;
+    }
+    try {
+      if (!Files.exists(temporary, LinkOption.NOFOLLOW_LINKS)) {
+        Files.createDirectory(temporary);
+      }
+      return isOurs(temporary) ? temporary : Files.createTempDirectory("minos-results-");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Whether the folder, or its first parent that exists, is writable. */
+  private static boolean isWritable(Path folder) {
+    Path existing = folder.toAbsolutePath();
+    while (!Files.exists(existing) && existing.getParent() != null) {
+      existing = existing.getParent();
+    }
+    return Files.isDirectory(existing) && Files.isWritable(existing);
+  }
+
+  /**
+   * Whether the folder belongs to this user: anybody could have created it in the shared temporary
+   * folder.
+   */
+  private static boolean isOurs(Path folder) throws IOException {
+    if (!Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS) || !Files.isWritable(folder)) {
+      return false;
+    }
+    Path mine = Files.createTempFile(folder, "owner", "");
+    try {
+      return Files.getOwner(mine).equals(Files.getOwner(folder));
+    } finally {
+      Files.delete(mine);
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package minos.cli.options;
+
+import minos.cli.BadArguments;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import minos.cluster.Deployment;
+import minos.cluster.SystemUnderTest;
+import minos.fault.target.ExplicitTargetNodes;
+import minos.fault.Fault;
+import minos.fault.schedule.FaultScript;
+import minos.run.FaultPlan;
+
+/** Decides whether the nodes of a run are numbered from 0 or from 1. */
+public final class FirstNodeNumber {
+  private FirstNodeNumber() {}
+
+  /**
+   * Returns the number of the first node, usually the default of the system. Earlier versions of
+   * Minos numbered all nodes from 1; that still applies if a fault names a node that does not exist
+   * otherwise.
+   *
+   * @throws BadArguments if a fault names a node that does not exist either way
+   */
+  public static int first(SystemUnderTest  tested, int nodes, FaultPlan faults) throws BadArguments {
+    Set<String> named = named(faults);
+    List<String> names = Deployment.nodeNames(tested.firstNode(), nodes);
+    if (names.containsAll(named)) {
+      return tested.firstNode();
+    }
+    BadArguments.unless(
+        Deployment.nodeNames(nodes).containsAll(named),
+        "a fault names %s, but the nodes are %s"
+            .formatted(String.join(" and ", named), String.join(", ", names)));
+    return 1;
+  }
+
+  private static Set<String> named(FaultPlan faults) {
+    Stream<Fault> all =
+        faults.script().isPresent()
+            ? faults.script().get().entries().stream().map(FaultScript.Entry::fault)
+            : faults.kinds().stream().flatMap(kind -> Fault.recorded(kind).stream());
+    return all.flatMap(fault -> named(fault).stream()).collect(Collectors.toSet());
+  }
+
+  private static Set<String> named(Fault fault) {
+    if (fault instanceof Fault.Resolved resolved) {
+      return resolved.named();
+    }
+    return fault.scope() instanceof ExplicitTargetNodes(List<String> nodes)
+        ? Set.copyOf(nodes)
+        : Set.of();
+  }
+}

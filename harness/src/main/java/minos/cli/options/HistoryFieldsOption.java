@@ -1,0 +1,34 @@
+package minos.cli.options;
+
+import minos.cli.BadArguments;
+import minos.history.FieldNames;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/**
+ * The option {@code --fields}: maps the field names in a history of another program to those of
+ * Minos.
+ */
+public final class HistoryFieldsOption {
+  @Option(
+      names = "--fields",
+      paramLabel = "NAME=FIELD,...",
+      description =
+          "Names of the fields or columns in a history, if they are not the usual "
+              + "ones: process=client,f=op,value=arg. Also names of types and operations, such as "
+              + "ok=done, enqueue=offer or get=0. With"
+              + " call=FIELD,return=FIELD, each record is a whole operation with its times.")
+  private @Nullable String fields;
+
+  /** Returns the field names that the user chose, or the usual ones. */
+  public FieldNames names() throws BadArguments {
+    if (fields == null) {
+      return FieldNames.USUAL;
+    }
+    try {
+      return FieldNames.parse(fields);
+    } catch (IllegalArgumentException e) {
+      throw new BadArguments("--fields " + fields + ": " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package minos.cli.options;
+
+import java.util.Locale;
+
+/** An amount of memory, written as {@code 256m}, {@code 2g} or {@code 512k}. */
+public record MemorySize(long bytes) {
+
+  /**
+   * @throws IllegalArgumentException if the text is malformed; the message says what was expected
+   */
+  static MemorySize parse(String text) {
+    String lower = text.toLowerCase(Locale.ROOT);
+    if (!lower.matches("[1-9][0-9]{0,8}[kmg]")) {
+      throw new IllegalArgumentException(
+          "'" + text + "' is not an amount of memory; write it like 256m or 2g");
+    }
+    long number = Long.parseLong(lower.substring(0, lower.length() - 1));
+    return new MemorySize(
+        switch (lower.charAt(lower.length() - 1)) {
+          case 'k' -> number << 10;
+          case 'm' -> number << 20;
+          default -> number << 30;
+        });
+  }
+}

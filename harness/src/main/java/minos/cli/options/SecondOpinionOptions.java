@@ -1,0 +1,73 @@
+package minos.cli.options;
+
+import minos.cli.BadArguments;
+import java.util.ArrayList;
+import java.util.List;
+import minos.check.knossos.Knossos;
+import minos.check.linear.Linearizability;
+import minos.run.Workload;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options of commands that run tests and may check their histories with Knossos, too. */
+public final class SecondOpinionOptions {
+  private static final String NAME = "--checker";
+
+  /** Arbitrary options, since they do not affect which kind of checker a workload has. */
+  private static final Workload.Options ANY = new Workload.Options(1, 1, 1);
+
+  @Option(
+      names = NAME,
+      paramLabel = "auto|both",
+      description =
+          "Checker to use: auto for Minos alone, or both for Minos and Knossos; a history is then"
+              + " valid only if they agree. Knossos applies only to workloads that are checked for"
+              + " linearizability (default: auto).")
+  private Algorithm algorithm = Algorithm.AUTO;
+
+  @Mixin private KnossosOptions knossos = new KnossosOptions();
+
+  /** The values of {@code --checker}. */
+  enum Algorithm {
+    AUTO,
+    BOTH
+  }
+
+  public boolean isAsked() {
+    return algorithm == Algorithm.BOTH;
+  }
+
+  /** Whether Knossos can check a workload: it checks linearizability only. */
+  public static boolean appliesTo(Workload workload) {
+    return workload.checker(ANY) instanceof Linearizability;
+  }
+
+  /** Rejects workloads that Knossos cannot check. */
+  public void validate(Workload workload) throws BadArguments {
+    BadArguments.unless(
+        !isAsked() || appliesTo(workload),
+        "--checker both: Knossos checks linearizability only, but workload %s is checked for something else; drop --checker"
+            .formatted(workload.name()));
+  }
+
+  /**
+   * Starts Knossos.
+   *
+   * @return null if only Minos checks
+   * @throws BadArguments if Knossos is missing, with one line that says how to get it
+   */
+  public @Nullable Knossos start() throws BadArguments {
+    return isAsked() ? knossos.start() : null;
+  }
+
+  /** The same options for another process; empty if only Minos checks. */
+  public List<String> arguments() throws BadArguments {
+    if (!isAsked()) {
+      return List.of();
+    }
+    List<String> words = new ArrayList<>(List.of(NAME, "both"));
+    words.addAll(knossos.arguments());
+    return words;
+  }
+}

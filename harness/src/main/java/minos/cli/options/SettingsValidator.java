@@ -1,0 +1,49 @@
+package minos.cli.options;
+
+import minos.cli.BadArguments;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import minos.check.Checker;
+import minos.generate.Generator;
+import minos.run.ClientPlan;
+import minos.run.RunChecker;
+import minos.run.Workload;
+import minos.run.WorkloadSettings;
+
+/** Rejects names and values of {@code --set} that a workload does not have. */
+public final class SettingsValidator {
+  private SettingsValidator() {}
+
+  public static void validate(ClientPlan clients, Workload chosen) throws BadArguments {
+    for (String name : clients.settings().values().keySet().stream().sorted().toList()) {
+      BadArguments.unless(
+          name.equals(WorkloadSettings.AVAILABILITY)
+              || name.equals(RunChecker.SETTING)
+              || chosen.settings().containsKey(name),
+          "--set %s: workload %s has only the settings %s"
+              .formatted(name, chosen.name(), names(chosen)));
+    }
+    Workload.Options options = clients.options(1);
+    try {
+      Optional<Double> unusedShare = options.settings().availability();
+      int unusedClients = options.settings().pipeline();
+      int unusedFactor = options.settings().surge();
+      Generator unusedLoad = chosen.generator(options);
+      Checker unusedChecker = chosen.checker(options);
+    } catch (IllegalArgumentException e) {
+      throw new BadArguments("--set: " + e.getMessage());
+    }
+    try {
+      Checker unused = RunChecker.of(chosen, options);
+    } catch (IllegalArgumentException e) {
+      throw new BadArguments("--checks: " + e.getMessage());
+    }
+  }
+
+  private static String names(Workload chosen) {
+    return Stream.concat(
+            Stream.of(WorkloadSettings.AVAILABILITY), chosen.settings().keySet().stream().sorted())
+        .collect(Collectors.joining(", "));
+  }
+}

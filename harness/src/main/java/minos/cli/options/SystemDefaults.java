@@ -1,0 +1,91 @@
+package minos.cli.options;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import minos.cluster.World;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+
+/** Applies the defaults of the chosen system to the options that the user left out. */
+final class SystemDefaults {
+  /**
+   * The options that choose the faults of a run; if the user sets one of them, the defaults of the
+   * others do not apply.
+   */
+  private static final Set<String> CHOOSE_FAULTS =
+      Set.of("faults", "fault-script", "fault-schedule");
+
+  /**
+   * For each option, the options that it refines; its default does not apply if the user sets one
+   * of these.
+   */
+  private static final Map<String, Set<String>> REFINED =
+      Map.of("fault-interval", CHOOSE_FAULTS, "set", Set.of("workload"));
+
+  /** An option with several names and values, of which the user may set some. */
+  private static final String SETTINGS = "set";
+
+  private SystemDefaults() {}
+
+  /**
+   * Parses the command line again, with the defaults of the system at its end.
+   *
+   * @param defaults of options, by name without dashes
+   */
+  static void apply(Map<String, String> defaults, CommandSpec command) {
+    CommandLine line = command.commandLine();
+    if (defaults.isEmpty() || line == null) {
+      return;
+    }
+    ParseResult given = line.getParseResult();
+    List<String> words = new ArrayList<>(given.originalArgs());
+    int typed = words.size();
+    defaults.forEach((option, all) -> {
+      String value = option.equals(SETTINGS) ? withoutChosen(all, given) : all;
+      if (!value.isEmpty() && !isChosen(option, given) && isPossible(option, given, defaults)) {
+        words.add("--" + option + "=" + value);
+      }
+    });
+    if (words.size() > typed) {
+      ParseResult unused = root(line).parseArgs(words.toArray(String[]::new));
+    }
+  }
+
+  private static boolean isChosen(String option, ParseResult given) {
+    Set<String> related =
+        CHOOSE_FAULTS.contains(option) ? CHOOSE_FAULTS : REFINED.getOrDefault(option, Set.of());
+    return (given.hasMatchedOption("--" + option) && !option.equals(SETTINGS))
+        || related.stream().anyMatch(other -> given.hasMatchedOption("--" + other));
+  }
+
+  /** The settings that the user left out, separated by commas. */
+  private static String withoutChosen(String settings, ParseResult given) {
+    Map<String, String> chosen = given.matchedOptionValue("--" + SETTINGS, Map.of());
+    return Stream.of(settings.split(",", -1))
+        .filter(setting -> !chosen.containsKey(setting.replaceFirst("=.*", "")))
+        .collect(Collectors.joining(","));
+  }
+
+  /** Whether the option applies where the run takes place: only processes can have a latency. */
+  private static boolean isPossible(
+      String option, ParseResult given, Map<String, String> defaults) {
+    String world =
+        given.hasMatchedOption("--in")
+            ? given.matchedOptionValue("--in", World.SIM).label()
+            : defaults.getOrDefault("in", "");
+    return !option.equals("latency") || Stream.of(World.values()).anyMatch(it -> it.relaysMessages() && it.label().equals(world));
+  }
+
+  private static CommandLine root(CommandLine line) {
+    CommandLine top = line;
+    while (top.getParent() != null) {
+      top = top.getParent();
+    }
+    return top;
+  }
+}

@@ -1,0 +1,279 @@
+package minos.cli.run;
+
+import minos.cli.BadArguments;
+import minos.cli.options.CompletionCandidates;
+import minos.cli.Console;
+import minos.cli.ExitCode;
+import minos.cli.InstalledExtensions;
+import minos.cli.InterruptHandlers;
+import minos.cli.options.SettingsValidator;
+import minos.cli.options.TestOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import minos.cluster.ClusterFailed;
+import minos.cluster.Deployment;
+import minos.cluster.SystemUnderTest;
+import minos.cluster.World;
+import minos.fault.FaultSupport;
+import minos.fault.schedule.FaultTiming;
+import minos.hunt.FlawResult;
+import minos.hunt.Hunt;
+import minos.hunt.HuntResultJson;
+import minos.hunt.TrialConditions;
+import minos.results.FileAccessException;
+import minos.results.RunOptionDefaults;
+import minos.run.ClientPlan;
+import minos.run.FaultPlan;
+import minos.run.Test;
+import minos.run.Workload;
+import minos.time.RealTime;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * {@code minos hunt}: plants known bugs, and measures how reliably and how fast each one is caught.
+ */
+@Command(
+    name = "hunt",
+    header = "Plant known bugs and count how often they are caught.",
+    description = {
+      "",
+      "Plants one known bug after another in simulated nodes and counts how often it is caught: by"
+          + " the checker from what clients saw, by a node that stops itself, or because the store"
+          + " does not recover. Nodes without a bug are tested, too: a violation there is a false"
+          + " alarm, or a new bug.",
+      ""
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeList = {
+      "0:every flaw was caught, without a false alarm",
+      "1:violation without a planted flaw: a false alarm, or a new bug",
+      "2:a flaw was not caught within the budget",
+      "254:bad arguments",
+      "255:Minos itself failed"
+    },
+    footer = {
+      "  minos hunt                                       every flaw, 10 minutes in all",
+      "  minos hunt --flaw CL01 --workload queue          one flaw with one workload",
+      "  minos hunt --json matrix.json --compare old.json"
+    })
+public final class HuntCommand implements Callable<Integer> {
+  private final RealTime clock = new RealTime();
+  private final Console console;
+  private final InstalledExtensions catalogue;
+
+  @Mixin private HuntOptions choice = new HuntOptions();
+
+  @Option(
+      names = "--threads",
+      paramLabel = "N",
+      description = "Number of flaws to hunt in parallel (default: number of cores).")
+  private @Nullable Integer threads;
+
+  @Option(
+      names = "--catches",
+      paramLabel = "N",
+      defaultValue = "3",
+      description =
+          "Stop hunting a flaw after N catches; if clients can see the flaw, at least one catch"
+              + " must come from the history alone (default: ${DEFAULT-VALUE}).")
+  private int catches;
+
+  @Option(
+      names = "--runs",
+      paramLabel = "N",
+      description =
+          "Stop hunting a flaw after N runs, whether it was caught or not (default: no limit).")
+  private @Nullable Integer runs;
+
+  @Option(
+      names = "--budget",
+      paramLabel = "10m",
+      defaultValue = "10m",
+      description =
+          "Real time for the whole hunt; most of it goes to flaws that are hard to catch, and a run"
+              + " that is not over by then does not count (default: ${DEFAULT-VALUE}).")
+  private Duration budget = Duration.ZERO;
+
+  @Option(
+      names = "--system",
+      paramLabel = "NAME",
+      completionCandidates = CompletionCandidates.Systems.class,
+      defaultValue = RunOptionDefaults.SYSTEM,
+      description = "System to plant the flaws in (default: ${DEFAULT-VALUE}).")
+  private String system = "";
+
+  @Option(
+      names = "--nodes",
+      paramLabel = "N",
+      defaultValue = RunOptionDefaults.NODES,
+      description = "Number of nodes per run (default: ${DEFAULT-VALUE}).")
+  private int nodes;
+
+  @Option(
+      names = "--time",
+      paramLabel = "30s",
+      defaultValue = RunOptionDefaults.TIME,
+      description = "Simulated time per run, at most (default: ${DEFAULT-VALUE}).")
+  private Duration time = Duration.ZERO;
+
+  @Option(
+      names = "--rate",
+      paramLabel = "OPS",
+      defaultValue = RunOptionDefaults.RATE,
+      description = "Operations per second in each run (default: ${DEFAULT-VALUE}).")
+  private double rate;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      defaultValue = "1",
+      description =
+          "Random seed of the first run; each further run takes the next (default:"
+              + " ${DEFAULT-VALUE}).")
+  private long seed;
+
+  @Option(
+      names = "--part-seed",
+      paramLabel = "PART=N",
+      split = ",",
+      description =
+          "Random seed of only one part of all runs, as in run: faults, operations, or network.")
+  private Map<String, Long> partSeeds = new TreeMap<>();
+
+  @Option(
+      names = "--json",
+      paramLabel = "FILE",
+      description = "Write the results to this file, as JSON.")
+  private @Nullable Path json;
+
+  @Option(
+      names = "--compare",
+      paramLabel = "FILE",
+      description =
+          "Compare with an earlier file of --json: which flaws are caught more or less often now.")
+  private @Nullable Path compare;
+
+  public HuntCommand(Console console, InstalledExtensions catalogue) {
+    this.console = console;
+    this.catalogue = catalogue;
+  }
+
+  @Override
+  public Integer call() throws BadArguments, ClusterFailed, FileAccessException {
+    SystemUnderTest tested = catalogue.system(system);
+    BadArguments.unless(
+        tested.worlds().contains(World.SIM),
+        "--system %s: hunt needs the simulation, where this system does not run; put the bug into"
+                .formatted(system)
+            + " the store itself, and count its failed runs with 'minos run --runs 20'");
+    Map<String, Workload> chosen = choice.workloads(catalogue, tested);
+    List<String> hunted = choice.flaws(tested);
+    List<TrialConditions> grounds =
+        choice.grounds(chosen, tested, new FaultSupport(nodes, tested.lacks(World.SIM)));
+    BadArguments.unless(catches >= 1, "--catches " + catches + ": must be at least 1");
+    BadArguments.unless(runs == null || runs >= 1, "--runs " + runs + ": must be at least 1");
+    BadArguments.unless(!budget.isZero(), "--budget 0s: must be longer than 0, such as 10m");
+    BadArguments.unless(!time.isZero(), "--time 0s: must be longer than 0, such as 30s");
+    BadArguments.unless(
+        rate > 0 && Double.isFinite(rate),
+        "--rate " + rate + ": must be a positive number of operations per second");
+    Map<String, HuntResultJson.Earlier> earlier = earlier();
+    BadArguments.unless(
+        threads == null || threads >= 1, "--threads " + threads + ": must be at least 1");
+    int together = threads == null ? Runtime.getRuntime().availableProcessors() : threads;
+    Test pattern = pattern(choice.timing());
+    for (Workload workload : chosen.values()) {
+      SettingsValidator.validate(pattern.clients(), workload);
+    }
+    HuntPrinter text = new HuntPrinter(console, earlier, tested, pattern);
+    Hunt hunt =
+        new Hunt(
+            tested,
+            chosen,
+            pattern,
+            new Hunt.Settings(
+                hunted,
+                grounds,
+                catches,
+                runs == null ? Integer.MAX_VALUE : runs,
+                budget,
+                choice.judges(),
+                choice.search()));
+    text.printHeader(hunted, grounds.size(), budget);
+    onInterrupt(hunt);
+    long begun = clock.nanos();
+    List<FlawResult> rows = hunt.run(together, text::print);
+    text.printSummary(rows, choice.leftOut(tested), clock.nanos() - begun);
+    write(rows);
+    return exitCode(rows);
+  }
+
+  private Test pattern(FaultTiming timing) throws BadArguments {
+    return new Test(
+        new Deployment(system, World.SIM, nodes, List.of(), ""),
+        new ClientPlan(
+                "",
+                Integer.parseInt(RunOptionDefaults.CONCURRENCY),
+                rate,
+                Integer.parseInt(RunOptionDefaults.KEYS))
+            .with(choice.settings()),
+        new FaultPlan(List.of(), Optional.empty(), timing),
+        time,
+        seed,
+        TestOptions.partSeeds(partSeeds));
+  }
+
+  private Map<String, HuntResultJson.Earlier> earlier() throws BadArguments, FileAccessException {
+    if (compare == null) {
+      return Map.of();
+    }
+    try {
+      return HuntResultJson.read(compare.toString(), Files.readString(compare));
+    } catch (IllegalArgumentException e) {
+      throw new BadArguments("--compare " + e.getMessage());
+    } catch (IOException e) {
+      throw FileAccessException.reading(compare, e);
+    }
+  }
+
+  private void onInterrupt(Hunt hunt) {
+    InterruptHandlers.handle(
+        () -> {
+          console.complain("stopping: no further run starts (Ctrl-C again to abort)");
+          hunt.stop();
+        },
+        () -> System.exit(ExitCode.FAILED),
+        () -> Runtime.getRuntime().halt(ExitCode.FAILED));
+  }
+
+  private void write(List<FlawResult> rows) throws FileAccessException {
+    if (json != null) {
+      try {
+        Files.writeString(json, HuntResultJson.json(rows) + "\n");
+      } catch (IOException e) {
+        throw FileAccessException.writingNamed(json, e);
+      }
+    }
+  }
+
+  private static int exitCode(List<FlawResult> rows) {
+    boolean alarm = rows.stream().anyMatch(row -> isReference(row) && row.caught() > 0);
+    boolean missed = rows.stream().anyMatch(row -> !isReference(row) && row.caught() == 0);
+    boolean untried = rows.stream().anyMatch(row -> row.trials() == row.unknown());
+    return alarm ? ExitCode.INVALID : missed || untried ? ExitCode.UNKNOWN : ExitCode.VALID;
+  }
+
+  private static boolean isReference(FlawResult row) {
+    return row.flaw().equals(Hunt.NONE);
+  }
+}

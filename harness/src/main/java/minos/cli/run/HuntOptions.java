@@ -1,0 +1,247 @@
+package minos.cli.run;
+
+import minos.cluster.capability.PlantableFlaws;
+import minos.cli.BadArguments;
+import minos.cli.options.CompletionCandidates;
+import minos.cli.options.FaultOptions;
+import minos.cli.options.FirstNodeNumber;
+import minos.cli.InstalledExtensions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import minos.cluster.SystemUnderTest;
+import minos.fault.FaultSupport;
+import minos.fault.schedule.FaultTiming;
+import minos.fault.NamedFaults;
+import minos.fault.schedule.SchedulePattern;
+import minos.hunt.BugDetector;
+import minos.hunt.Hunt;
+import minos.hunt.SearchStrategy;
+import minos.hunt.TrialConditions;
+import minos.results.RunOptionDefaults;
+import minos.run.FaultPlan;
+import minos.run.Workload;
+import minos.run.WorkloadSettings;
+import minos.text.ClosestMatch;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of {@code minos hunt} that choose flaws, workloads, faults and detectors. */
+final class HuntOptions {
+  private static final String MIXED = "mixed";
+
+  @Option(
+      names = "--flaw",
+      paramLabel = "ID",
+      completionCandidates = CompletionCandidates.Flaws.class,
+      description =
+          "Hunt only this flaw, or "
+              + Hunt.NONE
+              + " for nodes without one; may be repeated (default: all flaws that a run can show,"
+              + " and --flaw "
+              + Hunt.NONE
+              + "; with --judge history only flaws that clients can see).")
+  private List<String> flaws = new ArrayList<>();
+
+  @Option(
+      names = "--workload",
+      paramLabel = "NAME",
+      completionCandidates = CompletionCandidates.Workloads.class,
+      description =
+          "Use only this workload; may be repeated (default: "
+              + MIXED
+              + ", which has several kinds of objects).")
+  private List<String> workloads = new ArrayList<>();
+
+  @Option(
+      names = "--set",
+      paramLabel = "NAME=VALUE",
+      split = ",",
+      description = "Setting of the workload in all runs, as in run, such as surge=10.")
+  private Map<String, String> settings = new TreeMap<>();
+
+  @Option(
+      names = "--faults",
+      paramLabel = "LIST",
+      completionCandidates = CompletionCandidates.Faults.class,
+      description =
+          "Faults to inject, as in run; may be repeated (default: "
+              + TrialConditions.SWARM
+              + ", which draws faults, network and disks from the seed of each run).")
+  private List<String> faults = new ArrayList<>();
+
+  @Option(
+      names = "--fault-schedule",
+      paramLabel = "NAME",
+      completionCandidates = CompletionCandidates.Schedules.class,
+      description =
+          "Schedule of the faults, as in run (default: turns). If it is given without --faults, the"
+              + " faults are the same as in run.")
+  private @Nullable String faultSchedule;
+
+  @Option(
+      names = "--fault-interval",
+      paramLabel = "10s",
+      description =
+          "Average time from one fault to the next, as in run (default: 8s, less in short runs).")
+  private @Nullable Duration faultInterval;
+
+  @Option(
+      names = "--judge",
+      paramLabel = "NAME",
+      description =
+          "Count only flaws that this detector catches: invariant, history, node or liveness; may"
+              + " be repeated (default: all of them).")
+  private List<String> judges = new ArrayList<>();
+
+  @Option(
+      names = "--search",
+      paramLabel = "random|feedback",
+      defaultValue = "random",
+      description =
+          "How to choose the runs: random, or feedback, which first varies runs that reached"
+              + " something new (default: ${DEFAULT-VALUE}).")
+  private String search = "";
+
+  Map<String, Workload> workloads(InstalledExtensions catalogue, SystemUnderTest tested)
+      throws BadArguments {
+    List<String> possible =
+        catalogue.workloads().stream()
+            .map(Workload::name)
+            .filter(name -> tested.refuses(name).isEmpty())
+            .toList();
+    List<String> usual = possible.contains(MIXED) ? List.of(MIXED) : possible;
+    List<String> names = workloads.isEmpty() ? usual : workloads;
+    Map<String, Workload> chosen = new LinkedHashMap<>();
+    for (String name : names) {
+      chosen.put(name, catalogue.workload(name));
+    }
+    return chosen;
+  }
+
+  WorkloadSettings settings() throws BadArguments {
+    BadArguments.unless(
+        !settings.containsKey(WorkloadSettings.AVAILABILITY),
+        "--set availability: no detector of a hunt counts failed operations; drop this setting");
+    return new WorkloadSettings(settings);
+  }
+
+  /**
+   * The chosen flaws; by default all that the detectors may catch, and the store without a flaw,
+   * which shows false alarms.
+   */
+  List<String> flaws(SystemUnderTest tested) throws BadArguments {
+    boolean clientsOnly = judges().equals(EnumSet.of(BugDetector.HISTORY));
+    InstalledExtensions.requireFlaws(
+        flaws.stream().filter(flaw -> !flaw.equals(Hunt.NONE)).toList(), tested);
+    return flaws.isEmpty()
+        ? Stream.concat(
+                Stream.of(Hunt.NONE),
+                tested.flaws().keySet().stream()
+                    .sorted()
+                    .filter(flaw -> !isShownByTestOnly(tested, flaw))
+                    .filter(flaw -> !clientsOnly || isSeenByClients(tested, flaw)))
+            .toList()
+        : flaws.stream().distinct().toList();
+  }
+
+  /** The flaws that a hunt for all of them leaves out; empty if the user chose the flaws. */
+  List<String> leftOut(PlantableFlaws tested) {
+    return tested.flaws().keySet().stream()
+        .filter(flaw -> flaws.isEmpty() && isShownByTestOnly(tested, flaw))
+        .toList();
+  }
+
+  /** Whether only a unit test can show a flaw; it is hunted only on request. */
+  private static boolean isShownByTestOnly(PlantableFlaws tested, String flaw) {
+    return tested.sights().getOrDefault(flaw, Set.of()).contains(PlantableFlaws.SCENE);
+  }
+
+  private static boolean isSeenByClients(PlantableFlaws tested, String flaw) {
+    return tested.sights().getOrDefault(flaw, Set.of()).contains(PlantableFlaws.CLIENTS);
+  }
+
+  List<TrialConditions> grounds(
+      Map<String, Workload> chosen, SystemUnderTest tested, FaultSupport breakable)
+      throws BadArguments {
+    List<TrialConditions> grounds = new ArrayList<>();
+    for (String each : faults()) {
+      try {
+        if (!each.equals(TrialConditions.SWARM)) {
+          Optional<String> objection =
+              timing().pattern().conflict(NamedFaults.parse(each, breakable), breakable.nodes());
+          BadArguments.unless(
+              objection.isEmpty(),
+              "--fault-schedule " + faultSchedule + ": " + objection.orElse(""));
+          FaultPlan plan = new FaultPlan(NamedFaults.names(each), Optional.empty(), timing());
+          int unused = FirstNodeNumber.first(tested, breakable.nodes(), plan);
+        }
+      } catch (IllegalArgumentException e) {
+        throw new BadArguments("--faults " + each + ": " + e.getMessage());
+      }
+      chosen.keySet().forEach(workload -> grounds.add(new TrialConditions(workload, each)));
+    }
+    return grounds;
+  }
+
+  /**
+   * Returns the faults to inject, one list for each set of conditions; some schedules define their
+   * own.
+   */
+  private List<String> faults() throws BadArguments {
+    boolean isTimed = faultSchedule != null || faultInterval != null;
+    List<String> own = timing().pattern().faults();
+    BadArguments.unless(
+        !isTimed || !faults.contains(TrialConditions.SWARM),
+        "--faults swarm draws its own schedule; drop --fault-schedule and --fault-interval");
+    BadArguments.unless(
+        own.isEmpty() || faults.isEmpty(),
+        "--fault-schedule %s picks its own faults (%s); drop --faults"
+            .formatted(faultSchedule, String.join(", ", own)));
+    if (!faults.isEmpty()) {
+      return faults;
+    }
+    return !own.isEmpty()
+        ? List.of(String.join(",", own))
+        : List.of(isTimed ? RunOptionDefaults.FAULTS : TrialConditions.SWARM);
+  }
+
+  /**
+   * Returns the schedule and the interval of the faults; {@code --faults swarm} does not use them.
+   */
+  FaultTiming timing() throws BadArguments {
+    return FaultOptions.timing(
+        faultSchedule == null ? SchedulePattern.TURNS.label() : faultSchedule, faultInterval);
+  }
+
+  SearchStrategy search() throws BadArguments {
+    return strategy(search);
+  }
+
+  /** Parses the value of {@code --search}. */
+  static SearchStrategy strategy(String search) throws BadArguments {
+    List<String> known = Arrays.stream(SearchStrategy.values()).map(SearchStrategy::label).toList();
+    BadArguments.unless(
+        known.contains(search), ClosestMatch.unknownMessage("--search", search, known));
+    return List.of(SearchStrategy.values()).get(known.indexOf(search));
+  }
+
+  Set<BugDetector> judges() throws BadArguments {
+    Set<BugDetector> chosen = EnumSet.noneOf(BugDetector.class);
+    List<String> known = Arrays.stream(BugDetector.values()).map(BugDetector::label).toList();
+    for (String name : judges) {
+      BadArguments.unless(
+          known.contains(name), ClosestMatch.unknownMessage("--judge", name, known));
+      chosen.add(List.of(BugDetector.values()).get(known.indexOf(name)));
+    }
+    return chosen.isEmpty() ? EnumSet.allOf(BugDetector.class) : chosen;
+  }
+}

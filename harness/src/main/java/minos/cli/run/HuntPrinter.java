@@ -1,0 +1,302 @@
+package minos.cli.run;
+
+import minos.cli.Console;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import minos.check.Limits;
+import minos.cluster.SystemUnderTest;
+import minos.fault.schedule.FaultTiming;
+import minos.hunt.BugDetector;
+import minos.hunt.ConfidenceInterval;
+import minos.hunt.FlawResult;
+import minos.hunt.Hunt;
+import minos.hunt.HuntResultJson;
+import minos.hunt.TrialConditions;
+import minos.results.RepeatCommandBuilder;
+import minos.results.RunOptionDefaults;
+import minos.run.Test;
+import minos.text.MinosCommandName;
+import minos.text.TextTable;
+import minos.time.Durations;
+
+/** Prints the results of a hunt: one line for each flaw as soon as it is done. */
+final class HuntPrinter {
+  private static final TextTable TABLE = new TextTable(4, 7, 18, 9, 31, 30, 0);
+
+  private static final String ONCE = MinosCommandName.get() + " hunt --catches 1 --budget 1m";
+
+  /** The defaults of options, which can be left out. */
+  private static final Map<String, String> USUAL =
+      Map.of(
+          "system",
+          RunOptionDefaults.SYSTEM,
+          "nodes",
+          RunOptionDefaults.NODES,
+          "rate",
+          RunOptionDefaults.RATE,
+          "time",
+          RunOptionDefaults.TIME,
+          "set",
+          "");
+
+  private final Console console;
+  private final Map<String, HuntResultJson.Earlier> earlier;
+  private final SystemUnderTest tested;
+  private final String ofAllRuns;
+
+  /**
+   * @param pattern the settings from which the hunt draws its runs
+   */
+  HuntPrinter(
+      Console console,
+      Map<String, HuntResultJson.Earlier> earlier,
+      SystemUnderTest tested,
+      Test pattern) {
+    this.console = console;
+    this.earlier = earlier;
+    this.tested = tested;
+    this.ofAllRuns = ofAllRuns(pattern);
+  }
+
+  void printHeader(List<String> hunted, int grounds, Duration budget) {
+    long flaws = hunted.stream().filter(flaw -> !flaw.equals(Hunt.NONE)).count();
+    List<String> subjects = new ArrayList<>();
+    if (flaws > 0) {
+      subjects.add(flaws == 1 ? "1 flaw" : flaws + " flaws");
+    }
+    if (flaws < hunted.size()) {
+      subjects.add("the store without a flaw");
+    }
+    console.say(
+        "testing %s, with %s, for at most %s"
+            .formatted(
+                String.join(" and ", subjects),
+                grounds == 1 ? "one workload" : grounds + " workloads and faults",
+                Durations.label(budget)));
+    console.say(
+        TABLE.line(
+            "flaw",
+            "caught",
+            "of runs (95 %)",
+            "reached",
+            "caught by, earliest first",
+            "median to detection",
+            "shown by"));
+  }
+
+  void print(FlawResult row) {
+    console.say(line(row));
+    HuntResultJson.Earlier before = earlier.get(row.flaw());
+    if (before != null) {
+      comparison(row, before).ifPresent(console::say);
+    }
+  }
+
+  private String line(FlawResult row) {
+    return TABLE.line(
+        row.flaw(),
+        row.caught() + "/" + row.trials(),
+        percent(row.caught(), row.trials()),
+        row.reached().isPresent() ? row.reached().getAsLong() + "/" + row.trials() : "",
+        judges(row),
+        row.median()
+            .map(median ->
+                runs(median.trials())
+                    + ", "
+                    + Durations.readable(median.virtualNanos())
+                    + " sim, "
+                    + Durations.readable(median.processorNanos()))
+            .orElse(""),
+        row.example().map(this::options).orElse(""));
+  }
+
+  /**
+   * Lists the detectors that caught the flaw, beginning with the one that was most often the first
+   * to do so.
+   */
+  private static String judges(FlawResult row) {
+    return row.byDetector().keySet().stream()
+        .sorted(
+            Comparator.comparingLong((BugDetector judge) -> -row.firstBy().getOrDefault(judge, 0L)))
+        .map(BugDetector::label)
+        .collect(Collectors.joining(","));
+  }
+
+  /** The options that make a hunt begin with the run that caught the flaw. */
+  private String options(FlawResult.Example example) {
+    String partSeeds = example.test().partSeeds().label();
+    return "--workload "
+        + example.conditions().workload()
+        + faults(example)
+        + ofAllRuns
+        + " --seed "
+        + example.test().seed()
+        + (partSeeds.isEmpty() ? "" : " --part-seed " + partSeeds);
+  }
+
+  /** The options of a hunt from which it draws its runs, without defaults. */
+  private static String ofAllRuns(Test pattern) {
+    return RepeatCommandBuilder.options(pattern, false, Limits.DEFAULT).entrySet().stream()
+        .filter(option -> USUAL.containsKey(option.getKey()))
+        .filter(option -> !option.getValue().equals(USUAL.get(option.getKey())))
+        .map(option -> " --" + option.getKey() + " " + option.getValue())
+        .collect(Collectors.joining());
+  }
+
+  private static String faults(FlawResult.Example example) {
+    String faults = example.conditions().faults();
+    FaultTiming timing = example.test().faults().timing();
+    if (faults.equals(TrialConditions.SWARM)) {
+      return "";
+    }
+    return (timing.pattern().faults().isEmpty() ? " --faults " + faults : "")
+        + (timing.pattern() == FaultTiming.DEFAULT.pattern()
+            ? ""
+            : " --fault-schedule " + timing.pattern().label())
+        + timing.interval().map(each -> " --fault-interval " + Durations.label(each)).orElse("");
+  }
+
+  /** Compares the result with that of an earlier hunt; empty if the difference may be random. */
+  private static Optional<String> comparison(FlawResult row, HuntResultJson.Earlier before) {
+    ConfidenceInterval now = row.probability();
+    ConfidenceInterval then = before.probability();
+    String was = " than before: " + percent(before.caught(), before.trials());
+    if (now.low() > then.high()) {
+      return Optional.of("       caught more often" + was);
+    }
+    return now.high() < then.low()
+        ? Optional.of("       caught LESS often" + was)
+        : Optional.empty();
+  }
+
+  /**
+   * @param leftOut flaws that were not hunted, since no run can show them
+   */
+  void printSummary(List<FlawResult> rows, List<String> leftOut, long nanos) {
+    long trials = rows.stream().mapToLong(FlawResult::trials).sum();
+    List<FlawResult> flaws = rows.stream().filter(row -> !row.flaw().equals(Hunt.NONE)).toList();
+    List<FlawResult> missed = flaws.stream().filter(row -> row.caught() == 0).toList();
+    String caughtFlaws =
+        "%d of %d flaws caught; ".formatted(flaws.size() - missed.size(), flaws.size());
+    console.say(
+        (flaws.isEmpty() ? "" : caughtFlaws) + runs(trials) + " in " + Durations.readable(nanos));
+    missed.forEach(row -> console.say(missed(row, tested.flaws().getOrDefault(row.flaw(), ""))));
+    if (rows.stream().anyMatch(row -> row.trials() == 0)) {
+      console.say("flaws without a run were not tested: allow more --budget, or hunt fewer flaws");
+    }
+    summariesByVisibility(flaws).forEach(console::say);
+    for (String flaw : leftOut) {
+      console.say("only shown by a unit test: " + flaw + " " + tested.flaws().get(flaw));
+    }
+    rows.stream()
+        .filter(row -> row.flaw().equals(Hunt.NONE))
+        .forEach(none ->
+            console.say(
+                "without a flaw: %d false alarms in %s, %d unknown"
+                    .formatted(none.caught(), runs(none.trials()), none.unknown())));
+    List<FlawResult> caught = rows.stream().filter(row -> row.example().isPresent()).toList();
+    caught.stream()
+        .filter(row -> row.flaw().equals(Hunt.NONE))
+        .findFirst()
+        .or(() -> caught.stream().findFirst())
+        .ifPresent(
+            row -> examplesToPrint(row).forEach(example -> printExample(row.flaw(), example)));
+  }
+
+  /** A flaw that never took effect was not tested, so it is not the detectors that missed it. */
+  private static String missed(FlawResult row, String title) {
+    String flaw = row.flaw() + " " + title;
+    if (row.reached().isEmpty()) {
+      return "not caught: " + flaw;
+    }
+    long reached = row.reached().getAsLong();
+    return reached == 0
+        ? "never reached in %s: %s".formatted(runs(row.trials()), flaw)
+        : "not caught, but reached in %,d of %s: %s".formatted(reached, runs(row.trials()), flaw);
+  }
+
+  /** Returns all examples of false alarms, but only the first example of a flaw. */
+  private static List<FlawResult.Example> examplesToPrint(FlawResult row) {
+    return row.flaw().equals(Hunt.NONE) ? row.examples() : List.of(row.examples().getFirst());
+  }
+
+  private List<String> summariesByVisibility(List<FlawResult> flaws) {
+    SortedMap<String, List<FlawResult>> groups = new TreeMap<>();
+    for (FlawResult row : flaws) {
+      for (String sight : tested.sights().getOrDefault(row.flaw(), Set.of())) {
+        groups.computeIfAbsent(sight, unused -> new ArrayList<>()).add(row);
+      }
+    }
+    return groups.entrySet().stream()
+        .map(group -> printSummary(group.getKey(), group.getValue()))
+        .toList();
+  }
+
+  /**
+   * Summarizes the flaws that one kind of observer can see, such as clients; a flaw may be visible
+   * to several kinds.
+   */
+  private static String printSummary(String sight, List<FlawResult> rows) {
+    List<FlawResult.Median> medians = rows.stream().flatMap(row -> row.median().stream()).toList();
+    int middle = rows.size() / 2;
+    long byHistory =
+        rows.stream().filter(row -> row.byDetector().containsKey(BugDetector.HISTORY)).count();
+    String counts =
+        "flaws visible in %s: %d of %d caught, %d by the history alone"
+            .formatted(sight, medians.size(), rows.size(), byHistory);
+    return middle >= medians.size()
+        ? counts
+        : "%s; median effort for a catch: %s, %s sim, %s"
+            .formatted(
+                counts,
+                runs(at(middle, medians, FlawResult.Median::trials)),
+                Durations.readable(at(middle, medians, FlawResult.Median::virtualNanos)),
+                Durations.readable(at(middle, medians, FlawResult.Median::processorNanos)));
+  }
+
+  /** The value at this position in ascending order; flaws that were not caught come last. */
+  private static long at(
+      int position, List<FlawResult.Median> medians, ToLongFunction<FlawResult.Median> effort) {
+    return medians.stream().mapToLong(effort).sorted().toArray()[position];
+  }
+
+  /**
+   * Shows how to reproduce an example: with {@code run} if the history shows the flaw, else with
+   * {@code hunt}, which has the other detectors.
+   */
+  private void printExample(String flaw, FlawResult.Example example) {
+    console.say(
+        "%s was first caught by %s: %s"
+            .formatted(flaw, example.firstDetector().label(), example.what()));
+    console.say(
+        "reproduce it with: "
+            + (example.detectors().contains(BugDetector.HISTORY)
+                ? RepeatCommandBuilder.of(example.test(), false, Limits.DEFAULT)
+                : "%s --flaw %s %s".formatted(ONCE, flaw, options(example))));
+  }
+
+  private static String runs(long number) {
+    return number == 1 ? "1 run" : String.format(Locale.ROOT, "%,d runs", number);
+  }
+
+  /** Formats a share with its confidence interval: {@code 60 % (23-88 %)}. */
+  private static String percent(long caught, long trials) {
+    ConfidenceInterval interval = ConfidenceInterval.of(caught, trials);
+    return String.format(
+        Locale.ROOT,
+        "%.0f %% (%.0f-%.0f %%)",
+        trials == 0 ? 0 : 100.0 * caught / trials,
+        100 * interval.low(),
+        100 * interval.high());
+  }
+}

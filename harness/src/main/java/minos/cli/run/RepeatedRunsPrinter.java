@@ -1,0 +1,114 @@
+package minos.cli.run;
+
+import minos.cli.Console;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import minos.check.Validity;
+import minos.report.TerminalReport;
+import minos.report.VerdictLine;
+import minos.run.PartSeeds;
+import minos.time.Durations;
+
+/**
+ * Prints the results of repeated runs: one line for each, the reasons for failures, and a summary.
+ */
+final class RepeatedRunsPrinter {
+  private static final double NANOS_PER_MINUTE = 60e9;
+
+  private final Console console;
+  private final String property;
+  private final PartSeeds chosen;
+  private final Map<Validity, Integer> counts = new EnumMap<>(Validity.class);
+
+  /** The runs in which it is known whether the planted flaw was reached, and those where it was. */
+  private int withFlaw;
+
+  private int reached;
+
+  /**
+   * @param property the property of a valid history
+   * @param chosen seeds of single parts that the user chose; lines show only others
+   */
+  RepeatedRunsPrinter(Console console, String property, PartSeeds chosen) {
+    this.console = console;
+    this.property = property;
+    this.chosen = chosen;
+  }
+
+  void print(RepeatedRuns.Result result) {
+    counts.merge(result.validity(), 1, Integer::sum);
+    result
+        .info()
+        .flawDeviations()
+        .ifPresent(deviations -> {
+          withFlaw++;
+          reached += deviations > 0 ? 1 : 0;
+        });
+    PartSeeds partSeeds = result.info().test().partSeeds();
+    console.say(
+        String.format(
+            Locale.ROOT,
+            "seed %-8d %-16s %,7d ops  %s%s",
+            result.info().test().seed(),
+            result
+                .report()
+                .map(VerdictLine::verdict)
+                .orElseGet(() -> VerdictLine.verdict(result.validity(), property)),
+            result.ops(),
+            Durations.readable(result.nanos()),
+            partSeeds.equals(chosen) ? "" : "  --part-seed " + partSeeds.label()));
+    result
+        .report()
+        .ifPresent(report -> console.print(TerminalReport.brief(report, console.columns())));
+  }
+
+  /**
+   * Prints the last line.
+   *
+   * @param asked the number of runs that were requested
+   * @param nanos real time of all runs
+   * @param threads the number of parallel runs
+   */
+  void printSummary(int asked, long nanos, int threads) {
+    int done = finished();
+    console.say(
+        String.format(
+            Locale.ROOT,
+            "%s: %,d valid, %,d invalid, %,d unknown; %s, %s runs per minute, %d at a time",
+            done == asked ? asked + " runs" : "stopped after " + done + " of " + asked + " runs",
+            count(Validity.VALID),
+            count(Validity.INVALID),
+            count(Validity.UNKNOWN),
+            Durations.readable(nanos),
+            readable(done * NANOS_PER_MINUTE / Math.max(1, nanos)),
+            threads));
+    if (withFlaw > 0) {
+      console.say("the planted flaw was reached in %d of %d runs".formatted(reached, withFlaw));
+    }
+  }
+
+  /**
+   * Formats a rate, with one decimal if it is less than 10, since runs in containers take minutes.
+   */
+  private static String readable(double rate) {
+    return String.format(Locale.ROOT, rate < 10 ? "%.1f" : "%,.0f", rate);
+  }
+
+  /**
+   * The worst result of all runs; if some of the requested runs did not happen, it is at best
+   * unknown.
+   */
+  Validity worst(int asked) {
+    Validity seen = counts.keySet().stream().reduce(Validity.VALID, Validity::and);
+    return finished() == asked ? seen : seen.and(Validity.UNKNOWN);
+  }
+
+  private int finished() {
+    return counts.values().stream().mapToInt(Integer::intValue).sum();
+  }
+
+  private int count(Validity validity) {
+    return counts.getOrDefault(validity, 0);
+  }
+}

@@ -1,0 +1,291 @@
+package minos.cli.run;
+
+import minos.execution.RunRequest;
+import minos.results.RunOutcome;
+import minos.cli.BadArguments;
+import minos.cli.Console;
+import minos.cli.ConsoleTestRun;
+import minos.cli.ExitCode;
+import minos.cli.InstalledExtensions;
+import minos.cli.options.OptionConverters;
+import minos.cli.options.ResultsOption;
+import minos.cli.options.TestOptions;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import minos.check.Limits;
+import minos.check.Validity;
+import minos.cluster.ClusterFailed;
+import minos.cluster.Deployment;
+import minos.cluster.World;
+import minos.fault.schedule.FaultScript;
+import minos.fault.FaultSupport;
+import minos.fault.NamedFaults;
+import minos.hunt.ConfidenceInterval;
+import minos.results.FileAccessException;
+import minos.results.RecordedRun;
+import minos.execution.RunExecution;
+import minos.results.RunFolder;
+import minos.results.RunInfo;
+import minos.results.RunOptionDefaults;
+import minos.results.RunVerdicts;
+import minos.results.SoftwareVersions;
+import minos.run.FaultPlan;
+import minos.run.Test;
+import minos.shrink.RunSchedule;
+import minos.time.WallClock;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * {@code minos replay}: repeats a recorded run, in the same environment (simulation, containers or
+ * processes) or in another.
+ */
+@Command(
+    name = "replay",
+    header = "Repeat a recorded run exactly.",
+    description = {
+      "",
+      "Repeats the run that its run.json describes. In the simulation the history is the same, byte"
+          + " for byte. In containers the faults and the cluster are the same. With programs the"
+          + " operations of the clients are the same, too, and so are lost and delayed messages.",
+      ""
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeList = {
+      "0:linearizable, and every fault took effect and was healed",
+      "1:not linearizable (the worst of several runs)",
+      "2:unknown: something could not be checked or verified",
+      "254:bad arguments",
+      "255:Minos itself failed, or the simulation produced a different history"
+    },
+    footer = {
+      "  minos replay latest                        repeat the latest run",
+      "  minos replay latest --in docker --times 5  does it also fail in containers?",
+      "  minos replay latest --in docker --slower 5 a shrunk run in containers",
+      "  minos replay 8123                          the default test with seed 8123"
+    })
+public final class ReplayCommand implements Callable<Integer> {
+  private final Console console;
+  private final InstalledExtensions catalogue;
+
+  @Parameters(
+      paramLabel = "RUN|SEED",
+      description = "A run's folder, latest, latest-failed, or a seed for the default test.")
+  private String what = RunFolder.LATEST;
+
+  @Option(
+      names = "--in",
+      paramLabel = "docker|sim",
+      description = "Where to run it (default: as recorded, or sim for a seed).")
+  private @Nullable World world;
+
+  @Option(
+      names = "--times",
+      paramLabel = "N",
+      defaultValue = "1",
+      description =
+          "Number of repetitions, to measure how often it fails (default: ${DEFAULT-VALUE}).")
+  private int times = 1;
+
+  @Option(
+      names = "--slower",
+      paramLabel = "N",
+      defaultValue = "1",
+      description =
+          "Stretch all times by this factor when a run moves between sim and docker: faults take"
+              + " effect later in containers (default: ${DEFAULT-VALUE}).")
+  private int slower = 1;
+
+  @Mixin private ResultsOption results = new ResultsOption();
+
+  public ReplayCommand(Console console, InstalledExtensions catalogue) {
+    this.console = console;
+    this.catalogue = catalogue;
+  }
+
+  @Override
+  public Integer call() throws BadArguments, FileAccessException, ClusterFailed {
+    if (slower < 1) {
+      throw new BadArguments("--slower " + slower + ": must be at least 1");
+    }
+    if (times < 1) {
+      throw new BadArguments("--times " + times + ": must be at least 1");
+    }
+    boolean seed = what.matches("-?\\d+");
+    Optional<RunFolder> before =
+        seed ? Optional.empty() : Optional.of(RunFolder.open(results.folder(), what));
+    Test test = before.isPresent() ? testFor(before.get()) : testFor(Long.parseLong(what));
+    if (before.isPresent()) {
+      warnIfOtherVersion(RunInfo.read(before.get()).versions().minos());
+    }
+    results.prepare(console);
+    boolean watched = before.isPresent() && RunVerdicts.hasInternalViolation(before.get());
+    Validity worst = Validity.VALID;
+    int failed = 0;
+    boolean same = true;
+    for (int run = 0; run < times; run++) {
+      RunRequest request = request(test);
+      RunOutcome outcome =
+          new ConsoleTestRun(console).execute(request.with(RunRequest.Mode.CHECK_INVARIANTS, watched));
+      Validity validity = outcome.verdict().validity();
+      worst = worst.and(validity);
+      failed += validity == Validity.INVALID ? 1 : 0;
+      same &= before.isEmpty() || isSame(before.get(), outcome.folder(), test);
+    }
+    if (times > 1) {
+      printFailureRate(failed);
+    }
+    return same ? ExitCode.of(worst) : ExitCode.FAILED;
+  }
+
+  private void warnIfOtherVersion(String then) {
+    String now = SoftwareVersions.current().minos();
+    if (!then.equals(now)) {
+      console.complain(
+          ("warning: Minos %s recorded this run, and this is %s: the same seed may now give other"
+                  + " operations and faults; use that version to repeat it exactly")
+              .formatted(then, now));
+    }
+  }
+
+  private RunRequest request(Test test) throws BadArguments {
+    return RunRequest.of(test, catalogue.workload(test.clients().workload()), catalogue.system(test.deployment().system(), test.deployment().program()), results.folder());
+  }
+
+  private void printFailureRate(int failed) {
+    ConfidenceInterval rate = ConfidenceInterval.of(failed, times);
+    console.say(
+        "not linearizable in %d of %d runs: a failure rate of %.0f to %.0f %% (95 %% confidence)"
+            .formatted(failed, times, 100 * rate.low(), 100 * rate.high()));
+  }
+
+  /** The default test with that seed. */
+  private Test testFor(long seed) throws BadArguments {
+    TestOptions usual = new TestOptions();
+    OptionConverters.readBy(new CommandLine(usual)).parseArgs();
+    return usual.test(
+        available(RunOptionDefaults.SYSTEM, world == null ? World.SIM : world),
+        seed,
+        catalogue.system(RunOptionDefaults.SYSTEM));
+  }
+
+  private Test testFor(RunFolder folder) throws BadArguments, FileAccessException {
+    Test test = RunInfo.read(folder).test();
+    World chosen =
+        available(test.deployment().system(), world == null ? test.deployment().world() : world);
+    if (chosen == test.deployment().world() && slower > 1) {
+      throw new BadArguments(
+          "--slower applies only when the run moves from sim to docker or back; drop it");
+    }
+    if (chosen != test.deployment().world()) {
+      return inOtherWorld(RecordedRun.in(folder), chosen);
+    }
+    return chosen.relaysMessages() ? asRecorded(RecordedRun.in(folder)) : test;
+  }
+
+  /**
+   * Creates a test that repeats exactly the recorded client operations; with real programs, new
+   * ones would depend on timing.
+   */
+  private Test asRecorded(RecordedRun run) throws BadArguments {
+    Test test = run.info().test();
+    return test.clients().ops().isPresent()
+        ? test
+        : RunSchedule.of(test, run.history(), run.faults(), true)
+            .byRole(catalogue.system(test.deployment().system(), test.deployment().program()))
+            .toTest(test);
+  }
+
+  private World available(String system, World asked) throws BadArguments {
+    try {
+      return WorldChoice.of(catalogue.system(system), asked).world();
+    } catch (WorldChoice.WorldUnavailable e) {
+      throw new BadArguments(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /**
+   * Creates a test that repeats the recorded faults in another world; a fault that hit the leader
+   * hits the leader there, too.
+   */
+  private Test inOtherWorld(RecordedRun run, World chosen) throws BadArguments {
+    List<FaultScript.Entry> faults =
+        run.faults().stream().map(entry -> entry.byRole().slower(slower)).toList();
+    Test test = run.info().test();
+    Deployment there = test.deployment().in(chosen);
+    Optional<FaultScript> script =
+        faults.isEmpty()
+            ? Optional.empty()
+            : Optional.of(new FaultScript(run.folder().faults().toString(), faults));
+    List<String> labels = script.map(FaultScript::labels).orElse(List.of());
+    try {
+      NamedFaults.of(
+          labels, FaultSupport.of(catalogue.system(there.system(), there.program()), there));
+    } catch (IllegalArgumentException e) {
+      throw new BadArguments("in " + chosen.label() + ": " + e.getMessage());
+    }
+    return new Test(
+        there,
+        test.clients().slower(slower),
+        new FaultPlan(labels, script, test.faults().timing(), test.faults().recovery()),
+        test.time().multipliedBy(slower),
+        test.seed(),
+        test.partSeeds());
+  }
+
+  /** Compares the histories if both runs were simulated and the first one was kept. */
+  private boolean isSame(RunFolder before, RunFolder after, Test test) throws FileAccessException {
+    RunInfo was = RunInfo.read(before);
+    if (!test.isSimulated() || !was.test().isSimulated()) {
+      return true;
+    }
+    if (!Files.exists(before.history())) {
+      console.say(before.path() + " has no history, so the new one was not compared");
+      return true;
+    }
+    Optional<String> difference = difference(before.history(), after.history());
+    boolean sameMinos = was.versions().minos().equals(SoftwareVersions.current().minos());
+    console.say(
+        difference.orElse("history.jsonl is byte-identical")
+            + (difference.isPresent() && !sameMinos
+                ? "; Minos "
+                    + was.versions().minos()
+                    + " recorded the old one, so this is not a failure"
+                : ""));
+    return difference.isEmpty() || !sameMinos;
+  }
+
+  /** The first line in which two histories differ. */
+  private static Optional<String> difference(Path was, Path is) throws FileAccessException {
+    try {
+      long differs = Files.mismatch(was, is);
+      if (differs < 0) {
+        return Optional.empty();
+      }
+      List<String> then = Files.readAllLines(was, StandardCharsets.UTF_8);
+      List<String> now = Files.readAllLines(is, StandardCharsets.UTF_8);
+      int line = 0;
+      while (line < Math.min(then.size(), now.size()) && then.get(line).equals(now.get(line))) {
+        line++;
+      }
+      return Optional.of(
+          "history.jsonl differs from %s in line %d: it was %s, and now is %s"
+              .formatted(was, line + 1, at(then, line), at(now, line)));
+    } catch (IOException e) {
+      throw FileAccessException.reading(was, e);
+    }
+  }
+
+  private static String at(List<String> lines, int line) {
+    return line < lines.size() ? lines.get(line) : "the end of the file";
+  }
+}

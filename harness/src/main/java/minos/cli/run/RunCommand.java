@@ -1,0 +1,280 @@
+package minos.cli.run;
+
+import minos.execution.RunRequest;
+import minos.results.RunOutcome;
+import minos.cli.BadArguments;
+import minos.cli.ci.CaseRunResultFactory;
+import minos.cli.options.CheckLimitOptions;
+import minos.cli.ci.CiReportOptions;
+import minos.cli.Console;
+import minos.cli.ConsoleTestRun;
+import minos.cli.ExitCode;
+import minos.cli.InstalledExtensions;
+import minos.cli.options.ResultsOption;
+import minos.cli.ci.RunSuiteReportWriter;
+import minos.cli.options.SecondOpinionOptions;
+import minos.cli.StatusLine;
+import minos.cli.options.TestOptions;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import minos.check.knossos.Knossos;
+import minos.cluster.ClusterFailed;
+import minos.cluster.SystemUnderTest;
+import minos.cluster.World;
+import minos.generate.Seed;
+import minos.hunt.SearchStrategy;
+import minos.report.RunReportWriter;
+import minos.report.VerdictLine;
+import minos.results.FileAccessException;
+import minos.execution.RunExecution;
+import minos.execution.RunListener;
+import minos.run.RunChecker;
+import minos.run.Test;
+import minos.run.Workload;
+import minos.time.Durations;
+import minos.time.RealTime;
+import minos.time.WallClock;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code minos run}: runs a test, from the start of the cluster to the verdict. */
+@Command(
+    name = "run",
+    header = "Run a cluster, inject faults, and check the history.",
+    description = "",
+    mixinStandardHelpOptions = true,
+    showDefaultValues = false,
+    exitCodeList = {
+      "0:linearizable, and the faults took effect, were observed and were healed",
+      "1:not linearizable, or not recovered within --recovery",
+      "2:unknown: something could not be checked or verified",
+      "254:bad arguments",
+      "255:Minos itself failed"
+    },
+    footer = {
+      "  minos run                                        5 nodes, default faults, 30 s",
+      "  minos run --in sim --seed 8123                   the same run every time",
+      "  minos run --faults partition-halves,kill-leader  only these faults",
+      "  minos run --in sim --flaw RD01 --time 60s        plant a bug: stale reads"
+    })
+public final class RunCommand implements Callable<Integer> {
+  private static final int SEEDS = 1_000_000;
+
+  private final RealTime clock = new RealTime();
+  private final Console console;
+  private final InstalledExtensions catalogue;
+
+  @Mixin private TestOptions options = new TestOptions();
+
+  @Mixin private ResultsOption results = new ResultsOption();
+
+  @Mixin private CheckLimitOptions limits = new CheckLimitOptions();
+
+  @Mixin private SecondOpinionOptions secondOpinion = new SecondOpinionOptions();
+
+  @Option(
+      names = "--fail-fast",
+      description =
+          "Check the history during the run and stop the clients at the first violation; then heal,"
+              + " do the final reads and check as usual.")
+  private boolean failFast;
+
+  @Mixin private CiReportOptions reports = new CiReportOptions();
+
+  @Option(
+      names = "--runs",
+      paramLabel = "N",
+      defaultValue = "1",
+      description =
+          "Number of runs, with consecutive seeds (default: ${DEFAULT-VALUE}). Simulated runs use"
+              + " all cores, and valid ones keep only run.json, verdict.json, faults.json and"
+              + " figures.json: their seed reproduces the rest.")
+  private int runs = 1;
+
+  @Option(
+      names = "--search",
+      paramLabel = "random|feedback",
+      description =
+          "How to choose the runs of --runs: random, or feedback, where every second run varies one"
+              + " that reached something new (default: random). With feedback, simulated runs use"
+              + " up to 8 cores; a seed gives the same runs on all machines.")
+  private @Nullable String search;
+
+  private SearchStrategy strategy = SearchStrategy.RANDOM;
+
+  /**
+   * Whether a run has already had its cluster; if so, the following runs must not change to another
+   * world.
+   */
+  private boolean began;
+
+  public RunCommand(Console console, InstalledExtensions catalogue) {
+    this.console = console;
+    this.catalogue = catalogue;
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    SystemUnderTest system = options.system(catalogue);
+    Workload workload = catalogue.workload(options.workload(system));
+    options.validate(system);
+    options.validateSettings(workload);
+    options.addDefaultSettings(system, workload);
+    secondOpinion.validate(workload);
+    if (runs < 1) {
+      throw new BadArguments("--runs " + runs + ": must be at least 1");
+    }
+    BadArguments.unless(
+        search == null || runs > 1,
+        "--search chooses among several runs; add their number, such as --runs 20");
+    strategy = search == null ? SearchStrategy.RANDOM : HuntOptions.strategy(search);
+    if (runs > 1 && options.keep) {
+      throw new BadArguments(
+          "--keep cannot be used with --runs: only one cluster can be left running; drop one of"
+              + " them");
+    }
+    warnAboutNodes(system, options.nodes(system));
+    WorldChoice choice = chosenWorld(system);
+    try (Knossos knossos = secondOpinion.start()) {
+      reports.replaceOldReports();
+      results.prepare(console);
+      return execute(system, workload, choice, Optional.ofNullable(knossos));
+    }
+  }
+
+  /**
+   * Runs in the simulation instead if the cluster cannot be started and the user named no world.
+   */
+  private int execute(
+      SystemUnderTest system, Workload workload, WorldChoice choice, Optional<Knossos> knossos)
+      throws BadArguments, FileAccessException, ClusterFailed {
+    RunRequest request = request(choice.world(), system, workload).confirmedBy(knossos);
+    try {
+      return execute(request, choice);
+    } catch (ClusterFailed e) {
+      if (began || needsContainers() || !choice.mayFallBack(system)) {
+        throw e;
+      }
+      WorldChoice simulation = WorldChoice.simulationFor(String.valueOf(e.getMessage()));
+      options.seed = request.test().seed();
+      return execute(
+          request(simulation.world(), system, workload).confirmedBy(knossos), simulation);
+    }
+  }
+
+  private int execute(RunRequest request, WorldChoice choice)
+      throws FileAccessException, ClusterFailed {
+    announce(request.test(), request.system().storeName(), choice);
+    return runs == 1 ? executeOne(request) : executeMany(request);
+  }
+
+  private boolean needsContainers() {
+    return options.keep || !options.image.isEmpty();
+  }
+
+  /** Creates the request from the options; starts nothing. */
+  public RunRequest request(World world, SystemUnderTest system, Workload workload)
+      throws BadArguments {
+    long seed = options.seedOr(() -> freshSeed(WallClock.system()));
+    return RunRequest.of(options.test(world, seed, system), workload, system, results.folder()).with(limits.limits()).with(RunRequest.Mode.KEEP_CLUSTER, options.keep).with(RunRequest.Mode.FAIL_FAST, failFast);
+  }
+
+  private void warnAboutNodes(SystemUnderTest system, int nodes) {
+    if (nodes > 1 && !system.hasPeers()) {
+      console.complain(
+          ("warning: these %d servers have no peers: each is a separate store, and reads from"
+                  + " another one look like violations; use --nodes 1")
+              .formatted(nodes));
+    } else if (nodes % 2 == 0 && system.needsMajority()) {
+      console.complain(
+          "warning: %d nodes tolerate no more failures than %d; use an odd number"
+              .formatted(nodes, nodes - 1));
+    }
+  }
+
+  private int executeOne(RunRequest request) throws FileAccessException, ClusterFailed {
+    RunSuiteReportWriter reported = new RunSuiteReportWriter(request.system().storeName());
+    long begun = clock.nanos();
+    RunOutcome outcome = new ConsoleTestRun(console).execute(request);
+    if (reports.isRequested()) {
+      long wall = clock.nanos() - begun;
+      reported.add(
+          outcome.info(),
+          CaseRunResultFactory.of(
+              outcome, RunReportWriter.report(outcome), results.folder(), wall));
+      reports.write(reported.report(1, Duration.ofNanos(wall)), results.folder(), console);
+    }
+    return ExitCode.of(outcome.verdict().validity());
+  }
+
+  /** A new seed, short enough to type. */
+  private static long freshSeed(WallClock clock) {
+    return new Seed(clock.now().hashCode()).below(SEEDS);
+  }
+
+  private WorldChoice chosenWorld(SystemUnderTest system) throws BadArguments, ClusterFailed {
+    try {
+      WorldChoice choice = WorldChoice.of(system, options.world);
+      if (!choice.world().runsImages() && needsContainers()) {
+        throw new ClusterFailed(
+            "--keep and --image need containers, which are not available: " + choice.why());
+      }
+      return choice;
+    } catch (WorldChoice.WorldUnavailable e) {
+      throw new ClusterFailed(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private void announce(Test test, String store, WorldChoice choice) {
+    console.say(
+        store
+            + " x"
+            + test.deployment().nodes()
+            + " in "
+            + choice.world().label()
+            + " ("
+            + choice.why()
+            + "), "
+            + test.clients().workload()
+            + ", "
+            + (test.faults().kinds().isEmpty()
+                ? "no faults"
+                : String.join(",", test.faults().kinds()))
+            + ", "
+            + Durations.label(test.time())
+            + ", seed "
+            + test.seed()
+            + (runs == 1 ? "" : " to " + (test.seed() + runs - 1)));
+  }
+
+  private int executeMany(RunRequest first) throws FileAccessException, ClusterFailed {
+    RunSuiteReportWriter reported = new RunSuiteReportWriter(first.system().storeName());
+    boolean simulated = first.test().isSimulated();
+    int most = strategy == SearchStrategy.FEEDBACK ? RepeatedRuns.PLANNED_AHEAD : runs;
+    int cores = Runtime.getRuntime().availableProcessors();
+    int threads = simulated ? Math.min(Math.min(runs, most), cores) : 1;
+    StatusLine status = new StatusLine(console, clock::nanos);
+    RunListener listener = simulated ? status.warningsOnly() : status;
+    RepeatedRuns batch = new RepeatedRuns(first, runs, threads, listener, strategy);
+    ConsoleTestRun.onInterrupt(status, "no further run starts", batch::stop, batch::abandon);
+    String checker = first.run().checker().name();
+    RepeatedRunsPrinter text =
+        new RepeatedRunsPrinter(console, VerdictLine.property(checker), first.test().partSeeds());
+    long begun = clock.nanos();
+    batch.run(result -> {
+      status.clear();
+      began = true;
+      text.print(result);
+      reported.add(result.info(), result.attempt());
+    });
+    long wall = clock.nanos() - begun;
+    text.printSummary(runs, wall, threads);
+    if (reports.isRequested()) {
+      reports.write(reported.report(runs, Duration.ofNanos(wall)), results.folder(), console);
+    }
+    return ExitCode.of(text.worst(runs));
+  }
+}

@@ -1,0 +1,127 @@
+package minos.cli.run;
+
+import minos.cli.BadArguments;
+import minos.cli.Console;
+import minos.cli.ExitCode;
+import minos.cli.InstalledExtensions;
+import minos.cli.options.ResultsOption;
+import minos.cli.StatusLine;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import java.util.function.LongConsumer;
+import minos.cluster.ClusterFailed;
+import minos.cluster.Traced;
+import minos.cluster.World;
+import minos.report.TraceWriter;
+import minos.results.FileAccessException;
+import minos.results.RecordedRun;
+import minos.results.RunFolder;
+import minos.run.Test;
+import minos.time.RealTime;
+import minos.trace.RunTrace;
+import minos.trace.SimulationTracer;
+import minos.trace.TraceWindow;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code minos trace}: shows the messages between nodes beside the operations of clients. */
+@Command(
+    name = "trace",
+    header = "Show what the nodes did around a contradiction.",
+    description = {
+      "",
+      "Writes trace.html into the run's folder: messages between nodes as arrows beside the"
+          + " operations of clients, and the nodes' log lines, faults and clients on one time axis."
+          + " Messages are shown if Minos carried them: between simulated nodes (the run is"
+          + " repeated), between programs, and between servers of a store description. trace.ndjson"
+          + " has them as JSON lines: all, or in a run of more than 20,000 operations those of the"
+          + " part that is shown.",
+      ""
+    },
+    mixinStandardHelpOptions = true)
+public final class TraceCommand implements Callable<Integer> {
+  private final Console console;
+  private final InstalledExtensions catalogue;
+
+  @Parameters(paramLabel = "RUN", description = "The run's folder, latest, or latest-failed.")
+  private String run = RunFolder.LATEST;
+
+  @Option(
+      names = "--from",
+      paramLabel = "2s",
+      description = "Start of the part to show (default: what is nearest to the contradiction).")
+  private @Nullable Duration from;
+
+  @Option(names = "--to", paramLabel = "3s", description = "End of the part to show.")
+  private @Nullable Duration to;
+
+  @Mixin private ResultsOption results = new ResultsOption();
+
+  public TraceCommand(Console console, InstalledExtensions catalogue) {
+    this.console = console;
+    this.catalogue = catalogue;
+  }
+
+  @Override
+  public Integer call() throws BadArguments, FileAccessException, ClusterFailed {
+    long begin = from == null ? 0 : from.toNanos();
+    OptionalLong chosenEnd = to == null ? OptionalLong.empty() : OptionalLong.of(to.toNanos());
+    BadArguments.unless(chosenEnd.orElse(Long.MAX_VALUE) > begin, "--to must be later than --from");
+    RecordedRun recorded = RecordedRun.in(RunFolder.open(results.folder(), run));
+    TraceWindow window = TraceWriter.window(recorded, begin, chosenEnd);
+    StatusLine status = new StatusLine(console, new RealTime()::nanos);
+    RunTrace trace = trace(recorded, window, status);
+    long end = chosenEnd.orElse(trace.end());
+    BadArguments.unless(end > begin, "--from must be before the end of the run");
+    TraceWriter.write(recorded, trace, begin, end);
+    status.clear();
+    if (!window.isWhole()) {
+      console.say(
+          "The run is long, so the trace has only a part of it; --from and --to choose another.");
+    }
+    Path folder = recorded.folder().path();
+    console.say(
+        "%,d events: %s and %s"
+            .formatted(
+                trace.events().size() + trace.history().size(),
+                folder.resolve(TraceWriter.PAGE),
+                folder.resolve(TraceWriter.LINES)));
+    return ExitCode.VALID;
+  }
+
+  private RunTrace trace(RecordedRun recorded, TraceWindow window, StatusLine status)
+      throws BadArguments, FileAccessException, ClusterFailed {
+    Test test = recorded.info().test();
+    if (!test.isSimulated()) {
+      if (!window.isWhole()) {
+        status.phase("reading the logs");
+      }
+      return TraceWriter.recorded(recorded, window);
+    }
+    LongConsumer progress =
+        window.isWhole()
+            ? nanos -> {}
+            : nanos ->
+                status.progress("repeating the run", Duration.ofNanos(nanos).toSeconds() + " s");
+    Optional<List<Traced>> events =
+        new SimulationTracer(recorded.history().ops(), window, progress)
+            .events(
+                test,
+                catalogue.workload(test.clients().workload()),
+                catalogue.system(test.deployment().system(), test.deployment().program()));
+    if (events.isPresent()) {
+      return TraceWriter.trace(recorded, test.nodeNames(), window, events.get());
+    }
+    status.warning(
+        "this version of Minos repeats the run differently, so its messages are unknown; the trace"
+            + " shows the recorded logs");
+    return TraceWriter.recorded(recorded, window);
+  }
+}

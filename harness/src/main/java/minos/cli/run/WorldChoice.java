@@ -1,0 +1,81 @@
+package minos.cli.run;
+
+import java.util.TreeSet;
+import minos.cli.BadArguments;
+import minos.cli.MissingLibraryMessage;
+import java.util.Optional;
+import java.util.Set;
+import minos.cluster.SystemUnderTest;
+import minos.cluster.World;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where a run takes place (containers, simulation or processes), and why there.
+ *
+ * @param why the reason in a few words
+ * @param asked whether the user chose it
+ */
+record WorldChoice(World world, String why, boolean asked) {
+  /**
+   * Chooses the world that the user named, otherwise containers if they are available, then the
+   * simulation, then processes.
+   *
+   * @param asked the world that the user chose, or null
+   */
+  static WorldChoice of(SystemUnderTest system, @Nullable World asked)
+      throws BadArguments, WorldUnavailable {
+    if (asked != null) {
+      if (!system.worlds().contains(asked)) {
+        throw new BadArguments(system.name() + " does not run in " + asked.label() + "; drop --in");
+      }
+      Optional<String> obstacle = obstacle(system, asked);
+      if (obstacle.isPresent()) {
+        throw new WorldUnavailable(
+            "cannot run in " + asked.label() + ": " + obstacle.get() + instead(system, asked));
+      }
+      // Stores with versions run as processes unless the user chose something else.
+      boolean usual = asked.label().equals(system.defaultOptions().get("in"));
+      return new WorldChoice(asked, usual ? asked.summary() : "as requested", true);
+    }
+    Optional<String> obstacle = Optional.empty();
+    for (World world : new TreeSet<>(system.worlds())) {
+      if (!world.runsImages()) {
+        return new WorldChoice(world, obstacle.map("no containers: "::concat).orElse(world.summary()), false);
+      }
+      obstacle = obstacle(system, world);
+      if (obstacle.isEmpty()) {
+        return new WorldChoice(world, world.summary(), false);
+      }
+    }
+    throw new WorldUnavailable("cannot run in docker: " + obstacle.orElse(system.name() + " runs nowhere"));
+  }
+
+  /** Chooses the simulation because containers are not available. */
+  static WorldChoice simulationFor(String obstacle) {
+    return new WorldChoice(World.SIM, "no containers: " + obstacle, false);
+  }
+
+  /** Whether the run may fall back to the simulation if its containers fail to start. */
+  boolean mayFallBack(SystemUnderTest system) {
+    return !asked && world.runsImages() && system.worlds().contains(World.SIM);
+  }
+
+  private static Optional<String> obstacle(SystemUnderTest system, World world) {
+    try {
+      return system.unavailable(world);
+    } catch (NoClassDefFoundError e) {
+      return Optional.of(MissingLibraryMessage.explain(e).orElseThrow(() -> e));
+    }
+  }
+
+  private static String instead(SystemUnderTest system, World asked) {
+    return asked.runsImages() && system.worlds().contains(World.SIM) ? " (or use --in sim)" : "";
+  }
+
+  /** Thrown if a run cannot take place, for example because containers are not available. */
+  static final class WorldUnavailable extends Exception {
+    WorldUnavailable(String message) {
+      super(message);
+    }
+  }
+}

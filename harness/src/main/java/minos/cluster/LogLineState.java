@@ -1,0 +1,62 @@
+package minos.cluster;
+
+import minos.json.JsonTrees;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the term, role and commit index that a line of a server's log states. */
+public final class LogLineState {
+  private LogLineState() {}
+
+  /** What a line says about a server, by the names of {@link ServerLogFormat}; often nothing. */
+  public static Map<String, String> of(ServerLogFormat format, String line) {
+    Map<String, String> state = new HashMap<>();
+    for (Pattern pattern : format.lines()) {
+      Matcher found = pattern.matcher(line);
+      if (state.isEmpty() && found.find()) {
+        pattern
+            .namedGroups()
+            .keySet()
+            .forEach(name -> {
+              String value = found.group(name);
+              if (value != null) {
+                state.put(name, value);
+              }
+            });
+      }
+    }
+    int begin = line.indexOf('{');
+    if (!format.fields().isEmpty() && begin >= 0) {
+      addFields(format, line.substring(begin), state);
+    }
+    return state;
+  }
+
+  private static void addFields(ServerLogFormat format, String json, Map<String, String> state) {
+    try {
+      JsonNode root = JsonTrees.parse(json);
+      format
+          .fields()
+          .forEach((name, path) -> {
+            JsonNode value = root.at(path.startsWith("/") ? path : "/" + path);
+            if (value.isValueNode() && !value.isNull()) {
+              state.put(name, value.asText());
+            }
+          });
+    } catch (JsonProcessingException e) {
+      // Other lines of the log, and the last one of a killed server, are no JSON.
+    }
+  }
+
+  /** A part of the state that is a number. */
+  public static Optional<Long> number(Map<String, String> state, String name) {
+    return Optional.ofNullable(state.get(name))
+        .filter(text -> text.matches("\\d{1,18}"))
+        .map(Long::valueOf);
+  }
+}

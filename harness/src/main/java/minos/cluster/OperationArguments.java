@@ -1,0 +1,31 @@
+package minos.cluster;
+
+import minos.history.Op;
+import org.jspecify.annotations.Nullable;
+/** Reads the key and the arguments of an operation for a client, and checks their types. */
+public final class OperationArguments {
+  /** The key for operations that name no key. */
+  private static final String ONLY_KEY = "the-object";
+
+  private OperationArguments() {}
+
+  public static String key(Op op) {
+    return op.key() == null ? ONLY_KEY : op.key().toString();
+  }
+
+  /** Returns the value as text; it must be a whole number. */
+  public static String text(Op op) {
+    return Long.toString(number(op, op.value()));
+  }
+
+  /**
+   * @throws IllegalArgumentException if the value is not a whole number
+   */
+  public static long number(Op op, @Nullable Object value) {
+    if (value instanceof Long number) {
+      return number;
+    }
+    throw new IllegalArgumentException(op.f() + " needs a whole number, not " + value);
+  }
+
+}

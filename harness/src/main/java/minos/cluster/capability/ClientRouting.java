@@ -1,0 +1,34 @@
+package minos.cluster.capability;
+
+import java.util.Optional;
+import minos.cluster.ServerLogFormat;
+
+/** What a run can decide for the clients of a system, and what it can learn of its servers. */
+public interface ClientRouting {
+  /**
+   * Whether a client can start operations before earlier ones have ended, so that several processes
+   * can share its connection.
+   */
+  default boolean pipelinesRequests() {
+    return false;
+  }
+
+  /**
+   * Whether the run chooses the node of each operation, and names it in {@link Client#CONTINUE_AT}.
+   * If not, clients find their nodes themselves.
+   */
+  default boolean clientsSwitchNodes() {
+    return false;
+  }
+
+  /** Whether Minos can find out the leader, so that faults can target it. */
+  default boolean tellsWhoLeads() {
+    return true;
+  }
+
+  /** How to read the state of servers in their logs; empty if unknown. */
+  default Optional<ServerLogFormat> logFormat() {
+    return Optional.empty();
+  }
+
+}

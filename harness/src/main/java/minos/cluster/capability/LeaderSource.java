@@ -1,0 +1,30 @@
+package minos.cluster.capability;
+
+import java.util.List;
+import java.time.Duration;
+/** Tells which nodes lead. */
+public interface LeaderSource {
+  /** The default of {@link #takeover}, for systems that elect a leader in less than a second. */
+  Duration USUAL_TAKEOVER = Duration.ofSeconds(3);
+
+  /**
+   * Whether the nodes report who leads only if they are asked; the run then records {@link
+   * #primaries}.
+   */
+  default boolean answersWhoLeads() {
+    return false;
+  }
+
+  /**
+   * How long the cluster may be unavailable after some nodes fail, although a majority remains: the
+   * time for elections, and for clients to find the new leader. A run with a longer outage does not
+   * pass.
+   */
+  default Duration takeover() {
+    return USUAL_TAKEOVER;
+  }
+
+
+  /** All nodes that claim to be leader, even wrongly; the one with the highest term first. */
+  List<String> primaries();
+}

@@ -1,0 +1,25 @@
+package minos.cluster.capability;
+
+import java.util.Map;
+import java.util.Set;
+/** The known bugs that can be planted in a system. */
+public interface PlantableFlaws {
+  /** Marks a flaw that no run shows, only a test that was written for it. */
+  String SCENE = "scene";
+
+  /** Marks a flaw that shows in the results of clients. */
+  String CLIENTS = "clients";
+
+  /** The flaws that can be planted, by id, with one sentence each; usually none. */
+  default Map<String, String> flaws() {
+    return Map.of();
+  }
+
+  /**
+   * For each flaw, where it shows, such as {@link #CLIENTS} or {@link #SCENE}; empty if unknown.
+   */
+  default Map<String, Set<String>> sights() {
+    return Map.of();
+  }
+
+}

@@ -1,0 +1,37 @@
+package minos.cluster.capability;
+
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Optional;
+/** Tells what has happened to servers without an injected fault. */
+public interface ServerHealth {
+  /**
+   * Processes that ended without an injected fault: a line each, with the node and its last output.
+   * A run with one does not pass.
+   */
+  default List<String> deaths() {
+    return List.of();
+  }
+
+  /**
+   * Whether every node has ended without an injected fault, and none will be restarted: then no
+   * client ever gets an answer. Asked every second, so it must be quick.
+   */
+  default boolean isExtinct() {
+    return false;
+  }
+
+  /**
+   * The load of the machine in the last minute, if it was overloaded: {@code load 40 on 2
+   * processors}. That alone may explain failures of nodes and clients.
+   */
+  default Optional<String> overload() {
+    return Optional.empty();
+  }
+
+  /** When the first process ended without an injected fault; empty if unknown. */
+  default OptionalLong firstDeath() {
+    return OptionalLong.empty();
+  }
+
+}

@@ -1,0 +1,38 @@
+package minos.cluster.capability;
+
+import minos.cluster.KnownBug;
+import minos.cluster.ObservedViolation;
+import java.util.Optional;
+/** What a store is checked for, and what is known to be wrong with it. */
+public interface StorePromises {
+  /**
+   * The workloads that the system supports, if it does not support this one; otherwise empty.
+   *
+   * @return the workloads that it supports, for the user; empty if this one is among them
+   */
+  default Optional<String> refuses(String workload) {
+    return Optional.empty();
+  }
+
+  /**
+   * The isolation level that the system promises for transactions, such as {@code serializable};
+   * empty for strictly serializable.
+   */
+  default Optional<String> isolation() {
+    return Optional.empty();
+  }
+
+  /**
+   * The checks that replace those of a workload because the store promises less, as {@code
+   * --checks} takes them; usually none.
+   */
+  default Optional<String> promisedChecks(String workload) {
+    return Optional.empty();
+  }
+
+  /** The known bug that explains a violation; empty if it is not known. */
+  default Optional<KnownBug> explain(ObservedViolation violation) {
+    return Optional.empty();
+  }
+
+}

@@ -1,0 +1,27 @@
+package minos.docker;
+
+import java.util.List;
+import minos.docker.engine.VolumeAccessCheck;
+import java.util.EnumMap;
+import java.util.Map;
+import minos.cluster.Capability;
+import java.util.Optional;
+/** The faults that this engine, its kernel and this user cannot inject into any container. */
+public final class EngineFaultLimits {
+  private EngineFaultLimits() {}
+
+  /** @param image has the tools for network faults */
+  public static Map<Capability, String> of(String image) {
+    Map<Capability, String> lacks = new EnumMap<>(Capability.class);
+    lacks.putAll(Kernel.of(image).lacks());
+    add(lacks, Containers.clientCutObstacle(), Capability.PARTITION_CLIENT);
+    add(lacks, Containers.limitObstacle(), Capability.CPU, Capability.MEMORY);
+    add(lacks, VolumeAccessCheck.obstacle(), Capability.DISK_ROT, Capability.WIPE, Capability.WIPE_RESTART);
+    return lacks;
+  }
+
+  /** Adds the reason to each of the capabilities, if there is one. */
+  public static void add(Map<Capability, String> lacks, Optional<String> why, Capability... all) {
+    why.ifPresent(reason -> List.of(all).forEach(capability -> lacks.put(capability, reason)));
+  }
+}

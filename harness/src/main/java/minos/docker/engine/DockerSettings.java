@@ -1,0 +1,124 @@
+package minos.docker.engine;
+
+import java.util.stream.Stream;
+import org.testcontainers.dockerclient.TransportConfig;
+import org.testcontainers.utility.TestcontainersConfiguration;
+import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.ServiceLoader;
+import org.testcontainers.dockerclient.DockerClientProviderStrategy;
+import minos.time.Attempt;
+import minos.json.JsonTrees;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the engine by the settings of Testcontainers, and by those of Docker that its Java client does not handle as the docker command does.
+ *
+ * @param environment variables by name
+ */
+public record DockerSettings(Map<String, String> environment) {
+  private static final int PORT = 2375;
+  private static final int TLS_PORT = 2376;
+
+  private String variable(String name) {
+    return environment.getOrDefault(name, "");
+  }
+
+  private Path folder() {
+    return variable("DOCKER_CONFIG").isEmpty()
+        ? Path.of(environment.getOrDefault("HOME", "/root"), ".docker")
+        : Path.of(variable("DOCKER_CONFIG"));
+  }
+
+  /**
+   * The engines to try: the one that Testcontainers would choose first, and other sockets that exist, unless the user has named one.
+   */
+  public List<TransportConfig> engines() {
+    if (variable("DOCKER_HOST").startsWith(SshTunnel.SCHEME + ":")) {
+      // Testcontainers does not support it.
+      return List.of(TransportConfig.builder().dockerHost(URI.create(variable("DOCKER_HOST"))).build());
+    }
+    if (!variable("DOCKER_TLS_VERIFY").isEmpty()) {
+      // Unlike the docker command, the Java client has no default for it.
+      System.setProperty("DOCKER_CERT_PATH", certificates());
+    }
+    boolean isNamed = Stream.of("tc.host", "docker.host").anyMatch(name -> TestcontainersConfiguration.getInstance().getEnvVarOrUserProperty(name, null) != null);
+    Map<URI, TransportConfig> engines = new LinkedHashMap<>();
+    for (DockerClientProviderStrategy strategy : ServiceLoader.load(DockerClientProviderStrategy.class)) {
+      if (isNamed && !engines.isEmpty()) {
+        break;
+      }
+      if (Attempt.at(strategy::getTransportConfig) instanceof Attempt.Succeeded<TransportConfig>(TransportConfig found)) {
+        URI endpoint = complete(found.getDockerHost());
+        if (engines.isEmpty() || ("unix".equals(endpoint.getScheme()) && Files.exists(Path.of(endpoint.getPath())))) {
+          engines.putIfAbsent(endpoint, TransportConfig.builder().dockerHost(endpoint).sslConfig(found.getSslConfig()).build());
+        }
+      }
+    }
+    return List.copyOf(engines.values());
+  }
+
+  /** The folder with the TLS certificates. */
+  public String certificates() {
+    return variable("DOCKER_CERT_PATH").isEmpty()
+        ? folder().toString()
+        : variable("DOCKER_CERT_PATH");
+  }
+
+  /** Adds Docker's default port to a TCP endpoint without a port. */
+  public URI complete(URI endpoint) {
+    if (!"tcp".equals(endpoint.getScheme()) || endpoint.getPort() >= 0) {
+      return endpoint;
+    }
+    int port = variable("DOCKER_TLS_VERIFY").isEmpty() ? PORT : TLS_PORT;
+    return URI.create("tcp://" + endpoint.getHost() + ":" + port);
+  }
+
+  /**
+   * The name of the selected Docker context if it does not exist; empty if DOCKER_HOST overrides
+   * it.
+   */
+  public Optional<String> missingContext() {
+    if (!variable("DOCKER_HOST").isEmpty()) {
+      return Optional.empty();
+    }
+    String context =
+        variable("DOCKER_CONTEXT").isEmpty() ? currentContext() : variable("DOCKER_CONTEXT");
+    boolean known =
+        context.isEmpty()
+            || context.equals("default")
+            || Files.exists(
+                folder().resolve("contexts/meta").resolve(sha256(context)).resolve("meta.json"));
+    return known ? Optional.empty() : Optional.of(context);
+  }
+
+  private String currentContext() {
+    Path file = folder().resolve("config.json");
+    try {
+      return Files.exists(file)
+          ? JsonTrees.JSON.readTree(file.toFile()).path("currentContext").asText()
+          : "";
+    } catch (IOException e) {
+      return ""; // the client reports the error
+    }
+  }
+
+  private static String sha256(String text) {
+    try {
+      byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JDK has SHA-256", e);
+    }
+  }
+}

@@ -1,0 +1,34 @@
+package minos.docker.engine;
+
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import minos.text.MinosCommandName;
+
+/** Explains errors of an engine to users. */
+public final class EngineErrorExplainer {
+  private static final Pattern NO_PROGRAM =
+      Pattern.compile("failed to create .*exec: \"([^\"]*)\": .*(?:no such file|not found).*");
+
+  private EngineErrorExplainer() {}
+
+  /** Adds advice to an error of the engine. */
+  public static String explain(String lastErrorLine) {
+    Matcher program = NO_PROGRAM.matcher(lastErrorLine);
+    if (program.find()) {
+      return program.replaceFirst("its image has no program " + program.group(1));
+    }
+    if (lastErrorLine.contains("already in use by container")
+        || lastErrorLine.contains("network with name")) {
+      return "another run uses this name; choose another, or remove that run: " + lastErrorLine;
+    }
+    if (lastErrorLine.contains("port is already allocated")
+        || lastErrorLine.contains("address already in use")) {
+      return "a port on the Docker host is in use: " + lastErrorLine;
+    }
+    if (lastErrorLine.toLowerCase(Locale.ROOT).contains("no such image")) {
+      return lastErrorLine + "; " + MinosCommandName.get() + " doctor shows how to get this image";
+    }
+    return lastErrorLine;
+  }
+}

@@ -1,0 +1,57 @@
+package minos.docker.engine;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Checks within a millisecond whether an engine responds on a socket. Docker's client would take
+ * long to load, and has no timeout for such sockets.
+ */
+public final class EnginePing {
+  private static final ByteBuffer PING =
+      StandardCharsets.US_ASCII.encode("GET /_ping HTTP/1.0\r\n\r\n").asReadOnlyBuffer();
+
+  private EnginePing() {}
+
+  /**
+   * Why no engine responds at this endpoint; empty if one does, or if the endpoint is a TCP
+   * address.
+   *
+   * @param patience time limit for a response, since a busy engine may be slow
+   */
+  public static Optional<String> refusal(URI endpoint, Duration patience) {
+    String scheme = String.valueOf(endpoint.getScheme());
+    if (!scheme.equals("unix")) {
+      return scheme.equals("tcp")
+          ? Optional.empty()
+          : Optional.of("must be unix:///path, tcp://host:port or ssh://host");
+    }
+    Path socket = Path.of(endpoint.getPath());
+    if (!Files.exists(socket)) {
+      return Optional.of("no such socket");
+    }
+    try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
+        Selector answers = Selector.open()) {
+      channel.write(PING.duplicate());
+      channel.configureBlocking(false);
+      channel.register(answers, SelectionKey.OP_READ);
+      return answers.select(patience.toMillis()) > 0
+          ? Optional.empty()
+          : Optional.of("no response within " + patience.toMillis() + " ms");
+    } catch (IOException e) {
+      String why = String.valueOf(e.getMessage());
+      return Optional.of(
+          why.contains("denied") ? "permission denied: run as root or join the group docker" : why);
+    }
+  }
+}

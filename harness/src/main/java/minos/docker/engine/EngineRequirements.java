@@ -1,0 +1,36 @@
+package minos.docker.engine;
+
+import minos.docker.Engine;
+import com.github.dockerjava.api.exception.DockerException;
+import java.util.Optional;
+
+/** What Minos needs from an engine besides containers. */
+public final class EngineRequirements {
+  private EngineRequirements() {}
+
+  /**
+   * Why Minos cannot use this engine; empty if it can.
+   *
+   * <p>A rootless engine on a machine with cgroup v1 has no control groups. It starts containers,
+   * but can neither list nor pause their processes, so that no kill or pause can be proven.
+   */
+  public static Optional<String> unmet(Engine engine) {
+    return unmet(driver(engine));
+  }
+
+  static Optional<String> unmet(String cgroupDriver) {
+    return cgroupDriver.equals("none")
+        ? Optional.of(
+            "this rootless Docker engine cannot list or pause the processes of a container,"
+                + " because the machine uses cgroup v1")
+        : Optional.empty();
+  }
+
+  private static String driver(Engine engine) {
+    try {
+      return String.valueOf(engine.client().infoCmd().exec().getCGroupDriver());
+    } catch (DockerException e) {
+      return ""; // An engine without this answer, such as Podman, is tried.
+    }
+  }
+}

@@ -1,0 +1,196 @@
+package minos.docker.engine;
+
+import minos.local.Folders;
+import minos.docker.ContainerSpec;
+import minos.docker.Engine;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.model.Container;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import minos.cluster.ClusterFailed;
+import minos.local.OwnerProcess;
+import minos.time.Polling;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds and removes the containers, volumes and networks that killed runs of Minos left in an
+ * engine. Identified by labels; never touches running Minos processes, or clusters that a user
+ * wants to keep.
+ */
+public final class LeftoverRemover {
+  private static final Logger LOG = LoggerFactory.getLogger(LeftoverRemover.class);
+  private static final int LOOKS = 10;
+  private static final Duration PAUSE = Duration.ofMillis(300);
+  private static final String MINE = DockerLabels.MINOS + "=1";
+
+  private LeftoverRemover() {}
+
+  /** Kinds of leftovers, in the order of their removal. */
+  public enum Kind {
+    CONTAINER,
+    VOLUME,
+    NETWORK,
+    FOLDER
+  }
+
+  /**
+   * A container, volume or network of a killed run.
+   *
+   * @param run that made it
+   */
+  public record Leftover(Kind kind, String name, String run) {
+    @Override
+    public String toString() {
+      return kind.name().toLowerCase(Locale.ROOT) + " " + name;
+    }
+  }
+
+  /** Finds all resources whose Minos process has ended. */
+  public static List<Leftover> find(Engine engine) throws ClusterFailed {
+    List<Leftover> found = new ArrayList<>(labelled(engine, LeftoverRemover::isAbandoned));
+    TemporaryFolders.abandoned()
+        .forEach(folder -> found.add(new Leftover(Kind.FOLDER, folder.toString(), "build")));
+    return List.copyOf(found);
+  }
+
+  /** The commands that remove the kept clusters, including those of running Minos processes. */
+  public static List<String> kept(Engine engine) throws ClusterFailed {
+    return labelled(engine, labels -> labels.containsKey(DockerLabels.KEPT)).stream()
+        .map(Leftover::run)
+        .distinct()
+        .map(ContainerSpec::removal)
+        .toList();
+  }
+
+  /**
+   * Removes all resources whose Minos process has ended, and checks the result.
+   *
+   * @return the removed leftovers
+   * @throws ClusterFailed if any of it is still there
+   */
+  public static List<Leftover> remove(Engine engine) throws ClusterFailed {
+    List<Leftover> found = find(engine);
+    DockerObjectRemover removal = new DockerObjectRemover(engine);
+    for (Leftover leftover : found) {
+      LOG.info("removing {} of killed run {}", leftover, leftover.run());
+      switch (leftover.kind()) {
+        case CONTAINER -> removal.container(leftover.name());
+        case VOLUME -> removal.volume(leftover.name());
+        case NETWORK -> removal.network(leftover.name());
+        case FOLDER -> Folders.deleteTemporary(Path.of(leftover.name()));
+      }
+    }
+    requireGone(engine, found);
+    return found;
+  }
+
+  /**
+   * Fails if leftovers remain; waits a moment first, since another Minos process may be removing
+   * them.
+   */
+  private static void requireGone(Engine engine, List<Leftover> found) throws ClusterFailed {
+    List<Leftover> left = List.copyOf(found);
+    for (int i = 0; i < LOOKS && !left.isEmpty(); i++) {
+      List<Leftover> there = find(engine);
+      left = found.stream().filter(there::contains).toList();
+      if (!left.isEmpty()) {
+        boolean ignored = Polling.until(PAUSE, () -> false);
+      }
+    }
+    if (!left.isEmpty()) {
+      throw new ClusterFailed("cannot remove leftovers of a killed run: " + left);
+    }
+  }
+
+  /**
+   * Summarizes leftovers in one line for each run: {@code raft-kv-register-2026: 5 containers, 5
+   * volumes, 1 network}.
+   */
+  public static List<String> byRun(List<Leftover> leftovers) {
+    Map<String, Map<Kind, Long>> counts =
+        leftovers.stream()
+            .collect(
+                groupingBy(
+                    Leftover::run,
+                    TreeMap::new,
+                    groupingBy(Leftover::kind, TreeMap::new, counting())));
+    return counts.entrySet().stream()
+        .map(run ->
+            run.getKey()
+                + ": "
+                + run.getValue().entrySet().stream()
+                    .map(kind -> counted(kind.getKey(), kind.getValue()))
+                    .collect(joining(", ")))
+        .toList();
+  }
+
+  private static String counted(Kind kind, long count) {
+    return count + " " + kind.name().toLowerCase(Locale.ROOT) + (count == 1 ? "" : "s");
+  }
+
+  /** Selects things by their labels. */
+  private interface Question {
+    boolean asks(Map<String, String> labels);
+  }
+
+  static boolean isAbandoned(Map<String, String> labels) {
+    Optional<OwnerProcess> owner =
+        Optional.ofNullable(labels.get(DockerLabels.OWNER)).flatMap(OwnerProcess::parse);
+    return !labels.containsKey(DockerLabels.KEPT) && owner.filter(OwnerProcess::isGone).isPresent();
+  }
+
+  private static List<Leftover> labelled(Engine engine, Question question) throws ClusterFailed {
+    List<Leftover> found = new ArrayList<>();
+    try {
+      for (Container container :
+          engine
+              .client()
+              .listContainersCmd()
+              .withShowAll(true)
+              .withLabelFilter(List.of(MINE))
+              .exec()) {
+        String name = container.getNames()[0].replaceFirst("^/", "");
+        add(found, question, Kind.CONTAINER, name, container.getLabels());
+      }
+      var volumes =
+          engine.client().listVolumesCmd().withFilter("label", List.of(MINE)).exec().getVolumes();
+      if (volumes != null) {
+        volumes.forEach(
+            volume -> add(found, question, Kind.VOLUME, volume.getName(), volume.getLabels()));
+      }
+      engine
+          .client()
+          .listNetworksCmd()
+          .withFilter("label", List.of(MINE))
+          .exec()
+          .forEach(network ->
+              add(found, question, Kind.NETWORK, network.getName(), network.getLabels()));
+    } catch (DockerException e) {
+      throw new ClusterFailed("cannot list the containers of Docker: " + Engine.reason(e), e);
+    }
+    return List.copyOf(found);
+  }
+
+  private static void add(
+      List<Leftover> found,
+      Question question,
+      Kind kind,
+      String name,
+      @Nullable Map<String, String> labels) {
+    if (labels != null && question.asks(labels)) {
+      found.add(new Leftover(kind, name, labels.getOrDefault(DockerLabels.RUN, "")));
+    }
+  }
+}

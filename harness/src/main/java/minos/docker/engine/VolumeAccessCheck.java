@@ -1,0 +1,27 @@
+package minos.docker.engine;
+
+import minos.docker.Engine;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import minos.cluster.ClusterFailed;
+
+/** Checks whether files in the volumes of containers can be changed. */
+public final class VolumeAccessCheck {
+  private VolumeAccessCheck() {}
+
+  /** Why files in volumes cannot be changed, in one line; empty if they can. */
+  public static Optional<String> obstacle() {
+    if (!"root".equals(System.getProperty("user.name"))) {
+      return Optional.of("changing files of a container needs root");
+    }
+    try (Engine engine = Engine.connect()) {
+      String folder = String.valueOf(engine.client().infoCmd().exec().getDockerRootDir());
+      return engine.endpoint().getScheme().equals("unix") && Files.isDirectory(Path.of(folder))
+          ? Optional.empty()
+          : Optional.of("changing files of a container works only on the Docker host");
+    } catch (ClusterFailed e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+}

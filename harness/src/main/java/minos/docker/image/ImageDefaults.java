@@ -1,0 +1,58 @@
+package minos.docker.image;
+
+import minos.docker.Engine;
+import com.github.dockerjava.api.model.ContainerConfig;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The defaults of an image: the command of its containers, and the folder of their data.
+ *
+ * @param entrypoint first words of the command
+ * @param arguments further words of the command
+ * @param volumes folders whose files outlive a container; may be empty
+ */
+public record ImageDefaults(List<String> entrypoint, List<String> arguments, List<String> volumes) {
+
+  private static final List<String> SHELLS = List.of("bash", "sh", "/bin/bash", "/bin/sh");
+
+  /** Reads the defaults of an image, which the engine must have. */
+  public static ImageDefaults of(Engine engine, String image) {
+    ContainerConfig config = engine.client().inspectImageCmd(image).exec().getConfig();
+    if (config == null) {
+      return new ImageDefaults(List.of(), List.of(), List.of());
+    }
+    Map<String, ?> volumes = config.getVolumes();
+    return new ImageDefaults(
+        words(config.getEntrypoint()),
+        words(config.getCmd()),
+        volumes == null ? List.of() : List.copyOf(volumes.keySet()));
+  }
+
+  /** The entry point and the arguments of a container. */
+  public List<String> command() {
+    return Stream.concat(entrypoint.stream(), arguments.stream()).toList();
+  }
+
+  /**
+   * A copy with further arguments; if the image has an entry point, they replace its default
+   * arguments, as in {@code docker run}. An image that starts no server has no use for them.
+   */
+  public ImageDefaults withArguments(List<String> further) {
+    if (further.isEmpty() || !startsServer()) {
+      return this;
+    }
+    return new ImageDefaults(entrypoint.isEmpty() ? arguments : entrypoint, further, volumes);
+  }
+
+  /** Whether a container of this image starts a server, not just a shell. */
+  public boolean startsServer() {
+    return command().stream().anyMatch(word -> !SHELLS.contains(word));
+  }
+
+  private static List<String> words(String @Nullable [] command) {
+    return command == null ? List.of() : List.of(command);
+  }
+}

@@ -1,0 +1,124 @@
+package minos.docker.image;
+
+import minos.docker.Engine;
+import minos.docker.Images;
+import com.github.dockerjava.api.async.ResultCallback;
+import com.github.dockerjava.api.model.PullResponseItem;
+import com.github.dockerjava.api.model.ResponseItem.ProgressDetail;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import minos.cluster.ClusterFailed;
+import minos.cluster.StartProgress;
+
+/**
+ * Pulls images from a registry. Detects within seconds that no registry can be reached, for which
+ * an engine may take minutes.
+ */
+public final class ImagePuller {
+  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration PULL_LIMIT = Duration.ofMinutes(15);
+  private static final double MEGABYTE = 1e6;
+
+  private ImagePuller() {}
+
+  /**
+   * Why the engine cannot pull an image, in a few words; empty if it can. Starts to pull it, and
+   * stops when the registry responds.
+   */
+  public static Optional<String> obstacle(Engine engine, String image) {
+    return pull(engine, image, new Pulling("", StartProgress.NONE), Duration.ZERO);
+  }
+
+  /**
+   * Pulls an image unless the engine has it.
+   *
+   * @throws ClusterFailed with the reason, within seconds if no registry responds
+   */
+  public static void ensure(Engine engine, String image, StartProgress progress)
+      throws ClusterFailed {
+    if (Images.id(engine, image).isPresent()) {
+      return;
+    }
+    String step = "pulling " + image;
+    progress.at(step, "");
+    Optional<String> obstacle = pull(engine, image, new Pulling(step, progress), PULL_LIMIT);
+    if (Images.id(engine, image).isEmpty()) {
+      throw new ClusterFailed(
+          "cannot pull image %s: %s"
+              .formatted(
+                  image, obstacle.orElse("not finished after " + PULL_LIMIT.toMinutes() + " min")));
+    }
+  }
+
+  /**
+   * Pulls an image with a time limit after the first response of the registry; returns the error,
+   * if any.
+   */
+  private static Optional<String> pull(
+      Engine engine, String image, Pulling pulling, Duration limit) {
+    try (pulling) {
+      engine.client().pullImageCmd(image).exec(pulling);
+      if (!pulling.answered.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+        return Optional.of("no registry responds within " + PATIENCE.toSeconds() + " s");
+      }
+      // Throws the error of the engine, also if it came before the wait.
+      boolean ignored = pulling.awaitCompletion(limit.toMillis(), TimeUnit.MILLISECONDS);
+      return Optional.empty();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.of("interrupted");
+    } catch (IOException | RuntimeException e) {
+      return Optional.of(Engine.reason(e));
+    }
+  }
+
+  /** A pull with its progress; all layers of an image are pulled concurrently. */
+  private static final class Pulling extends ResultCallback.Adapter<PullResponseItem> {
+    private final CountDownLatch answered = new CountDownLatch(1);
+    private final Map<String, ProgressDetail> layers = new ConcurrentHashMap<>();
+    private final String step;
+    private final StartProgress progress;
+
+    Pulling(String step, StartProgress progress) {
+      this.step = step;
+      this.progress = progress;
+    }
+
+    @Override
+    public void onNext(PullResponseItem item) {
+      answered.countDown();
+      ProgressDetail detail = item.getProgressDetail();
+      if ("Downloading".equals(item.getStatus()) && detail != null && detail.getTotal() != null) {
+        layers.put(String.valueOf(item.getId()), detail);
+        progress.at(step, share());
+      }
+    }
+
+    private String share() {
+      long done = 0;
+      long total = 0;
+      for (ProgressDetail layer : layers.values()) {
+        done += layer.getCurrent() == null ? 0 : layer.getCurrent();
+        total += layer.getTotal() == null ? 0 : layer.getTotal();
+      }
+      return "%.0f of %.0f MB".formatted(done / MEGABYTE, total / MEGABYTE);
+    }
+
+    @Override
+    public void onError(Throwable failure) {
+      super.onError(failure);
+      answered.countDown();
+    }
+
+    @Override
+    public void onComplete() {
+      super.onComplete();
+      answered.countDown();
+    }
+  }
+}

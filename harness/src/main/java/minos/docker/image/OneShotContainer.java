@@ -1,0 +1,54 @@
+package minos.docker.image;
+
+import minos.docker.engine.ContainerLogs;
+import minos.docker.engine.DockerLabels;
+import minos.docker.Engine;
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.WaitContainerResultCallback;
+import com.github.dockerjava.api.model.Capability;
+import com.github.dockerjava.api.model.HostConfig;
+import java.util.concurrent.TimeUnit;
+import minos.cluster.ClusterFailed;
+
+/** Runs one script in a temporary container without a network. */
+public final class OneShotContainer {
+  private static final int SECONDS_MAX = 20;
+
+  private OneShotContainer() {}
+
+  /**
+   * Runs a bash script that may change its own network settings.
+   *
+   * @return its output
+   * @throws ClusterFailed if the container could not be created or timed out
+   */
+  public static String run(Engine engine, String image, String script) throws ClusterFailed {
+    DockerClient client = engine.client();
+    String id = "";
+    try {
+      id =
+          client
+              .createContainerCmd(image)
+              .withLabels(DockerLabels.of("probe"))
+              .withEntrypoint("/bin/bash", "-c", script)
+              .withHostConfig(
+                  HostConfig.newHostConfig()
+                      .withNetworkMode("none")
+                      .withCapAdd(Capability.NET_ADMIN))
+              .exec()
+              .getId();
+      client.startContainerCmd(id).exec();
+      client
+          .waitContainerCmd(id)
+          .exec(new WaitContainerResultCallback())
+          .awaitStatusCode(SECONDS_MAX, TimeUnit.SECONDS);
+      return ContainerLogs.text(engine, id);
+    } catch (RuntimeException e) {
+      throw new ClusterFailed("cannot run a container of " + image + ": " + Engine.reason(e), e);
+    } finally {
+      if (!id.isEmpty()) {
+        client.removeContainerCmd(id).withForce(true).withRemoveVolumes(true).exec();
+      }
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package minos.docker.image;
+
+import minos.text.BundledText;
+import minos.host.clock.ServerClocks;
+import minos.docker.Engine;
+import minos.docker.Images;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.Objects;
+import java.util.function.Consumer;
+import minos.cluster.ClusterFailed;
+
+/**
+ * The image of every sidecar, with only the tools that faults need, and with a
+ * folder that can be mounted into any container.
+ */
+public final class ToolsImage {
+  public static final String NAME = "minos-tools";
+
+
+
+
+  /** Installs the tools only if the base image lacks them, since that needs a package mirror. */
+  private static final String DOCKERFILE =
+      """
+      FROM %1$s
+      RUN command -v ip && command -v iptables && command -v ps && command -v perl \\
+            && ls /usr/lib/*/faketime/libfaketimeMT.so.1 \\
+          || { apt-get update \\
+            && apt-get install -y --no-install-recommends iproute2 iptables libfaketime perl procps \\
+            && rm -rf /var/lib/apt/lists/*; }
+      RUN mkdir -p %2$s/lib \\
+          && cp -L /bin/dash %2$s/sh \\
+          && cp -L /lib*/ld-linux-*.so.? %2$s/ld.so \\
+          && cp -L /lib/*/libc.so.6 %2$s/lib \\
+          && cp -L /usr/lib/*/faketime/libfaketimeMT.so.1 %2$s/libfaketime.so \\
+          && echo +0 > %2$s/clock \\
+          && chmod 1777 %2$s
+      COPY %3$s %4$s %2$s/
+      """
+          .formatted(Images.BASE, ServerClocks.FOLDER, ServerClocks.LAUNCHER, ServerClocks.CLOCKS);
+
+  private ToolsImage() {}
+
+  /**
+   * Builds the image, unless the engine has it.
+   *
+   * @param log receives what the engine prints
+   */
+  public static void ensure(Engine engine, Consumer<String> log) throws ClusterFailed {
+    String launcher = BundledText.of(ServerClocks.class, ServerClocks.LAUNCHER);
+    String clocks = BundledText.of(ServerClocks.class, ServerClocks.CLOCKS);
+    String unused =
+        Images.ensure(
+            engine,
+            NAME,
+            DOCKERFILE + Integer.toHexString((launcher + clocks).hashCode()),
+            folder -> {
+              Files.writeString(folder.resolve("Dockerfile"), DOCKERFILE);
+              Files.writeString(folder.resolve(ServerClocks.LAUNCHER), launcher);
+              Files.writeString(folder.resolve(ServerClocks.CLOCKS), clocks);
+            },
+            log);
+  }
+
+}

@@ -1,0 +1,81 @@
+package minos.docker.network;
+
+import minos.docker.Engine;
+import minos.docker.engine.EngineErrorExplainer;
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.model.Network;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import minos.cluster.ClusterFailed;
+
+/** Creates Docker networks, each with an unused subnet. */
+public final class BridgeNetworks {
+  private BridgeNetworks() {}
+
+  /** Creates a Docker network with a given subnet. */
+  public interface Making {
+    void in(Subnet subnet) throws ClusterFailed;
+  }
+
+  /** Creates a network with the first subnet that the engine accepts. */
+  public static Subnet make(Engine engine, Making making) throws ClusterFailed {
+    String refusal = "all subnets of Minos are in use; remove unused Docker networks";
+    for (Subnet subnet : Subnet.free(taken(engine))) {
+      try {
+        making.in(subnet);
+        return subnet;
+      } catch (DockerException e) {
+        refusal = Engine.reason(e);
+        // Another run has taken the subnet meanwhile: try the next one.
+        if (!refusal.contains("overlap")) {
+          throw new ClusterFailed(EngineErrorExplainer.explain(refusal), e);
+        }
+      }
+    }
+    throw new ClusterFailed("Docker cannot create a network: " + refusal);
+  }
+
+  public static void create(Engine engine, String name, Subnet subnet, Map<String, String> labels) {
+    engine
+        .client()
+        .createNetworkCmd()
+        .withName(name)
+        .withDriver("bridge")
+        .withCheckDuplicate(true)
+        .withLabels(labels)
+        .withIpam(
+            new Network.Ipam()
+                .withConfig(
+                    new Network.Ipam.Config()
+                        .withSubnet(subnet.toString())
+                        .withGateway(subnet.gateway())))
+        .exec();
+  }
+
+  private static List<Subnet> taken(Engine engine) throws ClusterFailed {
+    try {
+      Stream<String> ofEngine =
+          engine.client().listNetworksCmd().exec().stream()
+              .map(Network::getIpam)
+              .filter(ipam -> ipam != null && ipam.getConfig() != null)
+              .flatMap(ipam -> ipam.getConfig().stream())
+              .map(config -> String.valueOf(config.getSubnet()));
+      Stream<String> ofMachine =
+          NetworkInterface.networkInterfaces()
+              .flatMap(face -> face.getInterfaceAddresses().stream())
+              .map(address ->
+                  address.getAddress().getHostAddress() + "/" + address.getNetworkPrefixLength());
+      return Stream.concat(ofEngine, ofMachine)
+          .map(Subnet::parse)
+          .flatMap(Optional::stream)
+          .toList();
+    } catch (SocketException e) {
+      throw new ClusterFailed(
+          "cannot read the network interfaces of this machine: " + e.getMessage(), e);
+    }
+  }
+}

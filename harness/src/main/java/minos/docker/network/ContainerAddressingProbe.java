@@ -1,0 +1,222 @@
+package minos.docker.network;
+
+import minos.docker.engine.ContainerLogs;
+import minos.docker.engine.DockerLabels;
+import minos.docker.engine.DockerObjectRemover;
+import minos.docker.Engine;
+import minos.docker.Images;
+import minos.host.ParallelTasks;
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.model.ContainerNetwork;
+import com.github.dockerjava.api.model.ExposedPort;
+import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.NetworkSettings;
+import com.github.dockerjava.api.model.PortBinding;
+import com.github.dockerjava.api.model.Ports;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import minos.cluster.ClusterFailed;
+import minos.local.OwnerProcess;
+import minos.time.Polling;
+
+/**
+ * Finds out how this machine can reach containers. Creates a network: if its bridge is an interface
+ * of this machine, its containers can be reached directly. Otherwise starts a server in a container
+ * and tries all addresses concurrently.
+ */
+public final class ContainerAddressingProbe {
+  private static final int PORT = 7000;
+  private static final Duration START_LIMIT = Duration.ofSeconds(15);
+  private static final Duration ANSWER_LIMIT = Duration.ofMillis(1500);
+  private static final String LOOPBACK = "127.0.0.1";
+  private static final String READY = "ready";
+
+  /** Finds the id of the container in which Minos runs, in the list of its mounts. */
+  private static final Pattern OWN_CONTAINER =
+      Pattern.compile("/[a-z-]*containers/([0-9a-f]{64})/");
+
+  private static final AtomicInteger PROBES = new AtomicInteger();
+
+  private final Engine engine;
+
+  /** The unique name of the test network, which the test server also sends as its reply. */
+  private final String name =
+      "minos-probe-%08x-%d"
+          .formatted(OwnerProcess.self().label().hashCode(), PROBES.incrementAndGet());
+
+  private ContainerAddressingProbe(Engine engine) {
+    this.engine = engine;
+  }
+
+  public static ContainerReachability ask(Engine engine) throws ClusterFailed {
+    return new ContainerAddressingProbe(engine).ask();
+  }
+
+  private ContainerReachability ask() throws ClusterFailed {
+    try {
+      Subnet subnet =
+          BridgeNetworks.make(
+              engine, free -> BridgeNetworks.create(engine, name, free, DockerLabels.of("probe")));
+      return isBridgeHere(subnet.gateway()) ? ContainerReachability.DIRECT : askContainer();
+    } catch (DockerException e) {
+      throw new ClusterFailed("cannot find out how to reach containers: " + Engine.reason(e), e);
+    } finally {
+      new DockerObjectRemover(engine).network(name);
+    }
+  }
+
+  /**
+   * Whether the gateway belongs to the bridge of this very network. Networks of other engines on
+   * this machine may have the same addresses.
+   */
+  private boolean isBridgeHere(String gateway) {
+    String id = engine.client().inspectNetworkCmd().withNetworkId(name).exec().getId();
+    try {
+      NetworkInterface found = NetworkInterface.getByInetAddress(Subnet.inetAddress(gateway));
+      return found != null && found.getName().equals("br-" + id.substring(0, 12));
+    } catch (SocketException e) {
+      return false;
+    }
+  }
+
+  private ContainerReachability askContainer() throws ClusterFailed {
+    List<String> hosts = hosts();
+    Optional<String> image =
+        Images.id(engine, Images.BASE).or(() -> Images.built(engine).stream().findFirst());
+    if (image.isEmpty()) {
+      return new ContainerReachability(
+          hosts.getFirst()); // without an image to try, assume the usual case
+    }
+    String word = name;
+    String container = create(image.get(), server(word));
+    try {
+      engine.client().startContainerCmd(container).exec();
+      if (!Polling.until(
+          START_LIMIT, () -> ContainerLogs.text(engine, container).contains(READY))) {
+        throw new ClusterFailed(
+            "cannot start a test container: " + ContainerLogs.text(engine, container));
+      }
+      return tried(hosts, container, word);
+    } finally {
+      new DockerObjectRemover(engine).container(container);
+    }
+  }
+
+  private static String server(String word) {
+    return """
+    use Socket; $| = 1;
+    socket(my $s, PF_INET, SOCK_STREAM, 0);
+    bind($s, sockaddr_in(%d, INADDR_ANY)) or die "bind: $!"; listen($s, 9); print "%s\\n";
+    while (accept(my $c, $s)) { syswrite($c, "%s\\n"); close($c); }
+    """
+        .formatted(PORT, READY, word);
+  }
+
+  private String create(String image, String program) {
+    return engine
+        .client()
+        .createContainerCmd(image)
+        .withLabels(DockerLabels.of("probe"))
+        .withEntrypoint("perl", "-e", program)
+        .withExposedPorts(ExposedPort.tcp(PORT))
+        .withHostConfig(
+            HostConfig.newHostConfig()
+                .withNetworkMode(name)
+                .withPortBindings(new PortBinding(Ports.Binding.empty(), ExposedPort.tcp(PORT))))
+        .exec()
+        .getId();
+  }
+
+  /** A possible way to the container, with its address. */
+  private record Way(ContainerReachability reach, InetSocketAddress address) {}
+
+  private ContainerReachability tried(List<String> hosts, String container, String word)
+      throws ClusterFailed {
+    List<Way> ways = new ArrayList<>();
+    NetworkSettings settings =
+        engine.client().inspectContainerCmd(container).exec().getNetworkSettings();
+    ContainerNetwork network = settings.getNetworks().get(name);
+    if (network != null && network.getIpAddress() != null) {
+      ways.add(
+          new Way(
+              ContainerReachability.DIRECT,
+              new InetSocketAddress(Subnet.inetAddress(network.getIpAddress()), PORT)));
+    }
+    Ports.Binding[] published = settings.getPorts().getBindings().get(ExposedPort.tcp(PORT));
+    if (published != null && published.length > 0) {
+      int port = Integer.parseInt(published[0].getHostPortSpec());
+      for (String host : hosts) {
+        ways.add(
+            new Way(
+                new ContainerReachability(host),
+                new InetSocketAddress(Subnet.inetAddress(host), port)));
+      }
+    }
+    List<Boolean> answered =
+        ParallelTasks.each(ways, RuntimeException.class, way -> says(way.address(), word));
+    for (int i = 0; i < ways.size(); i++) {
+      if (answered.get(i)) {
+        return ways.get(i).reach();
+      }
+    }
+    throw new ClusterFailed(
+        "cannot reach containers of the Docker engine at %s: neither at their own addresses nor at published ports of %s"
+            .formatted(engine.endpoint(), String.join(", ", hosts)));
+  }
+
+  private static boolean says(InetSocketAddress address, String word) {
+    try (Socket socket = new Socket()) {
+      socket.connect(address, (int) ANSWER_LIMIT.toMillis());
+      socket.setSoTimeout((int) ANSWER_LIMIT.toMillis());
+      byte[] said = socket.getInputStream().readNBytes(word.length());
+      return new String(said, StandardCharsets.UTF_8).equals(word);
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /**
+   * Possible hosts of published ports: this machine or, if Minos runs in a container of that
+   * engine, the gateway of its network.
+   */
+  private List<String> hosts() {
+    try {
+      Matcher own = OWN_CONTAINER.matcher(Files.readString(Path.of("/proc/self/mountinfo")));
+      if (own.find()) {
+        Map<String, ContainerNetwork> networks =
+            engine
+                .client()
+                .inspectContainerCmd(own.group(1))
+                .exec()
+                .getNetworkSettings()
+                .getNetworks();
+        List<String> gateways =
+            networks.values().stream()
+                .map(network -> String.valueOf(network.getGateway()))
+                .filter(gateway -> Subnet.parse(gateway + "/32").isPresent())
+                .toList();
+        if (!gateways.isEmpty()) {
+          return gateways;
+        }
+      }
+    } catch (IOException | NotFoundException e) {
+      // This is not a container, or one of another engine.
+    }
+    return List.of(LOOPBACK);
+  }
+}

@@ -1,0 +1,55 @@
+package minos.docker.network;
+
+import minos.docker.Engine;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import minos.cluster.ClusterFailed;
+
+/**
+ * How this machine reaches the containers of an engine: at their own addresses, or at published
+ * ports. Published ports are needed if the engine is on another machine or in another network, such
+ * as Docker Desktop, a rootless engine, or Minos in a container with {@code docker.sock}.
+ *
+ * @param host host of published ports; empty for the containers' own addresses
+ */
+public record ContainerReachability(String host) {
+  public static final ContainerReachability DIRECT = new ContainerReachability("");
+
+  private static final Map<String, ContainerReachability> KNOWN = new ConcurrentHashMap<>();
+
+  /**
+   * Finds out how containers can be reached, once for each engine.
+   *
+   * @throws ClusterFailed if containers cannot be reached at all
+   */
+  public static ContainerReachability of(Engine engine) throws ClusterFailed {
+    String endpoint = engine.endpoint().toString();
+    ContainerReachability known = KNOWN.get(endpoint);
+    if (known != null) {
+      return known;
+    }
+    Optional<String> far = engine.farHost();
+    ContainerReachability found =
+        far.isPresent()
+            ? new ContainerReachability(far.get())
+            : ContainerAddressingProbe.ask(engine);
+    KNOWN.put(endpoint, found);
+    return found;
+  }
+
+  public boolean isDirect() {
+    return host.isEmpty();
+  }
+
+  /** The network interface of the Docker host for published ports; empty for all. */
+  public String interfaceFor(Engine engine) {
+    return engine.farHost().isPresent() ? "" : host;
+  }
+
+  /** Describes the way to the containers in words. */
+  @Override
+  public String toString() {
+    return isDirect() ? "at their own addresses" : "at published ports of " + host;
+  }
+}

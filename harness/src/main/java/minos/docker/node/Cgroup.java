@@ -1,0 +1,170 @@
+package minos.docker.node;
+
+import minos.docker.Engine;
+import com.github.dockerjava.api.command.UpdateContainerCmd;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import minos.cluster.Evidence;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node;
+import minos.cluster.Resources;
+
+/** Limits the CPU and memory of a container, and reads the limits back from its cgroup. */
+public final class Cgroup implements Resources {
+  private static final long PERIOD_MICROS = 100_000;
+  private static final long NO_LIMIT = -1;
+
+  /**
+   * A value of a cgroup.
+   *
+   * @param old its file in cgroups of version 1
+   * @param file the same in version 2, where the value is the first word
+   */
+  private record Value(String old, String file) {}
+
+  private static final String FOLDER = "sys/fs/cgroup/";
+  private static final Value CPU = new Value("cpu/cpu.cfs_quota_us", "cpu.max");
+  private static final Value MEMORY = new Value("memory/memory.limit_in_bytes", "memory.max");
+  private static final Value USED = new Value("memory/memory.usage_in_bytes", "memory.current");
+
+  /** Cgroups of version 1 report more than this if there is no limit. */
+  private static final long HUGE = 1L << 60;
+
+  /**
+   * The largest limit in whole pages, which means no limit; the engine rejects -1 for memory, and
+   * ignores it for swap.
+   */
+  private static final long ALL_MEMORY = Long.MAX_VALUE - 4095;
+
+  private final Engine engine;
+  private final ContainerNode node;
+
+  Cgroup(Engine engine, ContainerNode node) {
+    this.engine = engine;
+    this.node = node;
+  }
+
+  /**
+   * Why an engine cannot change the limits of running containers; empty if it can. Tried on a
+   * container that does not exist: only an engine that supports the request reports that.
+   */
+  public static Optional<String> obstacle(Engine engine) {
+    try {
+      engine.client().updateContainerCmd("minos-none").withCpuPeriod(PERIOD_MICROS).exec();
+      return Optional.empty();
+    } catch (RuntimeException e) {
+      return obstacle(Engine.reason(e));
+    }
+  }
+
+  public static Optional<String> obstacle(String answer) {
+    return answer.toLowerCase(Locale.ROOT).contains("no such container")
+        ? Optional.empty()
+        : Optional.of("the engine cannot change the limits of running containers (" + answer + ")");
+  }
+
+  @Override
+  public Evidence limitCpu(double share) throws FaultNotInjected {
+    long quota = share >= 1 ? NO_LIMIT : (long) (share * PERIOD_MICROS);
+    update("cpu", update -> update.withCpuPeriod(PERIOD_MICROS).withCpuQuota(quota));
+    if (quota == NO_LIMIT && isDown()) {
+      return freedWhileDown();
+    }
+    String seen = asked(CPU);
+    if (limit(seen) != quota) {
+      throw new FaultNotInjected(
+          node.name() + ": its cgroup has cpu quota " + seen + ", not " + quota);
+    }
+    return Evidence.of(
+        node.name()
+            + ": its cgroup allows "
+            + (quota == NO_LIMIT ? "all its processors" : quota + " us of every " + PERIOD_MICROS));
+  }
+
+  @Override
+  public boolean limitsMemory() {
+    return true;
+  }
+
+  @Override
+  public Evidence limitMemory(long bytes) throws FaultNotInjected {
+    long limit = bytes < 0 ? NO_LIMIT : limit(asked(USED)) + bytes;
+    long allowed = limit == NO_LIMIT ? ALL_MEMORY : limit;
+    update("memory", update -> update.withMemory(allowed).withMemorySwap(allowed));
+    if (limit == NO_LIMIT && isDown()) {
+      return freedWhileDown();
+    }
+    String seen = asked(MEMORY);
+    // The kernel counts in pages.
+    if (Math.abs(limit(seen) - limit) > 4096) {
+      throw new FaultNotInjected(
+          node.name() + ": its cgroup has memory limit " + seen + ", not " + limit);
+    }
+    return Evidence.of(
+        node.name()
+            + ": its cgroup allows "
+            + (limit == NO_LIMIT ? "all the memory" : limit + " bytes"));
+  }
+
+  private boolean isDown() throws FaultNotInjected {
+    return node.state() == Node.State.GONE;
+  }
+
+  /** Returns evidence without reading the cgroup, which does not exist while the node is down. */
+  private Evidence freedWhileDown() {
+    return Evidence.of(node.name() + " is down, and will start without a limit");
+  }
+
+  private static long limit(String text) {
+    if (text.equals("max")) {
+      return NO_LIMIT;
+    }
+    long number = Long.parseLong(text);
+    return number > HUGE ? NO_LIMIT : number;
+  }
+
+  private String asked(Value value) throws FaultNotInjected {
+    String text = node.host().outlivesServer() ? fromHost(value) : byShell(value);
+    if (!text.matches("max|-?[0-9]{1,19}")) {
+      throw new FaultNotInjected(node.name() + ": cannot read its cgroup: " + text);
+    }
+    return text;
+  }
+
+  private String byShell(Value value) throws FaultNotInjected {
+    String script =
+        "cat /%1$s%2$s 2>/dev/null || cut -d' ' -f1 /%1$s%3$s"
+            .formatted(FOLDER, value.old, value.file);
+    return node.host().run(script).output().strip();
+  }
+
+  /** Reads a value through the node's process, which only root on the Docker host can do. */
+  private String fromHost(Value value) throws FaultNotInjected {
+    Path root = node.rootFolder();
+    for (String name : List.of(value.old, value.file)) {
+      try {
+        return Files.readString(root.resolve(FOLDER + name)).strip().split(" ", 2)[0];
+      } catch (NoSuchFileException e) {
+        // The other version.
+      } catch (IOException e) {
+        return "only root on the Docker host can (" + e + ")";
+      }
+    }
+    return "no file " + value.file;
+  }
+
+  private void update(String what, UnaryOperator<UpdateContainerCmd> change)
+      throws FaultNotInjected {
+    try {
+      change.apply(engine.client().updateContainerCmd(node.id())).exec();
+    } catch (RuntimeException e) {
+      throw new FaultNotInjected(node.name() + ": " + what + ": " + Engine.reason(e), e);
+    }
+  }
+}

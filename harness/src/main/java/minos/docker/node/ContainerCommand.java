@@ -1,0 +1,68 @@
+package minos.docker.node;
+
+import minos.local.CommandResult;
+import minos.docker.Engine;
+import minos.docker.LocalCommand;
+import com.github.dockerjava.api.async.ResultCallback;
+import com.github.dockerjava.api.model.Frame;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/** Runs a command in a running container with the tools of its image, as docker exec does. */
+public final class ContainerCommand {
+  /**
+   * The exit code of docker exec if the engine refuses the command, for example because the
+   * container is down.
+   */
+  private static final int EXIT_REFUSED = 125;
+
+  private ContainerCommand() {}
+
+  /**
+   * Runs a command and waits for its end.
+   *
+   * @param container id
+   * @return its exit code, and its output and errors
+   */
+  public static CommandResult run(Engine engine, String container, Duration limit, String... words) {
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    try {
+      String exec =
+          engine
+              .client()
+              .execCreateCmd(container)
+              .withCmd(words)
+              .withAttachStdout(true)
+              .withAttachStderr(true)
+              .exec()
+              .getId();
+      boolean ended;
+      try (ResultCallback.Adapter<Frame> output =
+          new ResultCallback.Adapter<>() {
+            @Override
+            public void onNext(Frame frame) {
+              printed.writeBytes(frame.getPayload());
+            }
+          }) {
+        ended =
+            engine
+                .client()
+                .execStartCmd(exec)
+                .exec(output)
+                .awaitCompletion(limit.toMillis(), TimeUnit.MILLISECONDS);
+      }
+      Long exit = engine.client().inspectExecCmd(exec).exec().getExitCodeLong();
+      return new CommandResult(
+          !ended || exit == null ? CommandResult.TIMED_OUT : exit.intValue(),
+          printed.toString(StandardCharsets.UTF_8));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return new CommandResult(CommandResult.TIMED_OUT, "interrupted");
+    } catch (IOException | RuntimeException e) {
+      return new CommandResult(EXIT_REFUSED, Engine.reason(e));
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package minos.docker.node;
+
+import minos.docker.network.Subnet;
+import java.io.IOException;
+import minos.cluster.FaultNotInjected;
+import java.time.Duration;
+import minos.host.Host;
+import java.util.Optional;
+import minos.docker.Engine;
+import minos.local.CommandResult;
+import java.util.List;
+/**
+ * A container as the host of its server.
+ *
+ * @param tools the container with bash and iptables: the server's own, or one that holds its network and runs as long as the cluster
+ */
+record ContainerHost(Engine engine, NodeShell shell, String name, String address, ContainerProcesses server, ContainerProcesses tools) implements Host {
+  /** @param sidecar id of the container that holds its network; empty if it has one of its own */
+  static ContainerHost of(Engine engine, NodeShell shell, String name, String address, String id, Optional<String> sidecar) {
+    Optional<ContainerProcesses> network = sidecar.map(it -> new ContainerProcesses(engine, it, "the network of " + name, Optional.empty()));
+    ContainerProcesses server = new ContainerProcesses(engine, id, name, network);
+    return new ContainerHost(engine, shell, name, address, server, network.orElse(server));
+  }
+
+  @Override
+  public String clientAddress() { return Subnet.gatewayOf(address); }
+
+  @Override
+  public CommandResult run(String script) throws FaultNotInjected { return shell.run(tools.id(), tools.pid(), script); }
+
+  @Override
+  public CommandResult runBesideServer(Duration limit, String... words) { return ContainerCommand.run(engine, server.id(), limit, words); }
+
+  @Override
+  public void launch(List<String> words) throws FaultNotInjected {
+    try {
+      shell.launch(tools.id(), words);
+    } catch (RuntimeException e) {
+      throw new FaultNotInjected(name + ": " + words.getFirst() + " does not start: " + Engine.reason(e), e);
+    }
+  }
+
+  @Override
+  public void put(String folder, String file, String text) throws FaultNotInjected {
+    try {
+      ContainerFileWriter.put(engine, tools.id(), folder, file, text);
+    } catch (IOException | RuntimeException e) {
+      throw new FaultNotInjected(name + ": " + folder + "/" + file + ": " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public boolean outlivesServer() { return !tools.equals(server); }
+}

@@ -1,0 +1,73 @@
+package minos.docker.node;
+
+import minos.docker.engine.ContainerLogs;
+import com.github.dockerjava.api.exception.DockerException;
+import minos.cluster.FaultNotInjected;
+import minos.host.HostNode;
+import minos.cluster.Resources;
+import java.nio.file.Path;
+import minos.docker.Engine;
+import java.io.IOException;
+import minos.docker.ContainerSpec;
+import minos.cluster.StoredFiles;
+/** A node in a container, with the faults that need the engine: limits, and files in volumes. */
+public final class ContainerNode extends HostNode {
+  private final Engine engine;
+  private final ContainerProcesses processes;
+  private volatile ContainerSpec.NodeSpec spec;
+
+  ContainerNode(Engine engine, ContainerHost host, ContainerSpec.NodeSpec spec) {
+    super(host, host.server());
+    this.engine = engine;
+    this.processes = host.server();
+    this.spec = spec;
+  }
+
+  public String id() { return processes.id(); }
+
+  public ContainerSpec.NodeSpec spec() { return spec; }
+
+  /** Replaces the container of this node, which must be down; {@link #start} starts the new one. */
+  void moveTo(String container, ContainerSpec.NodeSpec other) {
+    processes.moveTo(container);
+    spec = other;
+  }
+
+  /** Enables disk faults, if the container was created with disks of its own and is running. */
+  public void takeOwnDisks() throws FaultNotInjected {
+    if (spec.diskMegabytes() > 0) {
+      useDisks(HostDataFolders.of(engine, this));
+    }
+  }
+
+  @Override
+  public Resources resources() { return new Cgroup(engine, this); }
+
+  @Override
+  public StoredFiles files() throws FaultNotInjected {
+    if (state() != State.GONE) {
+      throw new FaultNotInjected(name() + " is running, so its files cannot be changed");
+    }
+    return HostDataFolders.files(engine, this);
+  }
+
+  @Override
+  public boolean hasFile(StoredFiles.Kind kind) throws FaultNotInjected {
+    return !HostDataFolders.files(engine, this).list(kind).isEmpty();
+  }
+
+  /** The files of its container, as the Docker host sees them. */
+  Path rootFolder() throws FaultNotInjected {
+    return Path.of("/proc", String.valueOf(processes.pid()), "root");
+  }
+
+
+  /** Copies its output since its first start, and the files that its spec names. */
+  public void collectLogs(Path folder) throws IOException {
+    try {
+      ContainerLogs.collect(engine, processes.allIds(), spec.files(), folder);
+    } catch (DockerException e) {
+      throw new IOException("logs of " + name() + ": " + Engine.reason(e), e);
+    }
+  }
+}

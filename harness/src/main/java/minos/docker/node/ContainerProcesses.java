@@ -1,0 +1,196 @@
+package minos.docker.node;
+
+import minos.docker.engine.ContainerLogs;
+import minos.local.LocalProgram;
+import minos.host.ServerProcess.Signal;
+import minos.host.ServerProcess;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Optional;
+import minos.host.net.HostRelay;
+import minos.docker.Engine;
+import minos.docker.LocalCommand;
+import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
+import com.github.dockerjava.api.exception.ConflictException;
+import com.github.dockerjava.api.exception.NotFoundException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node.State;
+import minos.time.Polling;
+
+/** The processes of one container. */
+final class ContainerProcesses implements ServerProcess {
+  private static final Duration KILL_LIMIT = Duration.ofSeconds(10);
+
+  private static final Duration END_LIMIT = Duration.ofSeconds(2);
+
+  private final Engine engine;
+  private final String name;
+  private final Optional<ContainerProcesses> network;
+
+  /** Containers that another one has replaced, oldest first. */
+  private final List<String> earlier = new CopyOnWriteArrayList<>();
+  private volatile String id;
+  private volatile long lastPid;
+
+  /**
+   * @param id of the container
+   * @param name of the node, for messages
+   * @param network the container whose network it joins; empty if it has one of its own
+   */
+  ContainerProcesses(Engine engine, String id, String name, Optional<ContainerProcesses> network) {
+    this.engine = engine;
+    this.id = id;
+    this.name = name;
+    this.network = network;
+  }
+
+  String id() { return id; }
+
+  /** The ids of all containers so far, the current one last. */
+  List<String> allIds() { return Stream.concat(earlier.stream(), Stream.of(id)).toList(); }
+
+  void moveTo(String container) {
+    earlier.add(id);
+    id = container;
+  }
+
+  @Override
+  public void start() throws FaultNotInjected {
+    if (network.isPresent() && network.get().hasEnded()) {
+      network.get().start();
+    }
+    try {
+      engine.client().startContainerCmd(id).exec();
+    } catch (RuntimeException e) {
+      throw new FaultNotInjected(name + " does not start: " + Engine.reason(e), e);
+    }
+  }
+
+  @Override
+  public String program() throws FaultNotInjected {
+    try {
+      return "image " + engine.client().inspectContainerCmd(id).exec().getConfig().getImage();
+    } catch (RuntimeException e) {
+      throw new FaultNotInjected(name + ": " + Engine.reason(e), e);
+    }
+  }
+
+  @Override
+  public String output() { return ContainerLogs.sinceStart(engine, id); }
+
+  @Override
+  public String lastWords() { return ContainerLogs.lastWords(engine, id); }
+
+  @Override
+  public State state() throws FaultNotInjected {
+    long pid = pid();
+    if (pid == 0) {
+      return State.GONE;
+    }
+    List<Character> letters = NodeShell.isHere(id, pid) ? ProcessStates.of(pid) : lettersThere();
+    if (letters.isEmpty()) {
+      return State.GONE;
+    }
+    return letters.stream().allMatch(letter -> letter == 'T') ? State.PAUSED : State.RUNNING;
+  }
+
+  /** The id of the first process on the Docker host; 0 if the container is down. */
+  long pid() throws FaultNotInjected {
+    long known = lastPid;
+    // Asking the engine takes 5 ms, or 100 on a busy machine; the process table is faster.
+    if (!NodeShell.isHere(id, known)) {
+      known = pidByEngine();
+      lastPid = known;
+    }
+    return known;
+  }
+
+  /**
+   * Whether the engine has noticed that the processes have ended; it can restart the container only
+   * then.
+   */
+  @Override
+public boolean hasEnded() throws FaultNotInjected {
+    return pidByEngine() == 0;
+  }
+
+  private long pidByEngine() throws FaultNotInjected {
+    try {
+      ContainerState state = engine.client().inspectContainerCmd(id).exec().getState();
+      Long pid = Boolean.TRUE.equals(state.getRunning()) ? state.getPidLong() : null;
+      return pid == null ? 0 : pid;
+    } catch (NotFoundException e) {
+      return 0;
+    } catch (RuntimeException e) {
+      throw new FaultNotInjected(
+          name + ": Docker does not report its state: " + Engine.reason(e), e);
+    }
+  }
+
+  @Override
+  public String fate() {
+    try {
+      Long code = engine.client().inspectContainerCmd(id).exec().getState().getExitCodeLong();
+      return code == null ? "ended" : "exited with code " + code;
+    } catch (RuntimeException e) {
+      return "ended";
+    }
+  }
+
+  private List<Character> lettersThere() throws FaultNotInjected {
+    try {
+      String[][] rows =
+          engine.client().topContainerCmd(id).withPsArgs("-eo pid,stat,args").exec().getProcesses();
+      return Stream.of(rows)
+          .filter(row -> !row[2].contains(HostRelay.PROCESS))
+          .map(row -> row[1].charAt(0))
+          .filter(letter -> letter != 'Z')
+          .toList();
+    } catch (ConflictException e) {
+      return List.of();
+    } catch (RuntimeException e) {
+      // While a container ends, the engine may answer with an error of its runtime.
+      if (Polling.until(END_LIMIT, this::hasEnded)) {
+        return List.of();
+      }
+      throw new FaultNotInjected(
+          name + ": Docker does not report its state: " + Engine.reason(e), e);
+    }
+  }
+
+  /** The engine signals only the first process, not its descendants. */
+  @Override
+  public void signal(Signal signal) throws FaultNotInjected {
+    if (signal == Signal.CONT) {
+      signalOthers(signal);
+    }
+    signalFirst(signal);
+    if (signal == Signal.STOP) {
+      signalOthers(signal);
+    }
+  }
+
+  private void signalFirst(Signal signal) throws FaultNotInjected {
+    try {
+      engine.client().killContainerCmd(id).withSignal(signal.name()).exec();
+    } catch (ConflictException e) {
+      // It is down already; the caller checks the state.
+    } catch (RuntimeException e) {
+      throw new FaultNotInjected(name + ": SIG" + signal + ": " + Engine.reason(e), e);
+    }
+  }
+
+  /** Sends a signal to all descendants of the first process; works only on the Docker host. */
+  private void signalOthers(Signal signal) throws FaultNotInjected {
+    long pid = pid();
+    if (NodeShell.isHere(id, pid)) {
+      ProcessHandle.of(pid).stream()
+          .flatMap(ProcessHandle::descendants)
+          .forEach(process ->
+              LocalProgram.of("kill", "-" + signal, Long.toString(process.pid()))
+                  .run(KILL_LIMIT));
+    }
+  }
+}

@@ -1,0 +1,121 @@
+package minos.docker.node;
+
+import minos.host.clock.ServerClocks;
+import minos.host.net.HostNetwork;
+import minos.docker.ContainerSpec;
+import minos.docker.engine.DockerLabels;
+import minos.docker.Engine;
+import minos.host.net.PacketFaultScripts;
+import minos.host.net.PartitionScripts;
+import minos.host.net.RelayInsertionScripts;
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.model.Container;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import minos.cluster.BrokenOff;
+import minos.cluster.ClusterFailed;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node;
+import minos.cluster.Saboteur;
+
+/**
+ * Heals the faults that were active in a kept cluster when its Minos process was killed; changes
+ * nothing else.
+ */
+public final class KeptClusterHealer {
+  private final Engine engine;
+  private final BrokenOff run;
+
+  private KeptClusterHealer(Engine engine, BrokenOff run) {
+    this.engine = engine;
+    this.run = run;
+  }
+
+  /**
+   * @return the state of each node after that; empty if the run was not kept
+   * @throws ClusterFailed with the first node that is not healed
+   */
+  public static List<String> heal(Engine engine, BrokenOff run) throws ClusterFailed {
+    KeptClusterHealer cluster = new KeptClusterHealer(engine, run);
+    List<String> lines = new ArrayList<>();
+    try {
+      for (List<Container> node : cluster.containers().values()) {
+        String healed = cluster.healed(cluster.node(node.getLast())) + version(node);
+        lines.add("healed in the kept cluster of " + run.run() + ": " + healed);
+      }
+      return lines;
+    } catch (DockerException e) {
+      throw new ClusterFailed(run.run() + " could not be healed: " + Engine.reason(e), e);
+    } catch (FaultNotInjected e) {
+      throw new ClusterFailed(run.run() + " could not be healed: " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * The containers of each node, oldest first. An upgraded node has several, of which only the last
+   * one is in use.
+   */
+  private Map<String, List<Container>> containers() {
+    return engine
+        .client()
+        .listContainersCmd()
+        .withShowAll(true)
+        .withLabelFilter(Map.of(DockerLabels.RUN, run.run(), DockerLabels.KEPT, "1"))
+        .exec()
+        .stream()
+        .filter(container -> container.getLabels().containsKey(DockerLabels.NODE))
+        .sorted(Comparator.comparing(Container::getCreated))
+        .collect(
+            Collectors.groupingBy(
+                container -> container.getLabels().getOrDefault(DockerLabels.NODE, ""),
+                TreeMap::new,
+                Collectors.toList()));
+  }
+
+  /** Describes an upgrade that healing does not undo, since not every store can be downgraded. */
+  private static String version(List<Container> node) {
+    Container last = node.getLast();
+    return node.size() == 1
+        ? ""
+        : "; its upgrade is not undone: it still runs image %s in container %s"
+            .formatted(last.getImage(), last.getNames()[0].substring(1));
+  }
+
+  private ContainerNode node(Container container) {
+    String name = container.getLabels().getOrDefault(DockerLabels.NODE, "");
+    Optional<String> network = Optional.ofNullable(container.getLabels().get(DockerLabels.NETWORK));
+ContainerSpec.NodeSpec spec =
+        new ContainerSpec.NodeSpec(name, List.of(), Map.of(), List.of(), "", List.of());
+    boolean ownDisk = container.getLabels().containsKey(DockerLabels.DISK);
+    ContainerHost host = ContainerHost.of(engine, new NodeShell(engine), name, "", container.getId(), network);
+return new ContainerNode(engine, host, ownDisk ? spec.onOwnDisk(1) : spec);
+}
+
+  private String healed(ContainerNode node) throws FaultNotInjected {
+    List<String> seen = new ArrayList<>();
+    Node.State before = node.state();
+    if (run.within() && before != Node.State.GONE) {
+      node.kill();
+    }
+    if (run.within()) {
+      ServerClocks.rightForNextStart(node);
+    }
+    node.resources().limitCpu(1);
+    node.resources().limitMemory(-1);
+    node.resume();
+    node.start();
+    seen.add("was " + before + ", is " + node.state());
+    if (node.spec().diskMegabytes() > 0) {
+      node.takeOwnDisks();
+      Saboteur.Report ignored = node.saboteur().desist();
+    }
+    HostNetwork.removeAllRules(node.host());
+seen.add("all rules, queues and limits of Minos removed");
+    return node.name() + " " + String.join(", ", seen);
+  }
+}

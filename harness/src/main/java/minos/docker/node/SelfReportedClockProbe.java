@@ -1,0 +1,26 @@
+package minos.docker.node;
+
+import minos.host.clock.ClockProbe;
+import minos.time.Time;
+import minos.time.WallClock;
+import minos.docker.NodeControl;
+import minos.cluster.FaultNotInjected;
+import minos.docker.NodeControl.Clocks;
+
+/** Reads the clocks that a node's own process reports, if the node was built for tests. */
+public record SelfReportedClockProbe(NodeControl control, Time time) implements ClockProbe {
+  @Override
+  public Reading read(long waitMillis) throws FaultNotInjected {
+    long before = WallClock.system().now().toEpochMilli();
+    Clocks first = control.clocks();
+    long offset = first.wallMillis() - (before + WallClock.system().now().toEpochMilli()) / 2;
+    if (waitMillis == 0) {
+      return new Reading(offset, 1, 0);
+    }
+    long began = time.nanos();
+    Clocks second = control.clocksAfter(waitMillis);
+    double waited = time.nanos() - began;
+    return new Reading(
+        offset, (second.monotonicNanos() - first.monotonicNanos()) / waited, waited / 1e6);
+  }
+}

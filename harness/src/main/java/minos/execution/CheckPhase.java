@@ -1,0 +1,106 @@
+package minos.execution;
+
+import minos.results.FaultsJson;
+import minos.results.FileAccessException;
+import minos.results.RunFolder;
+import minos.results.RunInfo;
+import minos.results.RunVerdicts;
+import minos.results.VerdictJson;
+import java.util.List;
+import java.util.Optional;
+import minos.check.Checker;
+import minos.check.Verdict;
+import minos.check.knossos.SecondOpinionChecker;
+import minos.cluster.ServerLogFormat;
+import minos.history.History;
+import minos.history.HistoryTooLongException;
+import minos.results.RunOutcome;
+import minos.run.RunChecker;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Checks the recorded history of a run, and stores the verdict. */
+final class CheckPhase {
+  private static final Logger LOG = LoggerFactory.getLogger(CheckPhase.class);
+
+  private final RunRequest request;
+  private final RunListener listener;
+  private final TimedCheck check;
+  private volatile boolean checking;
+
+  CheckPhase(RunRequest request, RunListener listener) {
+    this.request = request;
+    this.listener = listener;
+    this.check = new TimedCheck(request.limits());
+  }
+
+  /** Ends the check if it has begun. Thread-safe. */
+  void stop() {
+    if (checking) {
+      check.cancel();
+    }
+  }
+
+  /** Ends the check, or keeps it from beginning. Thread-safe. */
+  void cancel() {
+    check.cancel();
+  }
+
+  RunOutcome checkAndStore(RunFolder folder, LoadPhase.Result ended) throws FileAccessException {
+    folder.write("faults.json", FaultsJson.of(ended.faults()));
+    listener.phase("checking the history");
+    checking = true;
+    TimedCheck.CheckedHistory checked = checkedHistory(folder, ended.live());
+    Verdict verdict = RunVerdicts.combine(checked.verdict(), ofRun(folder, ended, checked));
+    folder.write(
+        "verdict.json", VerdictJson.of(verdict, checked.nanos(), ended.coverage(), ended.faults()));
+    LOG.info("{} {}", verdict.validity(), verdict.reasons());
+    RunInfo info = KnownBugRecorder.record(folder, ended, verdict, request);
+    return new RunOutcome(
+        folder,
+        info,
+        checked.history(),
+        verdict,
+        ended.faults(),
+        ended.coverage(),
+        checked.nanos());
+  }
+
+  /** The verdict on the run itself, with that on the servers' logs if their format is known. */
+  private Verdict ofRun(RunFolder folder, LoadPhase.Result ended, TimedCheck.CheckedHistory checked)
+      throws FileAccessException {
+    Optional<ServerLogFormat> format = request.system().logFormat();
+    return format.isEmpty()
+        ? ended.runVerdict()
+        : ServerLogCheck.extend(
+            ended.runVerdict(),
+            format.get(),
+            folder,
+            ended.info(),
+            checked.history(),
+            ended.faults());
+  }
+
+  /**
+   * Checks the recorded history; if that does not fit in memory, uses the result of the live check.
+   */
+  private TimedCheck.CheckedHistory checkedHistory(RunFolder folder, Optional<LiveChecker> live)
+      throws FileAccessException {
+    Checker checker =
+        SecondOpinionChecker.of(
+            request.run().checker(),
+            request.knossos());
+    try {
+      TimedCheck.CheckedHistory recorded = check.check(folder, checker);
+      return live.map(one -> recorded.withVerdict(one.combinedWith(recorded.verdict())))
+          .orElse(recorded);
+    } catch (HistoryTooLongException e) {
+      String why = "No operations are shown: " + e.getMessage() + ".";
+      Verdict verdict =
+          live.map(one -> one.withoutRecheck(List.of(why)))
+              .orElseGet(
+                  () -> Verdict.unknown(checker.name(), "The history was not checked. " + why));
+      return new TimedCheck.CheckedHistory(new History(List.of()), verdict, 0, List.of());
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package minos.execution;
+
+import minos.results.FileAccessException;
+import minos.results.RunFolder;
+import java.io.IOException;
+import java.util.function.Consumer;
+import minos.history.HistoryWriter;
+import minos.history.Op;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the operations of a run to its history file, and remembers the first failure. */
+final class HistorySink implements Consumer<Op>, AutoCloseable {
+  private final RunFolder folder;
+  private final HistoryWriter writer;
+  private @Nullable FileAccessException failure;
+
+  HistorySink(RunFolder folder) throws FileAccessException {
+    this.folder = folder;
+    try {
+      this.writer = new HistoryWriter(folder.history());
+    } catch (IOException e) {
+      throw FileAccessException.writing(folder.history(), e);
+    }
+  }
+
+  /**
+   * @throws IllegalStateException if it cannot be written: a run without a history is useless
+   */
+  @Override
+  public void accept(Op op) {
+    try {
+      writer.append(op);
+    } catch (IOException e) {
+      failure = failure == null ? FileAccessException.writing(folder.history(), e) : failure;
+      throw new IllegalStateException(failure.getMessage(), e);
+    }
+  }
+
+  /** Throws the first failure, if there was one. */
+  void verify() throws FileAccessException {
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  @Override
+  public void close() throws FileAccessException {
+    try {
+      writer.close();
+    } catch (IOException e) {
+      throw FileAccessException.writing(folder.history(), e);
+    }
+  }
+}

@@ -1,0 +1,294 @@
+package minos.execution;
+
+import minos.results.RunVerdicts;
+import minos.results.logs.NodeEventReader;
+import minos.results.RunInfo;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import minos.check.StoreFailure;
+import minos.check.Validity;
+import minos.check.Verdict;
+import minos.check.linear.Linearizability;
+import minos.check.online.LinearizabilityMonitor;
+import minos.check.online.LinearizabilityViolation;
+import minos.cluster.Capability;
+import minos.cluster.Cluster;
+import minos.cluster.ClusterFailed;
+import minos.cluster.UnexpectedReplyException;
+import minos.cluster.World;
+import minos.fault.inject.ActiveFaultJournal;
+import minos.fault.FaultRecord;
+import minos.fault.FaultSupport;
+import minos.fault.NamedFaults;
+import minos.history.Op;
+import minos.run.trust.AvailabilityCheck;
+import minos.run.Coverage;
+import minos.run.loop.FinalRequestCheck;
+import minos.run.RunChecker;
+import minos.run.RunPlan;
+import minos.run.RunResult;
+import minos.run.trust.RunTrustCheck;
+import minos.run.loop.Runner;
+import minos.run.Test;
+import minos.time.Time;
+import minos.time.WallClock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs clients and faults on a started cluster, and checks the history live if possible. */
+final class LoadPhase {
+  /**
+   * The time limit for the live check after the run; it is short, because the recorded history is
+   * checked anyway.
+   */
+  private static final Duration LIVE_REST = Duration.ofSeconds(10);
+
+  private static final String INVARIANTS = "invariants";
+
+  private static final Logger LOG = LoggerFactory.getLogger(LoadPhase.class);
+
+  private final RunRequest request;
+  private final RunListener listener;
+  private final SecretMasker secrets;
+  private final AtomicReference<Optional<Runner>> runner = new AtomicReference<>(Optional.empty());
+  private volatile boolean stopAsked;
+
+  /**
+   * The result of the load phase.
+   *
+   * @param runVerdict verdict on the run itself, apart from its history
+   * @param faults empty if the run was aborted
+   */
+  record Result(
+      RunInfo info,
+      Verdict runVerdict,
+      List<FaultRecord> faults,
+      Coverage coverage,
+      Optional<LiveChecker> live) {}
+
+  LoadPhase(RunRequest request, RunListener listener) {
+    this.request = request;
+    this.listener = listener;
+    this.secrets = new SecretMasker(request.system().secrets());
+  }
+
+  /** Ends the load soon, or as soon as it begins. Thread-safe. */
+  void stop() {
+    stopAsked = true;
+    runner.get().ifPresent(Runner::stop);
+  }
+
+  /**
+   * Tells the user which faults are left out, because the running servers do not support them.
+   *
+   * @param lacks see {@link Cluster#lacks()}
+   */
+  void leaveOutFaults(Map<Capability, String> lacks) throws ClusterFailed {
+    if (lacks.isEmpty()) {
+      return;
+    }
+    Optional<String> obstacle = request.test().faults().obstacle(request.run().support(lacks));
+    if (obstacle.isPresent()) {
+      throw new ClusterFailed(obstacle.get());
+    }
+    lacks.values().stream()
+        .distinct()
+        .forEach(why -> listener.notice("leaving out some faults: " + why));
+  }
+
+  /** Runs the load on a cluster, and writes the history to the sink. */
+  Result run(
+      Cluster cluster, Time time, RunInfo info, HistorySink sink, ActiveFaultJournal journal) {
+    Optional<LiveChecker> live = liveChecker();
+    try {
+      warnOfUnknownLeader(request.run().faults(cluster));
+RunPlan plan = request.run().plan(cluster);
+Runner active = runner(plan, cluster, time, sink, journal, live);
+      RunInfo begun = withStartTime(info, active);
+      runner.set(Optional.of(active));
+      if (stopAsked) {
+        active.stop();
+      }
+      listener.phase("running");
+      RunResult loaded = active.run();
+      RunResult result =
+          new FinalRequestCheck(cluster, time, plan, () -> stopAsked)
+              .complete(loaded, active.unusedLoad());
+      live.ifPresent(LiveChecker::close);
+      Verdict runVerdict =
+          request.checksInvariants() ? withInvariants(cluster, result) : RunTrustCheck.of(result);
+      return new Result(
+          begun.withMessages(cluster.messages()).withFlawDeviations(cluster.flawDeviations()),
+          secrets.mask(stopped(withAvailability(runVerdict, result), live)),
+          result.faults().stream().map(secrets::mask).toList(),
+          result.coverage(),
+          live);
+    } catch (UnexpectedReplyException e) {
+      live.ifPresent(LiveChecker::close);
+      Verdict wrong =
+          Verdict.invalid(RunVerdicts.RUN, "A client received " + e.getMessage() + ".");
+      return new Result(info, secrets.mask(wrong), List.of(), Coverage.NONE, live);
+    } catch (RuntimeException e) {
+      LOG.error("the run was aborted", e);
+      live.ifPresent(LiveChecker::close);
+      Verdict broken =
+          Verdict.unknown(RunVerdicts.RUN, "The run was aborted: " + e.getMessage() + ".");
+      return new Result(info, secrets.mask(broken), List.of(), Coverage.NONE, live);
+    } finally {
+      runner.set(Optional.empty());
+    }
+  }
+
+  private void warnOfUnknownLeader(List<NamedFaults> kinds) {
+    for (NamedFaults kind : kinds) {
+      if (kind.isAimedByLeader() && !request.system().tellsWhoLeads()) {
+        listener.warning(
+            "%s does not tell who leads, so %s hits a random node and is reported as %s"
+                .formatted(request.system().storeName(), kind.name(), kind.withoutLeader().name()));
+      }
+    }
+  }
+
+  private Runner runner(
+      RunPlan plan,
+      Cluster cluster,
+      Time time,
+      HistorySink sink,
+      ActiveFaultJournal journal,
+      Optional<LiveChecker> live) {
+    Consumer<Op> taker = live.<Consumer<Op>>map(sink::andThen).orElse(sink);
+    return new Runner(
+        plan,
+        cluster,
+        time,
+        op -> taker.accept(secrets.mask(op)),
+        journal,
+        status -> {
+          live.ifPresent(checker -> listener.checked(checker.progress()));
+          listener.status(status);
+          stopIfExtinct(cluster);
+        });
+  }
+
+  /**
+   * Ends the run if all nodes have exited for good: clients would only wait for timeouts, and final
+   * reads would be repeated in vain.
+   */
+  private void stopIfExtinct(Cluster cluster) {
+    if (!stopAsked && cluster.isExtinct()) {
+      listener.notice("ending the run: all nodes have exited");
+      stop();
+    }
+  }
+
+  /** Empty if the workload is not checked for linearizability. */
+  private Optional<LiveChecker> liveChecker() {
+    if (!(request.run().checker()
+        instanceof Linearizability linear)) {
+      if (request.failFast()) {
+        listener.warning(
+            "--fail-fast has no effect: this workload can be checked only after the run");
+      }
+      return Optional.empty();
+    }
+    boolean atOnce = request.test().isSimulated();
+    return Optional.of(
+        new LiveChecker(
+            LinearizabilityMonitor.ofRun(linear.model()), atOnce, LIVE_REST, this::onViolation));
+  }
+
+  private void onViolation(LinearizabilityViolation found) {
+    LOG.info("{}", found.sentence());
+    if (request.failFast()) {
+      listener.notice("stopping at " + found.seen() + ": " + found.sentence());
+      runner.get().ifPresent(Runner::stop);
+    }
+  }
+
+  /**
+   * Makes the verdict invalid if the nodes broke an invariant or ended by themselves, which clients
+   * may not notice.
+   */
+  private static Verdict withInvariants(Cluster cluster, RunResult result) {
+    Verdict honest = RunTrustCheck.of(result);
+    Optional<Verdict> broken =
+        cluster.sighting().map(seen -> Verdict.invalid(INVARIANTS, seen.sentence()));
+    return broken.isEmpty() && result.deaths().isEmpty()
+        ? honest
+        : new Verdict(
+            Validity.INVALID,
+            RunVerdicts.RUN,
+            Stream.concat(
+                    broken.stream().flatMap(it -> it.reasons().stream()), honest.reasons().stream())
+                .toList(),
+            Stream.concat(broken.stream(), honest.parts().stream().map(LoadPhase::withoutExcuse))
+                .toList());
+  }
+
+  /** Makes a part of the verdict invalid if it reports that a server failed. */
+  private static Verdict withoutExcuse(Verdict part) {
+    return StoreFailure.in(part)
+        .filter(failure -> failure == StoreFailure.SERVER_FAILED)
+        .map(failure -> failure.verdict(Validity.INVALID, part.checker(), part.reasons()))
+        .orElse(part);
+  }
+
+  /** Makes the verdict invalid if fewer operations succeeded than the test requires. */
+  private Verdict withAvailability(Verdict runVerdict, RunResult result) {
+    Optional<Verdict> tooFew =
+        request
+            .test()
+            .clients()
+            .settings()
+            .availability()
+            .map(required -> AvailabilityCheck.of(result.total(), required))
+            .filter(availability -> availability.validity() == Validity.INVALID);
+    return tooFew
+        .map(availability ->
+            new Verdict(
+                Validity.INVALID,
+                RunVerdicts.RUN,
+                Stream.of(availability, runVerdict).flatMap(it -> it.reasons().stream()).toList(),
+                Stream.concat(Stream.of(availability), runVerdict.parts().stream()).toList()))
+        .orElse(runVerdict);
+  }
+
+  private Verdict stopped(Verdict runVerdict, Optional<LiveChecker> live) {
+    Optional<String> why =
+        live.flatMap(LiveChecker::violation)
+            .filter(found -> request.failFast())
+            .map(
+                found -> "The run was stopped at %s. %s".formatted(found.seen(), found.sentence()));
+    return why.map(reason ->
+            new Verdict(
+                runVerdict.validity().and(Validity.UNKNOWN),
+                RunVerdicts.RUN,
+                Stream.concat(Stream.of(reason), runVerdict.reasons().stream()).toList(),
+                runVerdict.parts()))
+        .orElse(runVerdict);
+  }
+
+  /**
+   * Adds the start time, unless the run is simulated; with it, timestamps of the nodes are
+   * converted to times in the run.
+   */
+  private RunInfo withStartTime(RunInfo info, Runner active) {
+    if (request.test().isSimulated()) {
+      return info;
+    }
+    Map<String, String> description = new TreeMap<>(info.cluster());
+    description.put(NodeEventReader.BEGAN, began(active).toString());
+    return info.withCluster(description);
+  }
+
+  private static Instant began(Runner active) {
+    return WallClock.system().now().minusNanos(active.nanos());
+  }
+}

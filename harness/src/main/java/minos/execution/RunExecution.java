@@ -1,0 +1,244 @@
+package minos.execution;
+
+import minos.results.RunVerdicts;
+import minos.time.WallClock;
+import minos.results.RunOutcome;
+import minos.results.ActiveFaultJournalFile;
+import minos.results.FileAccessException;
+import minos.results.KilledRuns;
+import minos.results.RunFolder;
+import minos.results.RunInfo;
+import minos.results.SoftwareVersions;
+import minos.results.VerdictJson;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import minos.check.Limits;
+import minos.check.Verdict;
+import minos.check.knossos.Knossos;
+import minos.cluster.Cluster;
+import minos.cluster.ClusterFailed;
+import minos.cluster.SystemUnderTest;
+import minos.cluster.World;
+import minos.fault.inject.ActiveFaultJournal;
+import minos.fault.FaultRecord;
+import minos.generate.Seed;
+import minos.history.History;
+import minos.run.Coverage;
+import minos.run.PartSeeds;
+import minos.run.loop.RunAbortedException;
+import minos.run.RunPlan;
+import minos.run.Test;
+import minos.run.Workload;
+import minos.time.RealTime;
+import minos.time.Time;
+import minos.time.VirtualTime;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Executes one test: creates its folder, runs it and checks the history. Whatever fails, the
+ * cluster is removed, and the history is kept and checked as far as it goes.
+ */
+public final class RunExecution {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RunExecution.class);
+
+  private final RunRequest request;
+  private final RunListener listener;
+  private final LoadPhase load;
+  private final CheckPhase check;
+  private final SecretMasker secrets;
+  private final AtomicReference<Optional<Cluster>> running =
+      new AtomicReference<>(Optional.empty());
+  private final AtomicReference<Optional<Time>> loop = new AtomicReference<>(Optional.empty());
+
+  private volatile boolean cutOff;
+
+
+
+  public RunExecution(RunRequest request, RunListener listener) {
+    this.request = request;
+    this.listener = listener;
+    this.load = new LoadPhase(request, listener);
+    this.check = new CheckPhase(request, listener);
+    this.secrets = new SecretMasker(request.system().secrets());
+  }
+
+  /**
+   * Runs the test until its verdict, on the calling thread.
+   *
+   * @throws ClusterFailed if the cluster did not start; {@code verdict.json} says so, too
+   * @throws FileAccessException if the folder cannot be written
+   */
+  public RunOutcome execute() throws FileAccessException, ClusterFailed {
+    Test test = request.test();
+    Instant started = WallClock.system().now();
+RunFolder folder = RunFolder.create(request.results(), test.name(), started);
+    RunInfo info =
+        new RunInfo(
+            test,
+            request.failFast(),
+            request.limits(),
+            started,
+            SoftwareVersions.current(),
+            Map.of());
+    folder.write("run.json", info.toJson(folder.path().toString()));
+    try (RunLog log = new RunLog(folder)) {
+      log.note(info.repeatCommand(folder.path().toString()));
+      try (HistorySink sink = new HistorySink(folder)) {
+        LoadPhase.Result ended = run(folder, info, sink);
+        secrets.maskLogs(folder.nodes());
+        return check.checkAndStore(folder, ended);
+      }
+    } catch (ClusterFailed e) {
+      secrets.maskLogs(folder.nodes());
+      String why = secrets.mask(String.valueOf(e.getMessage()));
+      Verdict verdict = Verdict.unknown(RunVerdicts.RUN, "The cluster did not start: " + why + ".");
+      folder.write("verdict.json", VerdictJson.of(verdict, 0));
+      throw new ClusterFailed(e.isLogged() ? why + "; details are in " + folder.log() : why, e);
+    } finally {
+      secrets.maskLogs(folder.log());
+    }
+  }
+
+  /**
+   * Ends the load soon, or as soon as it begins; the history so far is checked. During the check,
+   * ends the check. Thread-safe.
+   */
+  public void stop() {
+    load.stop();
+    check.stop();
+  }
+
+  /**
+   * Ends the run at once, whatever it does, because nobody needs its result. {@link #execute}
+   * returns an unknown verdict or throws. Thread-safe; only for runs in real time.
+   */
+  public void cutOff() {
+    if (!cutOff) {
+      cutOff = true;
+      loop.get().ifPresent(this::end);
+      check.cancel();
+    }
+  }
+
+  public boolean isCutOff() {
+    return cutOff;
+  }
+
+  /**
+   * Ends the run by an exception on its event loop; heals only faults that outlive Minos, since
+   * only these can leave changes behind.
+   */
+  private void end(Time time) {
+    boolean heals = request.test().deployment().world().outlivesMinos();
+    Time.Timer unused =
+        time.after(
+            0,
+            () -> {
+              throw heals
+                  ? new IllegalStateException("the run was cut off")
+                  : new RunAbortedException();
+            });
+  }
+
+  /** Removes the cluster immediately, because the program is about to end. Thread-safe. */
+  public void removeCluster() {
+    running.get().ifPresent(Cluster::close);
+  }
+
+  private LoadPhase.Result run(RunFolder folder, RunInfo info, HistorySink sink)
+      throws ClusterFailed, FileAccessException {
+    Time time = request.run().newTime();
+loop.set(Optional.of(time));
+    if (cutOff) {
+      end(time);
+    }
+    try (ActiveFaultJournal journal = journal(folder);
+        Cluster cluster = started(folder, time)) {
+      running.set(Optional.of(cluster));
+      load.leaveOutFaults(cluster.lacks());
+      RunInfo full =
+          info.withCluster(secrets.mask(cluster.description()))
+              .ofStore(request.system().storeName());
+      folder.write("run.json", full.toJson(folder.path().toString()));
+      LoadPhase.Result ended = load.run(cluster, time, full, sink, journal);
+      if (request.keepsCluster()) {
+        cluster.howToReach().forEach(listener::notice);
+      }
+      cluster.remarks().forEach(listener::notice);
+      // If the history could not be written, the disk is full for all other files, too.
+      sink.verify();
+      folder.write("run.json", ended.info().toJson(folder.path().toString()));
+      collectLogs(cluster, folder);
+      listener.phase(
+          request.keepsCluster() ? "leaving the cluster running" : "removing the cluster");
+      return ended;
+    }
+  }
+
+  private Cluster started(RunFolder folder, Time time) throws ClusterFailed {
+    Test test = request.test();
+    cleanUpKilledRuns(test.deployment().world());
+    int nodes = test.deployment().nodes();
+    String starting =
+        "starting %d %s of %s"
+            .formatted(nodes, nodes == 1 ? "node" : "nodes", request.system().storeName());
+    if (test.isSimulated()) {
+      listener.phase(starting);
+    } else {
+      listener.progress(starting, "");
+    }
+    SystemUnderTest.Setup setup =
+        request.run().setup(name(folder),
+                request.keepsCluster(),
+                request.checksInvariants())
+            .leavingLogsIn(folder.nodes())
+            .telling(listener::progress);
+    return request.system().start(setup, time);
+  }
+
+  /** Starts a fault journal if faults outlive a killed process. */
+  private ActiveFaultJournal journal(RunFolder folder) throws FileAccessException {
+    return request.test().deployment().world().outlivesMinos() ? ActiveFaultJournalFile.begin(folder, name(folder), request.keepsCluster()) : ActiveFaultJournal.NONE;
+}
+
+private String name(RunFolder folder) {
+    return request.test().name() + "-" + folder.path().getFileName();
+  }
+
+  /** Heals and removes what killed runs left, or warns about what remains. */
+  private void cleanUpKilledRuns(World world) {
+    if (world.hasVirtualTime()) {
+      return;
+    }
+    try {
+      KilledRuns.find(request.results())
+          .cleanUp(broken -> request.system().removeLeftovers(world, broken))
+          .forEach(this::warn);
+    } catch (ClusterFailed | FileAccessException e) {
+      warn(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void collectLogs(Cluster cluster, RunFolder folder) {
+    try {
+      Files.createDirectories(folder.nodes());
+      cluster.collectLogs(folder.nodes());
+    } catch (IOException | RuntimeException e) {
+      warn("could not collect the nodes' logs: " + e.getMessage());
+    }
+  }
+
+
+  private void warn(String line) {
+    LOG.warn("{}", line);
+    listener.warning(line);
+  }
+}

@@ -1,0 +1,59 @@
+package minos.execution;
+
+import minos.check.Limits;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import minos.run.Test;
+import java.util.stream.Collectors;
+import java.util.Set;
+import minos.run.Workload;
+import minos.run.RunnableTest;
+import java.util.Optional;
+import minos.check.knossos.Knossos;
+import minos.cluster.SystemUnderTest;
+/**
+ * A test to run, and how.
+ *
+ * @param results folder of all runs
+ * @param limits of the check
+ * @param knossos checks the history, too, if the workload is about linearizability
+ */
+public record RunRequest(RunnableTest run, Path results, Limits limits, Set<Mode> modes, Optional<Knossos> knossos) {
+  /** Ways in which a run differs from the usual one. */
+  public enum Mode {
+    /** The cluster is left running. */
+    KEEP_CLUSTER,
+    /** The first contradiction ends the load. */
+    FAIL_FAST,
+    /** A broken invariant, or a node that ends by itself, makes the run invalid, too. */
+    CHECK_INVARIANTS
+  }
+
+  /** A usual run, with the default limits. */
+  public static RunRequest of(Test test, Workload workload, SystemUnderTest system, Path results) {
+    return new RunRequest(new RunnableTest(test, workload, system), results, Limits.DEFAULT, Set.of(), Optional.empty());
+  }
+
+  public RunRequest with(Test other) { return new RunRequest(run.with(other), results, limits, modes, knossos); }
+
+  public RunRequest with(Limits other) { return new RunRequest(run, results, other, modes, knossos); }
+
+  /** A copy that also has this mode, if it is wanted. */
+  public RunRequest with(Mode mode, boolean wanted) {
+    Set<Mode> all = Stream.concat(modes.stream(), Stream.of(mode).filter(it -> wanted)).collect(Collectors.toSet());
+    return new RunRequest(run, results, limits, all, knossos);
+  }
+
+  public RunRequest confirmedBy(Optional<Knossos> other) { return new RunRequest(run, results, limits, modes, other); }
+
+  public Test test() { return run.test(); }
+
+  public SystemUnderTest system() { return run.system(); }
+
+  boolean keepsCluster() { return modes.contains(Mode.KEEP_CLUSTER); }
+
+  public boolean failFast() { return modes.contains(Mode.FAIL_FAST); }
+
+  /** Runs whose settings are drawn from the seed always do: they search for bugs of the store. */
+  boolean checksInvariants() { return modes.contains(Mode.CHECK_INVARIANTS) || test().deployment().swarm(); }
+}

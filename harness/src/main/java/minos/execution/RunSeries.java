@@ -1,0 +1,73 @@
+package minos.execution;
+
+import minos.results.RunOutcome;
+import minos.run.ParallelRuns;
+import minos.results.FileAccessException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import minos.cluster.ClusterFailed;
+
+/** A series of runs with their files, which the user can stop. */
+public final class RunSeries {
+  private final Set<RunExecution> active = ConcurrentHashMap.newKeySet();
+  private volatile boolean stopped;
+
+  /** A task that executes a run with {@link #execute}, and converts its outcome to a result. */
+  public interface Work<A, R> {
+    R of(A asked) throws FileAccessException, ClusterFailed;
+  }
+
+
+  /**
+   * Performs all tasks, except those that have not begun when {@link #stop} is called; see {@link ParallelRuns#inOrder}.
+   */
+  public <A, R> void runAll(
+      Iterator<A> all, int ahead, int together, Work<A, R> work, Consumer<R> listener)
+      throws FileAccessException, ClusterFailed {
+    ParallelRuns.Work<A, Optional<R>> unlessStopped = asked -> stopped ? Optional.empty() : Optional.of(work.of(asked));
+    try {
+      ParallelRuns.inOrder(all, ahead, together, unlessStopped, (asked, result) -> result.orThrow(Exception.class).ifPresent(listener));
+    } catch (FileAccessException | ClusterFailed | RuntimeException e) {
+      throw e;
+    } catch (Exception e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Executes one run, from its start to its verdict. */
+  public RunOutcome execute(RunRequest request, RunListener listener)
+      throws FileAccessException, ClusterFailed {
+    RunExecution run = new RunExecution(request, listener);
+    active.add(run);
+    try {
+      if (stopped) {
+        run.stop();
+      }
+      return run.execute();
+    } finally {
+      active.remove(run);
+    }
+  }
+
+  /** Starts no further run, and ends the load of active ones. Thread-safe. */
+  public void stop() {
+    stopped = true;
+    active.forEach(RunExecution::stop);
+  }
+
+  /** Removes all clusters immediately, because the program is about to end. Thread-safe. */
+  public void removeClusters() {
+    active.forEach(RunExecution::removeCluster);
+  }
+
+}

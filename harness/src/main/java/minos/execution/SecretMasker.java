@@ -1,0 +1,122 @@
+package minos.execution;
+
+import minos.results.FileAccessException;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import minos.check.Verdict;
+import minos.cluster.Secrets;
+import minos.fault.FaultRecord;
+import minos.history.Op;
+
+/**
+ * Masks secrets in what a run records. In JSON it changes only texts that come from the store, so
+ * that a password such as {@code read} cannot damage a history.
+ */
+record SecretMasker(Secrets secrets) {
+  private static final int CHUNK = 1 << 20;
+
+  /** How much of a chunk is read again with the next one, for a secret that is in both. */
+  private static final int OVERLAP = 1 << 14;
+
+  private static final Set<String> TEXTS_OF_THE_STORE = Set.of("error", "evidence");
+
+  String mask(String text) {
+    return secrets.mask(text);
+  }
+
+  private List<String> mask(List<String> texts) {
+    return texts.stream().map(secrets::mask).toList();
+  }
+
+  Map<String, String> mask(Map<String, String> description) {
+    Map<String, String> masked = new TreeMap<>(description);
+    masked.replaceAll((name, text) -> mask(text));
+    return masked;
+  }
+
+  Op mask(Op op) {
+    if (secrets.isEmpty() || Collections.disjoint(op.extra().keySet(), TEXTS_OF_THE_STORE)) {
+      return op;
+    }
+    Map<String, Object> extra = new LinkedHashMap<>(op.extra());
+    extra.replaceAll((name, value) ->
+        !TEXTS_OF_THE_STORE.contains(name)
+            ? value
+            : value instanceof List<?> lines
+                ? mask(lines.stream().map(String::valueOf).toList())
+                : mask(String.valueOf(value)));
+    return new Op(
+        op.index(), op.time(), op.process(), op.type(), op.f(), op.key(), op.value(), extra);
+  }
+
+  FaultRecord mask(FaultRecord fault) {
+    return new FaultRecord(
+        fault.fault(),
+        fault.value(),
+        fault.askedNanos(),
+        fault.appliedNanos(),
+        mask(fault.evidence()),
+        fault.healedNanos(),
+        mask(fault.healEvidence()),
+        mask(fault.errors()),
+        fault.operations(),
+        fault.ok(),
+        fault.leavesMajority(),
+        fault.exposure());
+  }
+
+  Verdict mask(Verdict verdict) {
+    return new Verdict(
+        verdict.validity(),
+        verdict.checker(),
+        mask(verdict.reasons()),
+        verdict.parts().stream().map(this::mask).toList(),
+        verdict.counterexample());
+  }
+
+  /**
+   * Masks a log, or all logs in a folder. Their sizes stay the same, since the times at which lines
+   * arrived refer to positions in them.
+   */
+  void maskLogs(Path path) throws FileAccessException {
+    if (secrets.isEmpty() || !Files.exists(path)) {
+      return;
+    }
+    try (Stream<Path> files = Files.walk(path)) {
+      for (Path file :
+          files
+              .filter(Files::isRegularFile)
+              .filter(it -> !it.toString().endsWith(".times"))
+              .toList()) {
+        maskLog(file);
+      }
+    } catch (IOException e) {
+      throw FileAccessException.writing(path, e);
+    }
+  }
+
+  private void maskLog(Path log) throws IOException {
+    boolean unused = log.toFile().setWritable(true);
+    try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "rw")) {
+      byte[] bytes = new byte[CHUNK];
+      for (long from = 0; from < file.length(); from += CHUNK - OVERLAP) {
+        int length = (int) Math.min(CHUNK, file.length() - from);
+        file.seek(from);
+        file.readFully(bytes, 0, length);
+        if (secrets.maskInPlace(bytes, length)) {
+          file.seek(from);
+          file.write(bytes, 0, length);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,156 @@
+package minos.execution;
+
+import minos.results.logs.ClockOffsetCorrection;
+import minos.results.FileAccessException;
+import minos.cluster.LogLineState;
+import minos.results.logs.NodeLogMerger;
+import minos.results.RunFolder;
+import minos.results.RunInfo;
+import minos.results.RunVerdicts;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import minos.check.StoreFailure;
+import minos.check.Verdict;
+import minos.cluster.ServerLogFormat;
+import minos.fault.Fault;
+import minos.fault.FaultRecord;
+import minos.history.History;
+
+/**
+ * Checks two properties of Raft in the logs of any store: each term has at most one leader, and the
+ * commit index of a running server never decreases.
+ */
+final class ServerLogCheck {
+  static final String NAME = "server logs";
+
+  /** How inexact the times of log lines may be, compared with those of faults. */
+  private static final long INEXACT_NANOS = 2_000_000_000;
+
+  private final ServerLogFormat format;
+  private final List<FaultRecord> faults;
+  private final boolean mayRestart;
+  private final Map<Long, NodeLogMerger.Line> leaders = new HashMap<>();
+  private final Map<String, Commit> commits = new HashMap<>();
+
+  /** A commit index, and the line that states it. */
+  private record Commit(long index, NodeLogMerger.Line line) {}
+
+  /**
+   * @param faults of the run: after a restart, the commit index may be lower
+   * @param mayRestart whether servers may also have restarted by themselves
+   */
+  ServerLogCheck(ServerLogFormat format, List<FaultRecord> faults, boolean mayRestart) {
+    this.format = format;
+    this.faults = faults;
+    this.mayRestart = mayRestart;
+  }
+
+  /** Adds the verdict on the servers' logs to the verdict on the run. */
+  static Verdict extend(
+      Verdict ofRun,
+      ServerLogFormat format,
+      RunFolder folder,
+      RunInfo info,
+      History history,
+      List<FaultRecord> faults)
+      throws FileAccessException {
+    ServerLogCheck check = new ServerLogCheck(format, faults, StoreFailure.in(ofRun).isPresent());
+    return RunVerdicts.and(
+        ofRun,
+        check.check(
+            NodeLogMerger.wholeLogs(
+                folder,
+                info,
+                ClockOffsetCorrection.of(history),
+                line -> !LogLineState.of(format, line.text()).isEmpty())));
+  }
+
+  /**
+   * @param logs of all servers; each has its lines in the order in which they were written
+   */
+  Verdict check(List<List<NodeLogMerger.Line>> logs) {
+    boolean isEmpty = true;
+    for (List<NodeLogMerger.Line> log : logs) {
+      commits.clear(); // another log of the same server may begin earlier
+      for (NodeLogMerger.Line line : log) {
+        Map<String, String> state = LogLineState.of(format, line.text());
+        isEmpty &= state.isEmpty();
+        Optional<String> violation = twoLeaders(line, state).or(() -> decrease(line, state));
+        if (violation.isPresent()) {
+          return Verdict.invalid(NAME, violation.get());
+        }
+      }
+    }
+    return isEmpty
+        ? Verdict.unknown(NAME, "No line of the servers' logs matches 'events'.")
+        : Verdict.valid(NAME);
+  }
+
+  private Optional<String> twoLeaders(NodeLogMerger.Line line, Map<String, String> state) {
+    Optional<Long> term = LogLineState.number(state, ServerLogFormat.TERM);
+    String role = state.getOrDefault(ServerLogFormat.ROLE, "");
+    if (term.isEmpty() || !format.leader().matcher(role).find()) {
+      return Optional.empty();
+    }
+    NodeLogMerger.Line own = new NodeLogMerger.Line(line.nanos(), node(line, state), line.text());
+    NodeLogMerger.Line other = leaders.putIfAbsent(term.get(), own);
+    return other == null || other.node().equals(own.node())
+        ? Optional.empty()
+        : Optional.of(
+            "Two servers led in term %d: %s, and %s."
+                .formatted(term.get(), quoted(other), quoted(own)));
+  }
+
+  private Optional<String> decrease(NodeLogMerger.Line line, Map<String, String> state) {
+    Optional<Long> index = LogLineState.number(state, ServerLogFormat.COMMIT);
+    if (index.isEmpty()) {
+      return Optional.empty();
+    }
+    String node = node(line, state);
+    Commit before = commits.put(node, new Commit(index.get(), line));
+    return before == null
+            || before.index() <= index.get()
+            || mayRestart
+            || isRestarted(node, before.line().nanos(), line.nanos())
+        ? Optional.empty()
+        : Optional.of(
+            "The commit index of %s decreased from %d to %d: %s, and then %s."
+                .formatted(node, before.index(), index.get(), quoted(before.line()), quoted(line)));
+  }
+
+  private static String node(NodeLogMerger.Line line, Map<String, String> state) {
+    return state.getOrDefault(ServerLogFormat.NODE, line.node());
+  }
+
+  /** Whether a fault may have restarted the server between two lines. */
+  private boolean isRestarted(String node, long from, long to) {
+    return faults.stream()
+        .filter(fault -> endsProcesses(fault.fault().family()))
+        .filter(fault -> fault.nodes().isEmpty() || fault.nodes().contains(node))
+        .anyMatch(fault -> {
+          Long healed = fault.healedNanos();
+          return fault.askedNanos() <= to + INEXACT_NANOS
+              && (healed == null || healed >= from - INEXACT_NANOS);
+        });
+  }
+
+  private static boolean endsProcesses(Fault.Family family) {
+    return switch (family) {
+      case PARTITION, PACKETS, PAUSE -> false;
+      case KILL, CLOCK, DISK, CRASH, WIPE, MEMBERS, RESOURCES, UPGRADE, CUSTOM -> true;
+    };
+  }
+
+  private static String quoted(NodeLogMerger.Line line) {
+    String text = line.text().strip();
+    return String.format(
+        Locale.ROOT,
+        "%s logged \"%s\" at %.3f s",
+        line.node(),
+        text.length() > 200 ? text.substring(0, 200) + "…" : text,
+        line.nanos() / 1e9);
+  }
+}

@@ -1,0 +1,135 @@
+package minos.execution;
+
+import minos.results.FileAccessException;
+import minos.results.RunFolder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import minos.check.Budget;
+import minos.check.Checker;
+import minos.check.ComposedChecker;
+import minos.check.Limits;
+import minos.check.Verdict;
+import minos.check.knossos.Knossos;
+import minos.check.knossos.KnossosMissingException;
+import minos.check.knossos.KnossosModel;
+import minos.check.linear.Linearizability;
+import minos.check.proof.Witness;
+import minos.history.Columns;
+import minos.history.FieldNames;
+import minos.history.History;
+import minos.history.HistoryReader;
+import minos.history.HistoryTooLongException;
+import minos.history.JsonLines;
+import minos.history.LoadedHistory;
+import minos.history.MalformedHistoryException;
+import minos.time.RealTime;
+
+/**
+ * Runs a checker on a recorded history within limits, and measures its time. The check can be
+ * cancelled.
+ */
+public final class TimedCheck {
+  private static final long GIVEN_UP_NANOS = Long.MAX_VALUE / 2;
+
+  private final Limits limits;
+  private final RealTime clock = new RealTime();
+  private volatile boolean givenUp;
+
+  public TimedCheck(Limits limits) {
+    this.limits = limits;
+  }
+
+  /**
+   * A checked history, its verdict and the duration of the check.
+   *
+   * @param warnings what was ignored in the history and why, one line each
+   */
+  public record CheckedHistory(
+      History history, Verdict verdict, long nanos, List<String> warnings) {
+    CheckedHistory withVerdict(Verdict other) {
+      return new CheckedHistory(history, other, nanos, warnings);
+    }
+  }
+
+  /** Ends the check as if its time limit had been reached. Thread-safe. */
+  public void cancel() {
+    givenUp = true;
+  }
+
+  /**
+   * @throws HistoryTooLongException if it does not fit in memory
+   */
+  CheckedHistory check(RunFolder folder, Checker checker)
+      throws FileAccessException, HistoryTooLongException {
+    try {
+      return check(HistoryReader.read(folder.history()), checker);
+    } catch (HistoryTooLongException e) {
+      throw e;
+    } catch (IOException e) {
+      throw FileAccessException.reading(folder.history(), e);
+    } catch (MalformedHistoryException e) {
+      throw new FileAccessException(
+          "Minos wrote an invalid history, which is a bug: " + e.getMessage());
+    }
+  }
+
+  public CheckedHistory check(JsonLines.Reading reading, Checker checker) {
+    long begin = clock.nanos();
+    Verdict verdict =
+        ComposedChecker.guarded(checker.name(), () -> checker.check(reading.history(), budget()));
+    return new CheckedHistory(
+        reading.history(), verdict, clock.nanos() - begin, reading.warnings());
+  }
+
+  /** A verdict and the duration of the check. */
+  public record TimedVerdict(Verdict verdict, long nanos) {}
+
+  /**
+   * Checks a history that is stored in columns, because a list of all its operations may not fit
+   * into memory.
+   */
+  public TimedVerdict check(Columns columns, Checker checker) {
+    long begin = clock.nanos();
+    Verdict verdict =
+        ComposedChecker.guarded(checker.name(), () -> checker.check(columns, budget()));
+    return new TimedVerdict(verdict, clock.nanos() - begin);
+  }
+
+  /**
+   * Finds a legal order of the operations on an object, which proves them valid; empty if time or
+   * memory ran out.
+   */
+  public Optional<Witness> witness(Columns columns, Linearizability checker, int object) {
+    return checker.witness(columns, object, budget());
+  }
+
+  /** Checks a history with Knossos. */
+  public TimedVerdict check(Columns columns, KnossosModel subject, Knossos knossos)
+      throws KnossosMissingException {
+    long begin = clock.nanos();
+    Verdict verdict = knossos.check(columns, subject, budget());
+    return new TimedVerdict(verdict, clock.nanos() - begin);
+  }
+
+  private Budget budget() {
+    return new Budget(limits, () -> givenUp ? GIVEN_UP_NANOS : clock.nanos());
+  }
+
+  /**
+   * @param lenient whether to ignore malformed lines
+   * @param names of the fields, for JSON and CSV
+   */
+  public static LoadedHistory load(Path file, boolean lenient, FieldNames names)
+      throws FileAccessException, MalformedHistoryException {
+    try {
+      return HistoryReader.load(file, lenient, names);
+    } catch (HistoryTooLongException e) {
+      throw new FileAccessException(String.valueOf(e.getMessage()));
+    } catch (IOException e) {
+      throw FileAccessException.reading(file, e);
+    }
+  }
+
+}

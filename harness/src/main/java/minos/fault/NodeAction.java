@@ -1,0 +1,8 @@
+package minos.fault;
+
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node;
+/** A change of the process of one node. */
+public interface NodeAction {
+  void on(Node node) throws FaultNotInjected;
+}

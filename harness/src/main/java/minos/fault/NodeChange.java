@@ -1,0 +1,89 @@
+package minos.fault;
+
+import minos.cluster.CrashPoint;
+import minos.cluster.ClockSetting;
+import java.math.BigDecimal;
+import java.util.Locale;
+/** What a fault does to one node, exactly enough to repeat it. */
+public sealed interface NodeChange {
+  /** Its text in the history and in faults.json, which {@link NodeChangeParser} reads. */
+  String label();
+
+  record Clock(ClockSetting setting) implements NodeChange {
+    @Override
+    public String label() {
+      return switch (setting) {
+        case ClockSetting.Right() -> "+0 ms";
+        case ClockSetting.Jump(long millis) -> String.format(Locale.ROOT, "%+d ms", millis);
+        case ClockSetting.Strobe(long millis, long period) -> String.format(Locale.ROOT, "%+d ms and back every %d ms", millis, period);
+        case ClockSetting.Rate(double factor) -> "x" + factor;
+      };
+    }
+  }
+
+  record SlowFsyncs(long millis) implements NodeChange {
+    @Override
+    public String label() { return "slow " + millis; }
+  }
+
+  /** A corruption whose file and place are drawn from the seed once the files are known. */
+  record Corruption(FileCorruption kind, long seed) implements NodeChange {
+    @Override
+    public String label() { return kind.label() + " by " + seed; }
+  }
+
+  record FlippedBit(String file, long offset, int bit) implements NodeChange {
+    @Override
+    public String label() { return "flip " + file + " at " + offset + " bit " + bit; }
+  }
+
+  record CutFile(String file, long size) implements NodeChange {
+    @Override
+    public String label() { return "cut " + file + " to " + size; }
+  }
+
+  record Crash(CrashPoint point) implements NodeChange {
+    @Override
+    public String label() { return point.label(); }
+  }
+
+  /** A limit to this share of a processor. */
+  record CpuLimit(BigDecimal share) implements NodeChange {
+    @Override
+    public String label() { return "cpu " + share.toPlainString(); }
+  }
+
+  /** A limit to this many bytes above the current use. */
+  record MemoryLimit(long bytes) implements NodeChange {
+    @Override
+    public String label() { return "memory +" + bytes + " bytes"; }
+  }
+
+  record Upgrade(String from, String to) implements NodeChange {
+    @Override
+    public String label() { return from + " to " + to; }
+  }
+
+  /** The changes that have no amount. */
+  enum Plain implements NodeChange {
+    /** The disk is full. */
+    FULL,
+    /** The next fsync fails. */
+    FAIL,
+    WIPE,
+    /** The node is restarted before it is admitted as a new member. */
+    WIPE_AND_RESTART,
+    REMOVE, REPLACE, DEMOTE, TRANSFER;
+
+    @Override
+    public String label() { return name().toLowerCase(Locale.ROOT).replace('_', ' '); }
+  }
+
+  /** A text of a script that means nothing: injecting it fails, and the run records it as it is. */
+  record Unknown(String label, String expected) implements NodeChange {}
+
+  /** The error of an injector that gets a change which it cannot make. */
+  default IllegalArgumentException refusal() {
+    return new IllegalArgumentException(this instanceof Unknown(String text, String expected) ? expected + ", not '" + text + "'" : "this fault cannot be '" + label() + "'");
+  }
+}

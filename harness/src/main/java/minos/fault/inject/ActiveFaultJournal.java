@@ -1,0 +1,36 @@
+package minos.fault.inject;
+
+import minos.fault.Fault;
+
+/**
+ * Records each fault before it is injected, so that it can be healed even if this process is
+ * killed.
+ */
+public interface ActiveFaultJournal extends AutoCloseable {
+  /** A journal that records nothing, for runs whose cluster ends with this process. */
+  ActiveFaultJournal NONE =
+      new ActiveFaultJournal() {
+        @Override
+        public void breaking(Fault fault, long nanos) {}
+
+        @Override
+        public void healed(Fault.Family family, long nanos) {}
+
+        @Override
+        public void close() {}
+      };
+
+  /**
+   * Records that a fault is about to be injected. The record is on disk when this returns.
+   *
+   * @param nanos since the run began
+   */
+  void breaking(Fault fault, long nanos);
+
+  /** Records that all faults of a family are proven to be healed. */
+  void healed(Fault.Family family, long nanos);
+
+  /** Records that the cluster is removed, or is left as it is. */
+  @Override
+  void close();
+}

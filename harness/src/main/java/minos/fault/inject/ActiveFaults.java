@@ -1,0 +1,79 @@
+package minos.fault.inject;
+
+import minos.fault.BuiltInFaultType;
+import minos.fault.Fault;
+import minos.fault.FaultType;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import minos.cluster.Disturbance;
+import minos.cluster.Grudge;
+import minos.fault.Fault.Family;
+
+/**
+ * The faults that are active now; they determine the state of nodes and network when another fault
+ * begins or ends.
+ *
+ * @param leaders the nodes that claim to lead, the newest first; empty unless the fault that begins
+ *     needs them
+ */
+record ActiveFaults(List<Fault.Resolved> all, List<String> leaders) {
+
+  ActiveFaults(List<Fault.Resolved> all) {
+    this(all, List.of());
+  }
+
+  /** The nodes that faults of a family have hit. */
+  Set<String> nodes(Family family) {
+    return nodes(fault -> fault.family() == family);
+  }
+
+  /** The nodes that faults of some families have hit. */
+  Set<String> nodesOf(Set<Family> families) {
+    return nodes(fault -> families.contains(fault.family()));
+  }
+
+  /** The nodes that faults of some types have hit. */
+  Set<String> nodes(Collection<FaultType> types) {
+    return nodes(fault -> types.contains(fault.type()));
+  }
+
+  /**
+   * The nodes that stay down until they are readmitted: they have lost their votes, so they may
+   * only return as new members.
+   */
+  Set<String> wiped() {
+    return nodes(List.of(BuiltInFaultType.WIPE));
+  }
+
+  private Set<String> nodes(Predicate<Fault> which) {
+    return all.stream()
+        .filter(which)
+        .flatMap(fault -> fault.named().stream())
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** All active partitions, merged into one; empty if there is none. */
+  Optional<Grudge> partitions() {
+    return all.stream()
+        .filter(fault -> fault.family() == Family.PARTITION)
+        .map(fault -> fault.value().grudge().in(fault.type().manner()))
+        .reduce(Grudge::and);
+  }
+
+  /** All active packet faults, merged into one; empty if there is none. */
+  Optional<Disturbance> disturbances() {
+    return all.stream().flatMap(fault -> disturbance(fault).stream()).reduce(Disturbance::and);
+  }
+
+  private static Optional<Disturbance> disturbance(Fault.Resolved fault) {
+    return fault
+        .type()
+        .trouble()
+        .map(trouble -> new Disturbance(trouble, fault.value().amounts()));
+  }
+}

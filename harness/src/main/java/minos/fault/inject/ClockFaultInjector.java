@@ -1,0 +1,27 @@
+package minos.fault.inject;
+
+import minos.fault.NodeChange;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import minos.cluster.ClockSetting;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node;
+import minos.generate.Seed;
+
+/** Makes the clocks of a node jump or run at another rate. */
+public final class ClockFaultInjector implements SingleNodeFaultInjector {
+  @Override
+  public Injected inject(Node node, NodeChange how) throws FaultNotInjected { if (!(how instanceof NodeChange.Clock(ClockSetting setting))) { throw how.refusal(); } return new Injected(how, seen(node, setting));
+  }
+
+  @Override
+  public List<String> heal(Node node, Set<String> still) throws FaultNotInjected {
+    return seen(node, new ClockSetting.Right());
+  }
+
+  private static List<String> seen(Node node, ClockSetting setting) throws FaultNotInjected {
+    return SingleNodeFaultInjector.named(node, node.clock().set(setting));
+  }
+}

@@ -1,0 +1,154 @@
+package minos.fault.inject;
+
+import minos.fault.NodeChange;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import minos.cluster.Cluster;
+import minos.cluster.CrashPoint;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Members;
+import minos.cluster.Node;
+import minos.cluster.Node.State;
+import minos.cluster.Saboteur;
+
+/** Crashes a node at a named point of its protocol, and confirms this from its last output. */
+final class CrashPointInjector implements SingleNodeFaultInjector {
+  private static final Duration REACH_LIMIT = Duration.ofSeconds(15);
+  private static final Duration END_LIMIT = Duration.ofSeconds(1);
+  private static final Duration ELECTION_LIMIT = Duration.ofSeconds(5);
+  private static final Duration LOG_LIMIT = Duration.ofSeconds(2);
+
+  private final Cluster cluster;
+
+  /** Leaders that were killed to start an election. */
+  private final List<Node> fallen = new ArrayList<>();
+
+  CrashPointInjector(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  @Override
+  public Injected inject(Node node, NodeChange change) throws FaultNotInjected { if (!(change instanceof NodeChange.Crash(CrashPoint point))) { throw change.refusal(); }
+String how = point.label();
+for (Node leader : fallen) {
+      leader.start();
+    }
+    fallen.clear();
+    node.mayEnd(true);
+    Optional<String> refusal = refusal(node, point);
+    // A busy node may reach the point and exit before it confirms the order.
+    if (refusal.isPresent() && !cluster.await(END_LIMIT, () -> NodeReadinessWait.isGone(node))) {
+      throw new FaultNotInjected(refusal.get());
+    }
+    String meanwhile = isOfElections(point) ? election(node) : "";
+    if (!cluster.await(REACH_LIMIT, () -> NodeReadinessWait.isGone(node))) {
+      Saboteur.Report ignored = node.saboteur().desist();
+      throw new FaultNotApplicableException(
+          "%s did not reach crash point %s within %d s"
+              .formatted(node.name(), how, REACH_LIMIT.toSeconds()));
+    }
+    // The log may arrive a moment after the process has exited.
+    if (!cluster.await(LOG_LIMIT, () -> node.lastWords().contains(how))) {
+      throw new FaultNotInjected(
+          node.name()
+              + " exited, but not at crash point "
+              + how
+              + "; last output: "
+              + node.lastWords());
+    }
+    return new Injected(change, List.of(node.name() + ": " + State.GONE + " at " + how + meanwhile));
+  }
+
+  private Optional<String> refusal(Node node, CrashPoint point) {
+    try {
+      // It may be the leader that was killed for the previous node, and only just restarted.
+      boolean waits =
+          NodeReadinessWait.awaitSaboteur(cluster, node)
+              .crashAt(point)
+              .armed()
+              .equals(point.label());
+      return waits
+          ? Optional.empty()
+          : Optional.of(node.name() + " did not accept crash point " + point.label());
+    } catch (FaultNotInjected e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static boolean isOfElections(CrashPoint point) {
+    return point == CrashPoint.BEFORE_BALLOT_FORCE || point == CrashPoint.AFTER_BALLOT_FORCE;
+  }
+
+  /**
+   * Starts an election, since a node writes its vote only in a new term: kills the leader, or
+   * transfers leadership to the voter if a kill would leave no majority.
+   */
+  private String election(Node voter) throws FaultNotInjected {
+    // An election that is running may be over for the voter before its crash point was set.
+    boolean led =
+        cluster.await(
+            ELECTION_LIMIT, () -> NodeReadinessWait.isGone(voter) || cluster.leader().isPresent());
+    Optional<Node> leader = cluster.leader().flatMap(this::node);
+    if (!led || NodeReadinessWait.isGone(voter) || leader.isEmpty()) {
+      return "";
+    }
+    if (leader.get().name().equals(voter.name())) {
+      Optional<Node> heir =
+          cluster.nodes().stream().filter(node -> !node.name().equals(voter.name())).findFirst();
+      return heir.isEmpty() ? "" : "; it was the leader; " + handOver(heir.get());
+    }
+    if (!isMajority(running() - 1)) {
+      return "; " + leader.get().name() + " was the leader; " + handOver(voter);
+    }
+    leader.get().kill();
+    fallen.add(leader.get());
+    return "; " + leader.get().name() + " was the leader, and was killed";
+  }
+
+  private Optional<Node> node(String name) {
+    return cluster.nodes().stream().filter(node -> node.name().equals(name)).findFirst();
+  }
+
+  private int running() throws FaultNotInjected {
+    int running = 0;
+    for (Node node : cluster.nodes()) {
+      running += node.state() == State.RUNNING ? 1 : 0;
+    }
+    return running;
+  }
+
+  private boolean isMajority(int nodes) {
+    return 2 * nodes > cluster.nodes().size();
+  }
+
+  private String handOver(Node heir) throws FaultNotInjected {
+    Members.Wish wish = new Members.Wish.Transfer(heir.name());
+    return String.join("", new MembershipChangeRequester(cluster).members().ask(List.of(wish)));
+  }
+
+  /**
+   * Restarts the node without the crash point, and leaders that were killed to start an election.
+   * Nodes that another fault has killed stay down until that one is healed.
+   */
+  @Override
+  public List<String> heal(Node node, Set<String> still) throws FaultNotInjected {
+    List<Node> down = new ArrayList<>(fallen);
+    down.add(node);
+    fallen.clear();
+    for (Node each : down) {
+      if (each.state() == State.GONE && !still.contains(each.name())) {
+        each.start();
+      }
+    }
+    boolean disarmed = NodeReadinessWait.awaitSaboteur(cluster, node).desist().armed().isEmpty();
+    node.mayEnd(false);
+    if (!disarmed) {
+      throw new FaultNotInjected(node.name() + " still has a crash point set");
+    }
+    return List.of(node.name() + ": " + node.state());
+  }
+}

@@ -1,0 +1,129 @@
+package minos.fault.inject;
+
+import minos.fault.FaultValue;
+import minos.fault.FaultType;
+import minos.fault.target.TargetChooser;
+import minos.fault.target.TargetNodes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import minos.cluster.Cluster;
+import minos.cluster.CustomFaults;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node;
+import minos.cluster.Node.State;
+import minos.fault.Fault.Family;
+import minos.generate.Seed;
+
+/** Injects custom faults, which the store itself defines, into one node after the other. */
+final class CustomFaultInjector implements TargetedFaultInjector {
+  /** The families of faults that end or pause the process of a node until they are healed. */
+  private static final Set<Family> KEEP_DOWN =
+      Set.of(Family.KILL, Family.PAUSE, Family.CRASH, Family.WIPE);
+
+  private static final Duration START_LIMIT = Duration.ofSeconds(15);
+
+  private final Cluster cluster;
+
+  /** The fault of each node that is not yet healed. */
+  private final Map<String, String> affected = new ConcurrentHashMap<>();
+
+  /** The nodes whose faults are healed as soon as no other fault keeps them down. */
+  private final Set<String> delayed = ConcurrentHashMap.newKeySet();
+
+  CustomFaultInjector(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  @Override
+  public FaultOutcome repeat(FaultType type, FaultValue value, ActiveFaults active) {
+    List<String> names = List.copyOf(value.nodes());
+    List<String> evidence = new ArrayList<>();
+    List<String> errors = new ArrayList<>();
+    for (Node node : cluster.nodes()) {
+      if (names.contains(node.name())) {
+        affected.put(node.name(), type.label());
+        try {
+          evidence.addAll(faults().inject(type.label(), node).observations());
+        } catch (FaultNotInjected e) {
+          errors.addAll(FaultOutcome.failed(e).errors());
+        }
+      }
+    }
+    return new FaultOutcome(value, evidence, errors);
+  }
+
+  /**
+   * Heals all nodes except those that keep their faults. A node that another fault keeps down or
+   * paused cannot execute a command, so it is healed together with that fault.
+   *
+   * @param active the faults that stay active
+   */
+  FaultOutcome heal(ActiveFaults active) {
+    Set<String> still = active.nodes(Family.CUSTOM);
+    Set<String> down = active.nodesOf(KEEP_DOWN);
+    FaultOutcome outcome = FaultOutcome.healed(List.of());
+    for (Node node : cluster.nodes()) {
+      if (affected.containsKey(node.name()) && !still.contains(node.name())) {
+        outcome = outcome.and(down.contains(node.name()) ? delay(node) : heal(node));
+      }
+    }
+    return outcome;
+  }
+
+  private FaultOutcome delay(Node node) {
+    delayed.add(node.name());
+    String why = node.name() + ": healed later, because another fault keeps the node down";
+    return FaultOutcome.healed(List.of(why));
+  }
+
+  /**
+   * Heals the nodes that were down when their faults should have been healed, and no longer are.
+   */
+  FaultOutcome healDelayed(ActiveFaults active) {
+    Set<String> down = active.nodesOf(KEEP_DOWN);
+    FaultOutcome outcome = FaultOutcome.healed(List.of());
+    for (Node node : cluster.nodes()) {
+      if (!down.contains(node.name()) && delayed.remove(node.name())) {
+        FaultOutcome[] last = {heal(node)};
+        // A server that has just been started may not yet answer.
+        boolean healed =
+            cluster.await(
+                START_LIMIT,
+                () -> {
+                  last[0] = last[0].isWhole() ? last[0] : heal(node);
+                  return last[0].isWhole();
+                });
+        if (!healed) {
+          delayed.add(node.name());
+        }
+        outcome = outcome.and(last[0]);
+      }
+    }
+    return outcome;
+  }
+
+  private FaultOutcome heal(Node node) {
+    try {
+      String fault = Objects.requireNonNull(affected.get(node.name()));
+      List<String> evidence =
+          node.state() == State.LOST
+              ? List.of(node.name() + ": " + State.LOST)
+              : faults().heal(fault, node).observations();
+      affected.remove(node.name());
+      return FaultOutcome.healed(evidence);
+    } catch (FaultNotInjected e) {
+      return FaultOutcome.failed(e);
+    }
+  }
+
+  private CustomFaults faults() throws FaultNotInjected {
+    return cluster
+        .customFaults()
+        .orElseThrow(() -> new FaultNotInjected("the store defines no faults itself"));
+  }
+}

@@ -1,0 +1,114 @@
+package minos.fault.inject;
+
+import minos.fault.NodeChange;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import minos.cluster.Cluster;
+import minos.cluster.DiskUse;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node;
+import minos.cluster.Node.State;
+import minos.cluster.Saboteur;
+import minos.cluster.Saboteur.Report;
+
+/** Makes a node's disk slow, full or faulty, or corrupts its files. */
+final class DiskFaultInjector implements SingleNodeFaultInjector {
+  private static final Duration EFFECT_LIMIT = Duration.ofSeconds(10);
+  private static final Duration END_LIMIT = Duration.ofSeconds(5);
+
+  private final Cluster cluster;
+  private final FileCorruptor rotten;
+
+  DiskFaultInjector(Cluster cluster) {
+    this.cluster = cluster;
+    this.rotten = new FileCorruptor(cluster);
+  }
+
+  @Override
+  public Injected inject(Node node, NodeChange how) throws FaultNotInjected {
+    if (how instanceof NodeChange.Corruption || how instanceof NodeChange.FlippedBit || how instanceof NodeChange.CutFile) {
+      return rotten.inject(node, how);
+    }
+    Optional<DiskUse> use = node.diskUse();
+    if (use.isPresent() && use.get().written() == 0) {
+      throw new FaultNotApplicableException(use.get().describe(node.name()));
+    }
+    Saboteur saboteur = node.saboteur();
+    Report before = saboteur.report();
+    node.mayEnd(true); // a server whose disk fails may exit
+    Report ignored = switch (how) {
+  case NodeChange.SlowFsyncs(long millis) -> saboteur.slowForces(millis);
+  case NodeChange.Plain.FULL -> saboteur.fillDisk();
+  case NodeChange.Plain.FAIL -> saboteur.failForce();
+  default -> throw how.refusal();
+};
+    boolean bit = cluster.await(EFFECT_LIMIT, () -> hasEffect(node, before));
+    if (!bit) {
+      Report unused = saboteur.desist();
+      throw new FaultNotApplicableException(
+          "%s: '%s' affected no disk operation within %d s"
+              .formatted(node.name(), how.label(), EFFECT_LIMIT.toSeconds()));
+    }
+    List<String> evidence =
+        new ArrayList<>(List.of(node.name() + ": '" + how.label() + "': " + seen(node, before)));
+    use.ifPresent(it -> evidence.add(it.describe(node.name())));
+    return new Injected(how, evidence);
+  }
+
+  private static boolean hasEffect(Node node, Report before) {
+    try {
+      if (node.state() == State.GONE) {
+        return true;
+      }
+      Report now = node.saboteur().report();
+      return now.slowed() > before.slowed() || now.failed() > before.failed();
+    } catch (FaultNotInjected e) {
+      return false; // it is ending, or too busy to answer
+    }
+  }
+
+  private String seen(Node node, Report before) throws FaultNotInjected {
+    Optional<Report> after = answer(node);
+    if (after.isEmpty()) {
+      return "exited; last output: " + node.lastWords();
+    }
+    Report now = after.get();
+    return now.slowMillis() > 0
+        ? "%d fsyncs took %d ms longer".formatted(now.slowed() - before.slowed(), now.slowMillis())
+        : "%d disk operations failed".formatted(now.failed() - before.failed());
+  }
+
+  /** The report of a node; empty if the node has exited, or exits instead of answering. */
+  private Optional<Report> answer(Node node) throws FaultNotInjected {
+    try {
+      return node.state() == State.GONE ? Optional.empty() : Optional.of(node.saboteur().report());
+    } catch (FaultNotInjected e) {
+      if (cluster.await(END_LIMIT, () -> NodeReadinessWait.isGone(node))) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  @Override
+  public List<String> heal(Node node, Set<String> still) throws FaultNotInjected {
+    rotten.restoreWhereItStaysDown(node);
+    if (node.state() == State.GONE) {
+      if (node.saboteur().hearsWhileGone()) {
+        Report ignored = node.saboteur().desist(); // it might end again at once
+      }
+      node.start();
+    }
+    Report now = NodeReadinessWait.awaitSaboteur(cluster, node).desist();
+    node.mayEnd(false);
+    if (now.slowMillis() > 0 || now.full()) {
+      throw new FaultNotInjected(node.name() + ": its disk is still faulty: " + now);
+    }
+    return List.of(
+        "%s: %s, %d slow fsyncs and %d failed disk operations during the fault"
+            .formatted(node.name(), node.state(), now.slowed(), now.failed()));
+  }
+}

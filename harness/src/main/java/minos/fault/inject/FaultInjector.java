@@ -1,0 +1,140 @@
+package minos.fault.inject;
+
+import java.util.function.Predicate;
+import minos.fault.BuiltInFaultType;
+import minos.fault.Fault;
+import java.util.List;
+import minos.fault.target.TargetNodes;
+import minos.fault.FaultValue;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Cluster;
+import java.util.Set;
+import minos.fault.target.PartitionShape;
+import minos.fault.FaultType;
+import minos.fault.target.TargetChooser;
+import minos.generate.Seed;
+import minos.cluster.Node;
+import minos.fault.Fault.Family;
+import minos.cluster.Node.State;
+
+/** Injects and heals all faults of one cluster. Its calls block until a change is proven, or has failed. */
+final class FaultInjector {
+  private final Cluster cluster;
+  private final PartitionInjector partitions;
+  private final PacketFaultInjector packets;
+  private final ProcessFaultInjector kills;
+  private final ProcessFaultInjector pauses;
+  private final PermanentKillInjector permanentKills;
+  private final MultiNodeFaultInjector clocks;
+  private final MultiNodeFaultInjector disks;
+  private final MultiNodeFaultInjector crashes;
+  private final MultiNodeFaultInjector wipes;
+  private final MultiNodeFaultInjector resources;
+  private final MembershipChangeInjector members;
+  private final UpgradeInjector upgrades;
+  private final CustomFaultInjector custom;
+
+  FaultInjector(Cluster cluster) {
+    this.cluster = cluster;
+    DataLossLimit limit = new DataLossLimit(cluster.nodes().size());
+    MembershipChangeRequester requests = new MembershipChangeRequester(cluster);
+    partitions = new PartitionInjector(cluster);
+    packets = new PacketFaultInjector(cluster);
+    kills = new ProcessFaultInjector(cluster, State.GONE, Node::start);
+    pauses = new ProcessFaultInjector(cluster, State.PAUSED, Node::resume);
+    permanentKills = new PermanentKillInjector(cluster);
+    clocks = new MultiNodeFaultInjector(cluster, new ClockFaultInjector(), limit);
+    disks = new MultiNodeFaultInjector(cluster, new DiskFaultInjector(cluster), limit);
+    crashes = new MultiNodeFaultInjector(cluster, new CrashPointInjector(cluster), limit);
+    wipes = new MultiNodeFaultInjector(cluster, new WipeInjector(requests), limit);
+    resources = new MultiNodeFaultInjector(cluster, new ResourceLimitInjector(), limit);
+    members = new MembershipChangeInjector(cluster, requests, limit);
+    upgrades = new UpgradeInjector(cluster);
+    custom = new CustomFaultInjector(cluster);
+  }
+
+  /**
+   * @param active faults that are active and stay so
+   */
+  FaultOutcome inject(Fault fault, ActiveFaults active, Seed seed) {
+    return switch (fault) {
+      case Fault.Partition(FaultType type, PartitionShape shape) ->
+          partitions.inject(type, shape, active, seed);
+      case Fault.OnNodes(FaultType type, TargetNodes targets) ->
+          inject(type, targets, active, seed);
+      case Fault.Resolved(Fault original, FaultValue value) ->
+          injector(original.type()).repeat(original.type(), value, active);
+    };
+  }
+
+  private FaultOutcome inject(FaultType type, TargetNodes targets, ActiveFaults active, Seed seed) {
+    // Partitions, packet faults and membership changes can add to those that a node already has.
+    boolean addsUp = Set.of(Family.PARTITION, Family.PACKETS, Family.MEMBERS).contains(type.family());
+    try {
+      TargetNodes.Choice choice = new TargetChooser(cluster, active.leaders()).choose(targets, seed, type.requiredState(), addsUp ? Set.of() : active.nodes(type.family()));
+      return choice.nodes().isEmpty() ? FaultOutcome.notApplicable(choice.notes()) : injector(type).inject(type, choice.nodes(), active, seed).withNotes(choice.notes());
+    } catch (FaultNotInjected e) {
+      return FaultOutcome.failed(e);
+    }
+  }
+
+  private TargetedFaultInjector injector(FaultType type) {
+    return switch (type.family()) {
+      case PARTITION -> partitions;
+      case PACKETS -> packets;
+      case KILL -> type == BuiltInFaultType.KILL_FOR_GOOD ? permanentKills : kills;
+      case PAUSE -> pauses;
+      case CLOCK -> clocks;
+      case DISK -> disks;
+      case CRASH -> crashes;
+      case WIPE -> wipes;
+      case MEMBERS -> members;
+      case RESOURCES -> resources;
+      case UPGRADE -> upgrades;
+      case CUSTOM -> custom;
+    };
+  }
+
+  /**
+   * Heals all faults of a family except those that stay active.
+   *
+   * @param active of all families
+   * @param hitLater tells which nodes a newer fault has ended or paused meanwhile
+   */
+  FaultOutcome heal(Family family, ActiveFaults active, Predicate<String> hitLater) {
+    FaultOutcome healed = healOnly(family, active, hitLater);
+    return healed.and(custom.healDelayed(active));
+  }
+
+  private FaultOutcome healOnly(Family family, ActiveFaults active, Predicate<String> hitLater) {
+    Set<String> still = active.nodes(family);
+    Set<String> wiped = active.wiped();
+    return switch (family) {
+      case PARTITION -> partitions.heal(active);
+      case PACKETS -> packets.heal(active);
+      case KILL ->
+          kills.heal(hitLater.or(still::contains).or(wiped::contains), active.nodes(Family.PAUSE));
+      case PAUSE -> pauses.heal(hitLater.or(still::contains), Set.of());
+      case CLOCK -> clocks.heal(still, wiped);
+      case DISK -> disks.heal(still, wiped);
+      case CRASH -> crashes.heal(still, wiped);
+      case WIPE -> readmit(still, wiped);
+      case MEMBERS ->
+          members.heal(
+              active.nodes(
+                  List.of(BuiltInFaultType.MEMBERS_REMOVE, BuiltInFaultType.MEMBERS_DEMOTE)));
+      case RESOURCES -> resources.heal(still, wiped);
+      case UPGRADE -> upgrades.heal(active);
+      case CUSTOM -> custom.heal(active);
+    };
+  }
+
+  /** Readmits wiped nodes, and then heals their other faults that should have ended before. */
+  private FaultOutcome readmit(Set<String> still, Set<String> wiped) {
+    FaultOutcome healed = wipes.heal(still, Set.of());
+    for (MultiNodeFaultInjector each : List.of(clocks, disks, crashes, resources)) {
+      healed = healed.and(each.healDelayed(wiped));
+    }
+    return healed;
+  }
+}

@@ -1,0 +1,82 @@
+package minos.fault.inject;
+
+import minos.fault.FaultValue;
+import minos.fault.FaultExposure;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import minos.cluster.Client.Completion;
+import minos.history.Op;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The outcome of injecting or healing a fault.
+ *
+ * @param value for the history: nodes, or each node with what was done to it
+ * @param evidence what was observed, also if only a part succeeded
+ * @param errors what failed
+ */
+record FaultOutcome(
+    @Nullable FaultValue value, List<String> evidence, List<String> errors, FaultExposure exposure) {
+
+  FaultOutcome(@Nullable FaultValue value, List<String> evidence, List<String> errors) {
+    this(value, evidence, errors, FaultExposure.FULL);
+  }
+
+  FaultOutcome with(FaultExposure other) {
+    return new FaultOutcome(value, evidence, errors, other);
+  }
+
+  /** The outcome of a healing that has succeeded. */
+  static FaultOutcome healed(List<String> evidence) { return new FaultOutcome(null, evidence, List.of()); }
+
+  static FaultOutcome failed(Exception cause) {
+    String message = cause.getMessage();
+    return new FaultOutcome(null, List.of(), List.of(message == null ? cause.toString() : message));
+  }
+
+  /**
+   * Creates the outcome of a fault that could not hit any node.
+   *
+   * @param why at least one line
+   */
+  static FaultOutcome notApplicable(List<String> why) {
+    return new FaultOutcome(FaultValue.NOBODY, why, List.of());
+  }
+
+  boolean isWhole() {
+    return errors.isEmpty();
+  }
+
+  FaultOutcome withNotes(List<String> notes) {
+    List<String> all = new ArrayList<>(notes);
+    all.addAll(evidence);
+    return new FaultOutcome(value, all, errors, exposure);
+  }
+
+  /** Adds the evidence and the errors of another outcome. */
+  FaultOutcome and(FaultOutcome other) {
+    return new FaultOutcome(
+        value,
+        Stream.concat(evidence.stream(), other.evidence.stream()).toList(),
+        Stream.concat(errors.stream(), other.errors.stream()).toList(),
+        exposure);
+  }
+
+  /**
+   * Converts the outcome to the completion that the history records; as in Jepsen, its type is
+   * info.
+   */
+  Completion asCompletion() {
+    Map<String, Object> extra = new LinkedHashMap<>();
+    if (!errors.isEmpty()) {
+      extra.put("error", String.join("; ", errors));
+    }
+    if (!evidence.isEmpty()) {
+      extra.put("evidence", evidence);
+    }
+    return new Completion(Op.Type.INFO, value == null ? null : value.stored(), extra);
+  }
+}

@@ -1,0 +1,246 @@
+package minos.fault.inject;
+
+import minos.fault.FaultValue;
+import minos.fault.target.AutomaticTargetNodes;
+import minos.fault.Fault;
+import minos.fault.schedule.FaultAction;
+import minos.fault.FaultExposure;
+import minos.fault.schedule.FaultFootprint;
+import minos.fault.FaultRecord;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import minos.cluster.Client.Completion;
+import minos.cluster.Cluster;
+import minos.cluster.Node;
+import minos.fault.Fault.Family;
+import minos.generate.Seed;
+import minos.time.Attempt;
+import minos.time.Time;
+
+/**
+ * Injects faults into a cluster, records them and heals them. Used on the run's event loop;
+ * blocking work is offloaded. One action at a time, except for those whose footprints do not
+ * overlap.
+ */
+public final class Nemesis {
+  /**
+   * The outcome of a fault that loses data, if no client request has succeeded yet: until then, a
+   * new store may need all of its nodes to find out that none has lost data.
+   */
+  private static final FaultOutcome TOO_EARLY =
+      FaultOutcome.notApplicable(List.of("not applicable: no client request has succeeded yet"));
+
+  private static final long PATIENCE_NANOS = Duration.ofSeconds(15).toNanos();
+  private static final long PAUSE_NANOS = Duration.ofMillis(100).toNanos();
+
+  private final Cluster cluster;
+  private final FaultInjector injector;
+  private final List<String> nodes;
+  private final Time time;
+  private final Witness witness;
+  private final ActiveFaultJournal journal;
+  private final FaultLog log = new FaultLog();
+  private Seed seed;
+
+  /** The progress of the run, which the record of each fault includes. */
+  public interface Witness {
+    /** Nanoseconds since the run began. */
+    long nanos();
+
+    /** The number of client operations that have started. */
+    long begun();
+
+    /** The number of client operations that have completed. */
+    long ended();
+
+    /** The number of client operations that succeeded. */
+    long ok();
+  }
+
+  /**
+   * @param journal receives every fault before it is injected
+   */
+  public Nemesis(
+      Cluster cluster, Time time, Witness witness, ActiveFaultJournal journal, Seed seed) {
+    this.cluster = cluster;
+    this.injector = new FaultInjector(cluster);
+    this.nodes = cluster.nodes().stream().map(Node::name).toList();
+    this.time = time;
+    this.witness = witness;
+    this.journal = journal;
+    this.seed = seed;
+  }
+
+  /**
+   * Performs an action and returns its outcome.
+   *
+   * @param done called once, on the loop, with type INFO; {@code extra.evidence} holds what was
+   *     observed, {@code extra.error} what did not work
+   */
+  public void perform(FaultAction action, Consumer<Completion> done) {
+    switch (action) {
+      case FaultAction.Inject(Fault fault) -> begin(fault, done);
+      case FaultAction.Heal(Family family, OptionalLong number) -> end(family, number, done);
+    }
+  }
+
+  /**
+   * The number of nodes that an action may change one after the other; 1 if it changes all nodes at
+   * once.
+   */
+  public int turns(FaultAction action) {
+    return action.family().isNodeByNode() ? nodes.size() : 1;
+  }
+
+  /** The nodes and links that an action would affect. */
+  public FaultFootprint footprint(FaultAction action) {
+    return switch (action) {
+      case FaultAction.Inject(Fault fault) -> FaultFootprint.ofBegin(fault);
+      case FaultAction.Heal(Family family, OptionalLong number) ->
+          FaultFootprint.ofEnd(family, log.toHeal(family, number));
+    };
+  }
+
+  /**
+   * Gives up all actions that have not completed, so that later actions can heal the faults that
+   * these should have healed.
+   */
+  public void abandonActions() {
+    log.forgetHealings();
+  }
+
+  /** The actions that heal all active faults; empty if there are none. */
+  public List<FaultAction> healingActions() {
+    return Arrays.stream(Family.values())
+        .filter(log::isInForce)
+        .<FaultAction>map(FaultAction.Heal::new)
+        .toList();
+  }
+
+  /**
+   * Heals all active faults on the calling thread, after the event loop of a failed run has ended.
+   * Idempotent.
+   *
+   * @return errors, one line each; normally none
+   */
+  public List<String> healNow() {
+    List<String> errors = new ArrayList<>();
+    abandonActions();
+    for (Family family : Family.values()) {
+      if (log.isInForce(family)) {
+        FaultLog.Healing ended = log.beginHealing(family, OptionalLong.empty());
+        FaultOutcome outcome =
+            outcome(
+                Attempt.at(() -> injector.heal(family, log.activeExcept(ended), node -> false)));
+        note(family, ended, outcome);
+        errors.addAll(outcome.errors());
+      }
+    }
+    return errors;
+  }
+
+  /** The labels of the faults that are not yet proven to be healed. */
+  public List<String> inForce() {
+    return log.inForce();
+  }
+
+  /** Whether a fault of that family is not yet proven to be healed. */
+  public boolean isInForce(Family family) {
+    return log.isInForce(family);
+  }
+
+  /** All faults so far, in the order of their injection. */
+  public List<FaultRecord> records() {
+    return log.records();
+  }
+
+  private void begin(Fault fault, Consumer<Completion> done) {
+    journal.breaking(fault, witness.nanos());
+    int number = log.begin(fault, witness.nanos());
+    Seed chance = seed;
+    seed = seed.next().child(fault.label());
+    whenDue(fault, witness.nanos() + PATIENCE_NANOS, () -> apply(fault, number, chance, done));
+  }
+
+  /**
+   * Runs the task at once or, if the fault loses data, after the first successful request, but no
+   * later than at the given time of the run.
+   */
+  private void whenDue(Fault fault, long atLatestNanos, Runnable task) {
+    if (isTooEarly(fault) && witness.nanos() < atLatestNanos) {
+      Time.Timer ignored = time.after(PAUSE_NANOS, () -> whenDue(fault, atLatestNanos, task));
+    } else {
+      task.run();
+    }
+  }
+
+  private boolean isTooEarly(Fault fault) {
+    return witness.ok() == 0 && fault.losesData();
+  }
+
+  private void apply(Fault fault, int number, Seed chance, Consumer<Completion> done) {
+    boolean tooEarly = isTooEarly(fault);
+    ActiveFaults open = log.activeExcept(number);
+    time.offload(
+        () -> tooEarly ? TOO_EARLY : inject(fault, open, chance),
+        attempt -> {
+          FaultOutcome outcome = outcome(attempt);
+          log.applied(number, outcome, witness, nodes);
+          done.accept(outcome.asCompletion());
+        });
+  }
+
+  private FaultOutcome inject(Fault fault, ActiveFaults open, Seed chance) {
+    if (!fault.needsLeader()) {
+      return injector.inject(fault, open, chance);
+    }
+    List<String> leaders = cluster.primaries();
+    FaultOutcome outcome = injector.inject(fault, new ActiveFaults(open.all(), leaders), chance);
+    FaultValue hit = outcome.value();
+    if (hit == null || hit.equals(FaultValue.NOBODY) || !outcome.isWhole()) {
+      return outcome;
+    }
+    if (leaders.isEmpty()) {
+      return outcome.with(FaultExposure.missingLeader("no leader was known"));
+    }
+    boolean isSpared =
+        fault.scope() == AutomaticTargetNodes.LEADER
+            && !hit.nodes().contains(leaders.getFirst());
+    return isSpared
+        ? outcome.with(
+            FaultExposure.missingLeader("the leader " + leaders.getFirst() + " could not be hit"))
+        : outcome;
+  }
+
+  private void end(Family family, OptionalLong number, Consumer<Completion> done) {
+    FaultLog.Healing ended = log.beginHealing(family, number);
+    ActiveFaults open = log.activeExcept(ended);
+    Predicate<String> hitLater = log.hitLater();
+    time.offload(
+        () -> injector.heal(family, open, hitLater),
+        attempt -> {
+          FaultOutcome outcome = outcome(attempt);
+          note(family, ended, outcome);
+          done.accept(outcome.asCompletion());
+        });
+  }
+
+  private void note(Family family, FaultLog.Healing ended, FaultOutcome outcome) {
+    log.healed(ended, outcome, witness);
+    if (outcome.isWhole() && !log.isInForce(family)) {
+      journal.healed(family, witness.nanos());
+    }
+  }
+
+  private static FaultOutcome outcome(Attempt<FaultOutcome> attempt) {
+    return switch (attempt) {
+      case Attempt.Succeeded<FaultOutcome>(FaultOutcome outcome) -> outcome;
+      case Attempt.Failed<FaultOutcome>(Exception cause) -> FaultOutcome.failed(cause);
+    };
+  }
+}

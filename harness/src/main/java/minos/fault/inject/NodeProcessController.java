@@ -1,0 +1,58 @@
+package minos.fault.inject;
+
+import minos.fault.NodeAction;
+import minos.fault.FaultValue;
+import java.util.ArrayList;
+import java.util.List;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node;
+import minos.cluster.Node.State;
+
+/** Changes the processes of several nodes, and collects the evidence of each change. */
+final class NodeProcessController {
+  private final List<String> changed = new ArrayList<>();
+  private final List<String> evidence = new ArrayList<>();
+  private final List<String> errors = new ArrayList<>();
+
+
+  void changeIf(State broken, Node node, NodeAction act, State wanted) {
+    try {
+      State state = node.state();
+      if (state == broken) {
+        change(node, act, wanted);
+      } else {
+        evidence.add(node.name() + ": " + state);
+      }
+    } catch (FaultNotInjected e) {
+      errors.addAll(FaultOutcome.failed(e).errors());
+    }
+  }
+
+  /** Records the state of a node without changing it. */
+  void observe(Node node) {
+    try {
+      evidence.add(node.name() + ": " + node.state());
+    } catch (FaultNotInjected e) {
+      errors.addAll(FaultOutcome.failed(e).errors());
+    }
+  }
+
+  void change(Node node, NodeAction act, State wanted) {
+    try {
+      act.on(node);
+      State state = node.state();
+      if (state == wanted) {
+        changed.add(node.name());
+        evidence.add(node.name() + ": " + state);
+      } else {
+        errors.add(node.name() + " is " + state + ", not " + wanted);
+      }
+    } catch (FaultNotInjected e) {
+      errors.addAll(FaultOutcome.failed(e).errors());
+    }
+  }
+
+  FaultOutcome outcome() {
+    return new FaultOutcome(new FaultValue.Nodes(List.copyOf(changed)), List.copyOf(evidence), List.copyOf(errors));
+  }
+}

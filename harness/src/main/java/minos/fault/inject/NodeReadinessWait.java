@@ -1,0 +1,55 @@
+package minos.fault.inject;
+
+import java.time.Duration;
+import minos.cluster.Cluster;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node;
+import minos.cluster.Node.State;
+import minos.cluster.Saboteur;
+
+/** Waits until a started node responds or has exited. */
+final class NodeReadinessWait {
+  private static final Duration LIMIT = Duration.ofSeconds(15);
+
+  private NodeReadinessWait() {}
+
+  /**
+   * @throws FaultNotInjected if it does not respond
+   */
+  static Saboteur awaitSaboteur(Cluster cluster, Node node) throws FaultNotInjected {
+    if (!awaitResponse(cluster, node)) {
+      throw new FaultNotInjected(
+          node.name() + " does not respond; last output: " + node.lastWords());
+    }
+    return node.saboteur();
+  }
+
+  /** Waits until the node responds; returns false if it exits or does not respond in time. */
+  static boolean awaitResponse(Cluster cluster, Node node) {
+    boolean[] answered = {false};
+    boolean ignored =
+        cluster.await(
+            LIMIT,
+            () -> {
+              answered[0] = answers(node);
+              return answered[0] || isGone(node);
+            });
+    return answered[0];
+  }
+
+  private static boolean answers(Node node) {
+    try {
+      return !isGone(node) && node.saboteur().report().failed() >= 0;
+    } catch (FaultNotInjected e) {
+      return false;
+    }
+  }
+
+  static boolean isGone(Node node) {
+    try {
+      return node.state() == State.GONE;
+    } catch (FaultNotInjected e) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package minos.fault.inject;
+
+import minos.fault.FaultValue;
+import minos.fault.BuiltInFaultType;
+import minos.fault.FaultType;
+import minos.fault.target.PartitionShape;
+import minos.fault.target.TargetChooser;
+import minos.fault.target.TargetNodes;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import minos.cluster.Cluster;
+import minos.cluster.Evidence;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Grudge;
+import minos.generate.Seed;
+
+/** Partitions the network and heals it. */
+record PartitionInjector(Cluster cluster) implements TargetedFaultInjector {
+  FaultOutcome inject(FaultType type, PartitionShape shape, ActiveFaults active, Seed seed) {
+    return drop(
+        new TargetChooser(cluster, active.leaders()).choose(shape, seed).in(type.manner()), active);
+  }
+
+  /**
+   * Separates clients from the chosen nodes; partitions between nodes have a {@link PartitionShape}
+   * instead.
+   */
+  @Override
+  public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed)  {
+Map<String, Set<String>> drops = new TreeMap<>();
+    if (type == BuiltInFaultType.PARTITION_CLIENT_REPLIES) { drops.put(Grudge.CLIENTS, Set.copyOf(nodes)); } else { nodes.forEach(node -> drops.put(node, Set.of(Grudge.CLIENTS))); }
+    return drop(new Grudge(drops), active);
+  }
+
+  @Override
+  public FaultOutcome repeat(FaultType type, FaultValue value, ActiveFaults active) {
+    return drop(value.grudge().in(type.manner()), active);
+  }
+
+  /**
+   * Heals partitions: the network has only one partition, which is replaced by the combination of
+   * those that remain active.
+   */
+  FaultOutcome heal(ActiveFaults active) {
+    try {
+      Optional<Grudge> left = active.partitions();
+      Evidence evidence =
+          left.isPresent() ? cluster.network().drop(left.get()) : cluster.network().heal();
+      return FaultOutcome.healed(evidence.observations());
+    } catch (FaultNotInjected e) {
+      return FaultOutcome.failed(e);
+    }
+  }
+
+  private FaultOutcome drop(Grudge grudge, ActiveFaults active) {
+    try {
+      Evidence evidence =
+          cluster.network().drop(active.partitions().map(grudge::and).orElse(grudge));
+      return evidence.observations().isEmpty()
+          ? new FaultOutcome(
+              new FaultValue.CutLinks(grudge), List.of(), List.of("no effect of the partition was observed"))
+          : new FaultOutcome(new FaultValue.CutLinks(grudge), evidence.observations(), List.of());
+    } catch (FaultNotInjected e) {
+      return new FaultOutcome(new FaultValue.CutLinks(grudge), List.of(), FaultOutcome.failed(e).errors());
+    }
+  }
+
+}

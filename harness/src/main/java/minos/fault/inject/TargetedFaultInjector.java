@@ -1,0 +1,22 @@
+package minos.fault.inject;
+
+import java.util.List;
+import minos.cluster.FaultNotInjected;
+import minos.fault.FaultValue;
+import minos.fault.FaultType;
+import minos.generate.Seed;
+/** Injects faults of some types into the nodes that are chosen for them. */
+interface TargetedFaultInjector {
+  /**
+   * Draws what a fault does to the chosen nodes, and injects it.
+   *
+   * @param nodes at least one
+   * @param active faults that are active and stay so
+   */
+  default FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed) throws FaultNotInjected {
+    return repeat(type, new FaultValue.Nodes(nodes), active);
+  }
+
+  /** Injects a fault exactly, such as one of an earlier run. */
+  FaultOutcome repeat(FaultType type, FaultValue value, ActiveFaults active);
+}

@@ -1,0 +1,154 @@
+package minos.fault.inject;
+
+import minos.fault.NodeChange;
+import minos.fault.FaultValue;
+import minos.fault.FaultType;
+import minos.fault.target.TargetChooser;
+import minos.fault.target.TargetNodes;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import minos.cluster.Cluster;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node;
+import minos.cluster.NodeVersions;
+import minos.fault.Fault.Family;
+import minos.generate.Seed;
+
+/**
+ * Restarts one node after the other with the next version of the store, and stops at the first that
+ * fails, as an operator would. Healing returns them to the version that they had.
+ */
+final class UpgradeInjector implements TargetedFaultInjector {
+
+  private final Cluster cluster;
+
+  /** The version that each upgraded node had before. */
+  private final Map<String, String> former = new TreeMap<>();
+
+  UpgradeInjector(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  @Override
+  public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed) throws FaultNotInjected {
+Map<String, NodeChange> upgrades = upgrades(nodes);
+    return upgrades.isEmpty() ? FaultOutcome.notApplicable(List.of("not applicable: the chosen nodes have no later version")) : repeat(type, new FaultValue.Changes(upgrades), active);
+  }
+
+  /**
+   * Returns the upgrade of each node; omits nodes that already run the last
+   * version.
+   */
+  private Map<String, NodeChange> upgrades(Collection<String> nodes) throws FaultNotInjected {
+    NodeVersions versions = versions();
+    Map<String, NodeChange> upgrades = new TreeMap<>();
+    for (String node : nodes) {
+      String before = versions.of(node);
+      int next = versions.names().indexOf(before) + 1;
+      if (next < versions.names().size()) {
+        upgrades.put(node, new NodeChange.Upgrade(before, versions.names().get(next)));
+      }
+    }
+    return upgrades;
+  }
+
+  @Override
+  public FaultOutcome repeat(FaultType type, FaultValue value, ActiveFaults active) {
+    Map<String, NodeChange> upgrades = value.changes();
+    Map<String, NodeChange> done = new TreeMap<>();
+    List<String> evidence = new ArrayList<>();
+    for (Node node : cluster.nodes()) {
+      NodeChange upgrade = upgrades.get(node.name());
+      if (upgrade != null) {
+        done.put(node.name(), upgrade);
+        try {
+          if (!(upgrade instanceof NodeChange.Upgrade(String from, String version))) { throw upgrade.refusal(); }
+former.put(node.name(), versions().of(node.name()));
+          evidence.add(restart(node, version));
+        } catch (FaultNotInjected e) {
+          return new FaultOutcome(new FaultValue.Changes(done), evidence, FaultOutcome.failed(e).errors());
+        }
+      }
+    }
+    return new FaultOutcome(new FaultValue.Changes(done), evidence, List.of());
+  }
+
+  private String restart(Node node, String version) throws FaultNotInjected {
+    String before = versions().of(node.name());
+    String killed = stop(node);
+    versions().choose(node.name(), version);
+    node.start();
+    versions().awaitService(node);
+    return "%s: runs %s (%s), ran %s before%s"
+        .formatted(node.name(), version, node.program(), before, killed);
+  }
+
+  /**
+   * Stops a node, and kills it if it does not stop in time, as container engines and service
+   * managers do.
+   */
+  private static String stop(Node node) throws FaultNotInjected {
+    try {
+      node.stop();
+      return "";
+    } catch (FaultNotInjected e) {
+      node.kill();
+      return "; it was killed, since it did not stop";
+    }
+  }
+
+  /**
+   * Returns nodes to their former versions, if the store can be downgraded.
+   *
+   * @param active faults that stay active
+   */
+  FaultOutcome heal(ActiveFaults active) {
+    List<String> evidence = new ArrayList<>();
+    List<String> errors = new ArrayList<>();
+    for (Node node : cluster.nodes()) {
+      String before = former.get(node.name());
+      if (before != null && !active.nodes(Family.UPGRADE).contains(node.name())) {
+        try {
+          evidence.add(heal(node, before, active));
+          former.remove(node.name());
+        } catch (FaultNotInjected e) {
+          errors.addAll(FaultOutcome.failed(e).errors());
+        }
+      }
+    }
+    return new FaultOutcome(null, evidence, errors);
+  }
+
+  private String heal(Node node, String before, ActiveFaults active) throws FaultNotInjected {
+    NodeVersions versions = versions();
+    if (active.nodes(Family.PAUSE).contains(node.name())) {
+      throw new FaultNotInjected(node.name() + " is paused and cannot be restarted");
+    }
+    boolean staysDown =
+        active.nodes(Family.KILL).contains(node.name()) || active.wiped().contains(node.name());
+    if (versions.canDowngrade() && !staysDown) {
+      return restart(node, before);
+    }
+    if (versions.canDowngrade()) {
+      versions.choose(node.name(), before);
+    } else if (!staysDown) {
+      node.start();
+      versions.awaitService(node);
+    }
+    return "%s: %s %s"
+        .formatted(
+            node.name(),
+            staysDown ? "is down; its version is" : "stays on",
+            versions.of(node.name()));
+  }
+
+  private NodeVersions versions() throws FaultNotInjected {
+    Optional<NodeVersions> versions = cluster.versions();
+    return versions.orElseThrow(
+        () -> new FaultNotInjected("the nodes of this cluster have only one version"));
+  }
+}

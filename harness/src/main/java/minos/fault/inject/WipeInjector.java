@@ -1,0 +1,47 @@
+package minos.fault.inject;
+
+import minos.fault.NodeChange;
+import java.util.List;
+import java.util.Set;
+import minos.cluster.Cluster;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Members.Wish;
+import minos.cluster.Node;
+
+/**
+ * Deletes all files of a node. It has lost its votes and its log, so it rejoins as a new member:
+ * the old member is removed, then the node is added.
+ */
+public record WipeInjector( MembershipChangeRequester requests)
+    implements SingleNodeFaultInjector {
+
+  @Override
+  public Injected inject(Node node, NodeChange how) throws FaultNotInjected {
+    node.kill();
+    int files = node.files().wipe();
+    if (files == 0) {
+      throw new FaultNotApplicableException(node.name() + " has no files to wipe");
+    }
+    if (how == NodeChange.Plain.WIPE_AND_RESTART) {
+      node.start();
+    }
+    return new Injected(
+        how, List.of("%s: %s, %d files wiped".formatted(node.name(), node.state(), files)));
+  }
+
+  @Override
+  public List<String> heal(Node node, Set<String> still) throws FaultNotInjected {
+    Wish leave = new Wish.Remove(List.of(node.name()));
+    // Also if it has no vote: it may have been wiped again while it was still a learner.
+    List<String> ignored = requests.members().ask(List.of(leave));
+    requests.requestUntil(leave, voters -> !voters.contains(node.name()));
+    node.kill();
+    if (requests.members().mustJoinBeforeStart()) {
+      List<String> unused = requests.members().ask(List.of(new Wish.Add(node.name())));
+    }
+    node.start();
+    String seen =
+        requests.requestUntil(new Wish.Add(node.name()), voters -> voters.contains(node.name()));
+    return List.of(node.name() + ": " + node.state() + ", " + seen);
+  }
+}

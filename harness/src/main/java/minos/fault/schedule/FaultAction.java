@@ -1,0 +1,51 @@
+package minos.fault.schedule;
+
+import minos.fault.Fault;
+import java.util.Map;
+import java.util.OptionalLong;
+import minos.fault.Fault.Family;
+import minos.generate.Generator.Invocation;
+
+/** An action that a schedule requests from the nemesis: injecting or healing a fault. */
+public sealed interface FaultAction {
+  /** The operation that records the beginning of this action in the history. */
+  Invocation operation();
+
+  /** The family of the faults that this action injects or heals. */
+  Family family();
+
+  /** Injects a fault. */
+  record Inject(Fault fault) implements FaultAction {
+    @Override
+    public Family family() {
+      return fault.family();
+    }
+
+    @Override
+    public Invocation operation() {
+      return fault.operation();
+    }
+  }
+
+  /**
+   * Heals faults of one family.
+   *
+   * @param number of the only fault to heal, from 1 in the order in which the run's faults are
+   *     injected; empty for all of the family
+   */
+  record Heal(Family family, OptionalLong number) implements FaultAction {
+    /** Creates an action that heals all faults of a family. */
+    public Heal(Family family) {
+      this(family, OptionalLong.empty());
+    }
+
+    @Override
+    public Invocation operation() {
+      return new Invocation(
+          family.healing(),
+          null,
+          null,
+          number.isPresent() ? Map.of("fault", number.getAsLong()) : Map.of());
+    }
+  }
+}

@@ -1,0 +1,91 @@
+package minos.fault.schedule;
+
+import minos.fault.target.ExplicitTargetNodes;
+import minos.fault.Fault;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import minos.fault.Fault.Family;
+
+/**
+ * The nodes and links that are affected by injecting or healing a fault, as far as known in
+ * advance. Changes whose footprints do not overlap can run at the same time.
+ *
+ * @param parts names of nodes, {@link #LINKS} or {@link #MEMBERS}; empty for anything
+ */
+public record FaultFootprint(Set<String> parts) {
+  private static final String LINKS = "links";
+  private static final String MEMBERS = "members";
+
+  /** The footprint of a change that must run alone. */
+  private static final FaultFootprint ANYTHING = new FaultFootprint(Set.of());
+
+  /**
+   * The nodes and links that are affected by injecting a fault. Proving a partition needs all
+   * nodes, so none may go down meanwhile. A membership change overlaps with neither: old and new
+   * members can disagree only if a node or link fails in its middle.
+   */
+  public static FaultFootprint ofBegin(Fault fault) {
+    return switch (fault.family()) {
+      case PARTITION, PACKETS -> new FaultFootprint(Set.of(LINKS));
+      case KILL, PAUSE -> of(nodes(fault), true);
+      case MEMBERS -> new FaultFootprint(Set.of(MEMBERS));
+      case CLOCK, DISK, CRASH, WIPE, RESOURCES, UPGRADE, CUSTOM -> ANYTHING;
+    };
+  }
+
+  /**
+   * The nodes and links that are affected by healing faults. A server may take long to start, so
+   * other changes do not wait for it.
+   *
+   * @param ended the healed faults, all of that family
+   */
+  public static FaultFootprint ofEnd(Family family, Collection<Fault> ended) {
+    return switch (family) {
+      case PARTITION, PACKETS -> new FaultFootprint(Set.of(LINKS));
+      case KILL -> of(allNodes(ended), false);
+      case PAUSE -> of(allNodes(ended), true);
+      case CLOCK, DISK, CRASH, WIPE, MEMBERS, RESOURCES, UPGRADE, CUSTOM -> ANYTHING;
+    };
+  }
+
+  /** The nodes of all these faults; empty if those of any fault are unknown. */
+  private static Set<String> allNodes(Collection<Fault> faults) {
+    List<Set<String>> nodes = faults.stream().map(FaultFootprint::nodes).toList();
+    return nodes.contains(Set.<String>of())
+        ? Set.of()
+        : nodes.stream().flatMap(Set::stream).collect(Collectors.toSet());
+  }
+
+  public boolean overlaps(FaultFootprint other) {
+    return parts.isEmpty()
+        || other.parts.isEmpty()
+        || parts.stream().anyMatch(other.parts::contains);
+  }
+
+  private static FaultFootprint of(Set<String> nodes, boolean links) {
+    if (nodes.isEmpty()) {
+      return ANYTHING;
+    }
+    Set<String> parts = new TreeSet<>(nodes);
+    if (links) {
+      parts.add(LINKS);
+    }
+    return new FaultFootprint(parts);
+  }
+
+  /** The nodes that a fault hits, as far as is known before it begins; none for faults of links. */
+  public static Set<String> nodes(Fault fault) {
+    return switch (fault.family()) {
+      case PARTITION, PACKETS -> Set.of();
+      case KILL, PAUSE, CLOCK, DISK, CRASH, WIPE, MEMBERS, RESOURCES, UPGRADE, CUSTOM ->
+          fault instanceof Fault.Resolved resolved
+              ? resolved.named()
+              : fault.scope() instanceof ExplicitTargetNodes(List<String> nodes)
+                  ? Set.copyOf(nodes)
+                  : Set.of();
+    };
+  }
+}

@@ -1,0 +1,84 @@
+package minos.fault.schedule;
+
+import java.util.List;
+
+/**
+ * Returns the next {@link FaultAction} for a given time, without side effects: the same time gives
+ * the same action.
+ */
+public interface FaultSchedule {
+  /** A schedule without faults. */
+  FaultSchedule NONE = nanos -> new Next.Done();
+
+  /**
+   * Returns the action to perform at this time.
+   *
+   * @param nanos since the run began
+   */
+  Next next(long nanos);
+
+  /**
+   * Whether a selected fault has not had its turn yet. Faults can take longer than planned, for
+   * example on a busy machine, so a run goes on for a while if it would end before.
+   */
+  default boolean hasFaultsToCome() {
+    return false;
+  }
+
+  /** The result of {@link #next}. */
+  sealed interface Next {
+    /**
+     * Begins an action now.
+     *
+     * @param awaited whether the next action waits until this one has completed
+     * @param mayWait whether it may be put off until clients have seen what happened before; not in
+     *     the middle of a round, whose times are what it tests
+     * @param rest the schedule after it
+     */
+    record Begin(FaultAction action, boolean awaited, boolean mayWait, FaultSchedule rest)
+        implements Next {
+      Begin(FaultAction action, FaultSchedule rest) {
+        this(action, true, true, rest);
+      }
+    }
+
+    /** Waits until a time, and then asks the schedule {@code rest}. */
+    record Wait(long untilNanos, FaultSchedule rest) implements Next {}
+
+    /** Ends the schedule. */
+    record Done() implements Next {}
+  }
+
+  /**
+   * An action and its time.
+   *
+   * @param awaited whether the next step waits until this one has completed; otherwise both run at
+   *     the same time, unless their footprints overlap
+   */
+  record Step(long nanos, FaultAction action, boolean awaited) {
+    Step(long nanos, FaultAction action) {
+      this(nanos, action, true);
+    }
+
+    /** The same step at a later time. */
+    Step later(long byNanos) {
+      return new Step(nanos + byNanos, action, awaited);
+    }
+
+    Next.Begin begin(boolean mayWait, FaultSchedule rest) {
+      return new Next.Begin(action, awaited, mayWait, rest);
+    }
+  }
+
+  /**
+   * Creates a schedule that performs these steps in this order; a step that is late begins at once.
+   */
+  static FaultSchedule of(List<Step> steps) {
+    return steps.isEmpty()
+        ? NONE
+        : nanos ->
+            nanos < steps.getFirst().nanos()
+                ? new Next.Wait(steps.getFirst().nanos(), of(steps))
+                : steps.getFirst().begin(false, of(steps.subList(1, steps.size())));
+  }
+}

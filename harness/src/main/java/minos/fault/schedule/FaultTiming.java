@@ -1,0 +1,36 @@
+package minos.fault.schedule;
+
+import minos.fault.NamedFaults;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import minos.fault.schedule.SequentialSchedule.Pace;
+import minos.generate.Seed;
+
+/**
+ * When the faults of a run begin and end.
+ *
+ * @param interval mean time from the begin of one fault to the begin of the next; empty for the
+ *     usual pace, or a faster one if the run is short
+ */
+public record FaultTiming(SchedulePattern pattern, Optional<Duration> interval) {
+  public static final FaultTiming DEFAULT =
+      new FaultTiming(SchedulePattern.TURNS, Optional.empty());
+
+  /**
+   * Creates the schedule of a run.
+   *
+   * @param nodes names of all nodes
+   */
+  public FaultSchedule schedule(
+      List<NamedFaults> kinds, List<String> nodes, Duration time, Seed seed) {
+    // A round of several faults takes about twice as long as one fault.
+    int turns =
+        pattern == SchedulePattern.KNOWN_SEQUENCES || pattern == SchedulePattern.STAGGERED
+            ? 2 * kinds.size()
+            : kinds.size();
+    Pace pace =
+        interval.map(each -> Pace.every(each, time)).orElseGet(() -> Pace.within(time, turns));
+    return pattern.schedule(kinds, nodes, pace, seed);
+  }
+}

@@ -1,0 +1,68 @@
+package minos.fault.schedule;
+
+import minos.fault.BuiltInFaultType;
+import minos.fault.Fault;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalLong;
+import minos.fault.schedule.FaultSchedule.Step;
+import minos.fault.schedule.RoundSchedule.Round;
+import minos.fault.schedule.SequentialSchedule.Pace;
+import minos.generate.Seed;
+
+/**
+ * Rounds in which a majority of the nodes is killed, one node after the other. In half of the
+ * rounds all of them are down for a moment, and come back in another order. In the others each node
+ * is killed when the previous one is back, which may not have caught up yet.
+ */
+final class StaggeredKills {
+  private StaggeredKills() {}
+
+  /**
+   * @param number of the round, from 0; the faults of earlier rounds count in {@link
+   *     FaultAction.Heal#number}
+   */
+  static Round round(int number, List<String> nodes, Pace pace, Seed seed) {
+    List<String> victims = seed.child("victims").shuffle(nodes).subList(0, nodes.size() / 2 + 1);
+    long first = (long) number * victims.size() + 1;
+    List<Step> steps =
+        seed.child("together").flip()
+            ? together(victims, first, pace, seed)
+            : inTurn(victims, first, pace, seed);
+    long quiet = seed.child("quiet").between(pace.quietMin(), pace.quietMax());
+    return new Round(steps, steps.getLast().nanos() + quiet);
+  }
+
+  private static List<Step> together(List<String> victims, long first, Pace pace, Seed seed) {
+    long apart = pace.lastsMin() / (2L * victims.size());
+    List<Step> steps = new ArrayList<>();
+    Seed draw = seed.child("steps");
+    for (int i = 0; i < victims.size(); i++) {
+      steps.add(new Step(i * apart + draw.between(0, apart / 2), kill(victims.get(i))));
+      long restart = pace.lastsMin() / 2 + draw.child("restart").between(0, pace.lastsMin() / 2);
+      steps.add(new Step(restart, restart(first + i)));
+      draw = draw.next();
+    }
+    steps.sort(Comparator.comparingLong(Step::nanos));
+    return steps;
+  }
+
+  private static List<Step> inTurn(List<String> victims, long first, Pace pace, Seed seed) {
+    long lasts = seed.child("lasts").between(pace.lastsMin() / 4, pace.lastsMin() / 2);
+    List<Step> steps = new ArrayList<>();
+    for (int i = 0; i < victims.size(); i++) {
+      steps.add(new Step(i * lasts, kill(victims.get(i))));
+      steps.add(new Step((i + 1) * lasts, restart(first + i)));
+    }
+    return steps;
+  }
+
+  private static FaultAction kill(String node) {
+    return new FaultAction.Inject(Fault.on(BuiltInFaultType.KILL, List.of(node)));
+  }
+
+  private static FaultAction restart(long number) {
+    return new FaultAction.Heal(Fault.Family.KILL, OptionalLong.of(number));
+  }
+}

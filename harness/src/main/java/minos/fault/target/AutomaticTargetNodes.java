@@ -1,0 +1,101 @@
+package minos.fault.target;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import minos.generate.Seed;
+
+/** Nodes chosen by their number or role when the fault begins. */
+public enum AutomaticTargetNodes implements TargetNodes {
+  ONE(1, "one node"),
+  /** The largest number of nodes that leaves a majority of others. */
+  MINORITY(1, "the largest minority"),
+  /** The smallest number of nodes that is a majority. */
+  MAJORITY(1, "the smallest majority"),
+  /** The leader when the fault begins. */
+  LEADER(3, "the current leader"),
+  ALL(1, "every node"),
+  /** A node that is not the leader when the fault begins. */
+  FOLLOWER(0, "a node that is not the leader"),
+  /** Fewer than a third of the nodes. */
+  MINORITY_THIRD(0, "fewer than a third of the nodes"),
+  /** A random number of random nodes, at least one. */
+  RANDOM(0, "a random number of nodes"),
+  /** Every node that claims to be leader when the fault begins, rightly or not. */
+  PRIMARIES(0, "every node that claims to be leader");
+
+  private final int weight;
+  private final String summary;
+
+  AutomaticTargetNodes(int weight, String summary) {
+    this.weight = weight;
+    this.summary = summary;
+  }
+
+  @Override
+  public String label() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  @Override
+  public String summary() {
+    return summary;
+  }
+
+  @Override
+  public boolean affects(int nodes) {
+    return size(nodes) > 0;
+  }
+
+  @Override
+  public int sizeMax(int nodes) {
+    return this == RANDOM || this == PRIMARIES ? nodes : size(nodes);
+  }
+
+  @Override
+  public int weight() {
+    return weight;
+  }
+
+  @Override
+  public boolean needsLeader() {
+    return this == LEADER || this == PRIMARIES || this == FOLLOWER;
+  }
+
+  /**
+   * The number of nodes that are hit in a cluster of this size; the smallest possible one if it is
+   * random.
+   */
+  public int size(int nodes) {
+    return switch (this) {
+      case ONE, LEADER, PRIMARIES, RANDOM -> Math.min(1, nodes);
+      case FOLLOWER -> Math.min(1, nodes - 1);
+      case MINORITY -> (nodes - 1) / 2;
+      case MINORITY_THIRD -> (nodes - 1) / 3;
+      case MAJORITY -> nodes / 2 + 1;
+      case ALL -> nodes;
+    };
+  }
+
+  /** Chooses the nodes; if no leader is known, chooses at random and adds a note. */
+  @Override
+  public Choice choose(List<String> nodes, List<String> primaries, Seed seed) {
+    if (this == PRIMARIES && !primaries.isEmpty()) {
+      return new Choice(nodes.stream().filter(primaries::contains).toList(), List.of());
+    }
+    if (this == LEADER && !primaries.isEmpty()) {
+      return new Choice(List.of(primaries.getFirst()), List.of());
+    }
+    int size = this == RANDOM ? 1 + seed.child("how many").below(nodes.size()) : size(nodes.size());
+    List<String> lots = new ArrayList<>(seed.shuffle(nodes));
+    if (this == FOLLOWER && !primaries.isEmpty()) {
+      lots.remove(primaries.getFirst());
+    }
+    List<String> hit = lots.subList(0, size);
+    List<String> notes =
+        needsLeader() && primaries.isEmpty()
+            ? List.of("no leader was known; " + hit.getFirst() + " was chosen at random")
+            : List.of();
+    return new Choice(nodes.stream().filter(hit::contains).toList(), notes);
+  }
+}

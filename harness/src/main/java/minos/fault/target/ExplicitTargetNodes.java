@@ -1,0 +1,83 @@
+package minos.fault.target;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import minos.cluster.Grudge;
+import minos.generate.Seed;
+
+/**
+ * Target nodes that the user listed by name, or that a schedule chose. As the shape of a partition,
+ * they are separated from all others.
+ *
+ * @param nodes at least one, each once
+ */
+public record ExplicitTargetNodes(List<String> nodes) implements TargetNodes, PartitionShape {
+  private static final Pattern NODES = Pattern.compile("n(0|[1-9]\\d?)(\\+n(0|[1-9]\\d?))*");
+
+  public ExplicitTargetNodes {
+    nodes = List.copyOf(nodes);
+  }
+
+  /**
+   * Parses names such as {@code n1+n3}; empty if the text has another form, or names a node twice.
+   */
+  public static Optional<ExplicitTargetNodes> parse(String text) {
+    List<String> nodes = List.of(text.split("\\+"));
+    boolean each =
+        NODES.matcher(text).matches() && nodes.stream().distinct().count() == nodes.size();
+    return each ? Optional.of(new ExplicitTargetNodes(nodes)) : Optional.empty();
+  }
+
+  @Override
+  public String label() {
+    return String.join("+", nodes);
+  }
+
+  @Override
+  public String summary() {
+    return "the listed nodes";
+  }
+
+  @Override
+  public boolean affects(int count) {
+    return nodes.stream().map(ExplicitTargetNodes::number).max(Comparator.naturalOrder()).orElse(0)
+        <= count;
+  }
+
+  @Override
+  public int sizeMax(int count) {
+    return nodes.size();
+  }
+
+  @Override
+  public boolean cuts(int count) {
+    return affects(count) && nodes.size() < count;
+  }
+
+  @Override
+  public int weight() {
+    return 0;
+  }
+
+  @Override
+  public boolean needsLeader() {
+    return false;
+  }
+
+  @Override
+  public Choice choose(List<String> all, List<String> primaries, Seed seed) {
+    return new Choice(all.stream().filter(nodes::contains).toList(), List.of());
+  }
+
+  @Override
+  public Grudge grudge(List<String> all, List<String> primaries, Seed seed) {
+    return PartitionShape.islands(
+        nodes, all.stream().filter(node -> !nodes.contains(node)).toList());
+  }
+
+  private static int number(String node) {
+    return Integer.parseInt(node.substring(1));
+  }
+}

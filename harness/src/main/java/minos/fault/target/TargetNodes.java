@@ -1,0 +1,30 @@
+package minos.fault.target;
+
+import java.util.List;
+import minos.generate.Seed;
+
+/** A rule for choosing the nodes that a fault hits. */
+public sealed interface TargetNodes extends FaultTarget
+    permits AutomaticTargetNodes, ExplicitTargetNodes {
+  /**
+   * The nodes that were chosen.
+   *
+   * @param nodes in the order of the cluster
+   * @param notes remarks on the choice, for the evidence of the fault
+   */
+  record Choice(List<String> nodes, List<String> notes) {}
+
+  /** Whether the rule selects any node in a cluster of this size. */
+  boolean affects(int nodes);
+
+  /** The largest number of nodes that the rule selects. */
+  int sizeMax(int nodes);
+
+  /**
+   * * Chooses nodes.
+   *
+   * @param primaries nodes that claim to be leader, the newest first; empty unless {@link
+   *     #needsLeader()}
+   */
+  Choice choose(List<String> nodes, List<String> primaries, Seed seed);
+}

@@ -1,0 +1,35 @@
+package minos.host;
+
+import java.util.List;
+import minos.cluster.FaultNotInjected;
+import java.time.Duration;
+import minos.local.CommandResult;
+/**
+ * The place where one server runs, such as a container or a machine. Network and clock faults need
+ * nothing else from a world.
+ */
+public interface Host {
+  /** The name of its node: {@code n1}. */
+  String name();
+
+  /** The IPv4 address at which other nodes reach it. */
+  String address();
+
+  /** The address from which it receives the packets of clients. */
+  String clientAddress();
+
+  /** Runs a bash script that may change the network of the server, with iptables, tc and perl. */
+  CommandResult run(String script) throws FaultNotInjected;
+
+  /** Runs a program with the files and the tools of the server, which may be very few. */
+  CommandResult runBesideServer(Duration limit, String... words);
+
+  /** Starts a program like {@link #run}, without waiting; it ends with the host at the latest. */
+  void launch(List<String> words) throws FaultNotInjected;
+
+  /** Writes a file into an existing folder, also while the server is down. */
+  void put(String folder, String file, String text) throws FaultNotInjected;
+
+  /** Whether it keeps its rules of iptables while the server is down; a container does not. */
+  boolean outlivesServer();
+}

@@ -1,0 +1,253 @@
+package minos.host;
+
+import java.util.concurrent.CopyOnWriteArrayList;
+import minos.cluster.FaultNotInjected;
+import java.time.Duration;
+import java.util.Optional;
+import minos.host.disk.LoopDiskSaboteur;
+import minos.cluster.Node;
+import java.nio.file.Path;
+import minos.cluster.DiskUse;
+import minos.cluster.Saboteur;
+import minos.time.Polling;
+import java.util.Map;
+import java.util.List;
+import minos.cluster.Node.State;
+import minos.cluster.NodeClock;
+import minos.host.ServerProcess.Signal;
+
+/** A node that is a server on a {@link Host}; it keeps its address and data when it is restarted. */
+public class HostNode implements Node {
+  private static final Duration LIMIT = Duration.ofSeconds(10);
+
+  private final Host host;
+  private final ServerProcess process;
+  private final List<String> deaths = new CopyOnWriteArrayList<>();
+  private Optional<StartListener> listener = Optional.empty();
+  private Optional<Saboteur> saboteur = Optional.empty();
+  private Optional<LoopDiskSaboteur> ownDisk = Optional.empty();
+  private Optional<NodeClock> clock = Optional.empty();
+  private volatile boolean started;
+  private boolean hasRun;
+  private boolean deathNoted;
+  private volatile boolean mayEnd;
+  private volatile boolean lost;
+
+  /** What a kill leaves on its disk; empty until known. */
+  private volatile String disk = "";
+
+  /** Brings a host up to date with the faults that began or ended while its server was down. */
+  public interface StartListener {
+    void beforeRestart(Host host) throws FaultNotInjected;
+
+    void afterStart(Host host) throws FaultNotInjected;
+  }
+
+  public HostNode(Host host, ServerProcess process) {
+    this.host = host;
+    this.process = process;
+  }
+
+  public Host host() { return host; }
+
+  @Override
+  public String name() { return host.name(); }
+
+  /** Sets the listener, before the first start. */
+  public void onStart(StartListener next) { listener = Optional.of(next); }
+
+  /** Enables clock faults. */
+  public void use(NodeClock settable) { clock = Optional.of(settable); }
+
+  /** Enables the faults that the server injects into itself. */
+  public void use(Saboteur inside) { saboteur = Optional.of(inside); }
+
+  /**
+   * Enables disk faults.
+   *
+   * @param folders mount points of its loop disks on this machine, by their paths for the server
+   */
+  public void useDisks(Map<String, Path> folders) {
+    ownDisk = Optional.of(new LoopDiskSaboteur(this, folders));
+    use(ownDisk.get());
+  }
+
+  @Override
+  public synchronized void start() throws FaultNotInjected {
+    if (state() != State.GONE) {
+      return;
+    }
+    noteDeath();
+    requireGone();
+    if (hasRun && listener.isPresent()) {
+      listener.get().beforeRestart(host);
+    }
+    process.start();
+    started = true;
+    hasRun = true;
+    deathNoted = false;
+    if (listener.isPresent()) {
+      listener.get().afterStart(host);
+    }
+    if (state() == State.GONE) {
+      throw new FaultNotInjected(howItEnded().replaceFirst(";", " immediately after its start;"));
+    }
+  }
+
+  @Override
+  public synchronized void kill() throws FaultNotInjected {
+    noteDeath();
+    started = false;
+    process.signal(Signal.KILL);
+    requireGone();
+  }
+
+  @Override
+  public synchronized void stop() throws FaultNotInjected {
+    noteDeath();
+    started = false;
+    process.signal(Signal.TERM);
+    process.signal(Signal.CONT); // A paused process receives the signal only when it resumes.
+    requireGone();
+  }
+
+  @Override
+  public void pause() throws FaultNotInjected {
+    if (state() == State.GONE) {
+      throw new FaultNotInjected(name() + " is down and cannot be paused");
+    }
+    process.signal(Signal.STOP);
+    require(State.PAUSED, "SIGSTOP");
+  }
+
+  @Override
+  public void resume() throws FaultNotInjected {
+    if (state() == State.PAUSED) {
+      process.signal(Signal.CONT);
+      require(State.RUNNING, "SIGCONT");
+    }
+  }
+
+  @Override
+  public State state() throws FaultNotInjected { return lost ? State.LOST : process.state(); }
+
+  @Override
+  public NodeClock clock() throws FaultNotInjected {
+    return clock.orElseThrow(() -> new FaultNotInjected(name() + " was started without libfaketime, so its clocks cannot be set"));
+  }
+
+  @Override
+  public String program() throws FaultNotInjected { return process.program(); }
+
+  @Override
+  public String output() { return process.output(); }
+
+  @Override
+  public String lastWords() { return process.lastWords(); }
+
+  /** The exit code and the last error of the process. */
+  public String howItEnded() { return "%s %s; last output: %s".formatted(name(), process.fate(), lastWords()); }
+
+  @Override
+  public void killForGood() throws FaultNotInjected {
+    kill();
+    lost = true;
+  }
+
+  /**
+   * The first exit of this node that no fault explains, with its last output; empty if there was
+   * none.
+   */
+  public synchronized Optional<String> death() throws FaultNotInjected {
+    noteDeath();
+    String more = deaths.size() < 2 ? "" : "; it exited %d times".formatted(deaths.size());
+    return deaths.stream().findFirst().map(first -> first + more);
+  }
+
+  private synchronized void noteDeath() throws FaultNotInjected {
+    if (!deathNoted && hasExited()) {
+      deathNoted = true;
+      deaths.add(howItEnded());
+    }
+  }
+
+  /** Whether it has exited and no fault explains that. */
+  public synchronized boolean hasExited() throws FaultNotInjected {
+    return state() == State.GONE && started && !mayEnd;
+  }
+
+  /** Starts it again if it has exited and no fault explains that, as a supervisor would. */
+  public synchronized void restartIfExited() throws FaultNotInjected {
+    if (hasExited()) {
+      try {
+        start();
+      } finally {
+        started = true; // if that failed, a supervisor tries again
+      }
+    }
+  }
+
+  @Override
+  public void mayEnd(boolean may) {
+    mayEnd = may;
+  }
+
+  /** Simulates a power loss: kills the process, and drops all writes not yet fsynced. */
+  @Override
+  public void losePower() throws FaultNotInjected {
+    if (ownDisk.isPresent()) {
+      noteDeath();
+      started = false; // it may exit as soon as its writes fail
+      ownDisk.get().losePower();
+      kill();
+      return;
+    }
+    if (disk.isEmpty() && state() == State.RUNNING) {
+      disk = saboteur().report().disk();
+    }
+    if (disk.isEmpty() || disk.equals("real")) {
+      throw new FaultNotInjected(
+          name() + " cannot simulate a power loss, because its disk keeps all writes");
+    }
+    kill();
+  }
+
+  /**
+   * Asks the running node what a kill leaves on its disk; a paused or dead node cannot answer that.
+   */
+  public String learnDisk() throws FaultNotInjected {
+    disk = saboteur().report().disk();
+    return disk;
+  }
+
+  @Override
+  public Saboteur saboteur() throws FaultNotInjected {
+    return saboteur.orElseThrow(
+        () -> new FaultNotInjected(name() + " cannot have faults injected inside its process"));
+  }
+
+  @Override
+  public Optional<DiskUse> diskUse() throws FaultNotInjected {
+    return ownDisk.isPresent() ? Optional.of(ownDisk.get().use()) : Optional.empty();
+  }
+
+  public Optional<LoopDiskSaboteur> ownDisk() {
+    return ownDisk;
+  }
+
+  private void require(State wanted, String after) throws FaultNotInjected {
+    require(wanted + " after " + after, () -> state() == wanted);
+  }
+
+  private void require(String wanted, Polling.Condition<FaultNotInjected> condition)
+      throws FaultNotInjected {
+    if (!Polling.until(LIMIT, condition)) {
+      throw new FaultNotInjected(
+          "%s is still %s, not %s, after %d s"
+              .formatted(name(), state(), wanted, LIMIT.toSeconds()));
+    }
+  }
+
+
+  private void requireGone() throws FaultNotInjected { require("down", process::hasEnded); }
+}

@@ -1,0 +1,33 @@
+package minos.host;
+
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node;
+/** The process of a server with its descendants. {@link HostNode} waits for what these calls cause. */
+public interface ServerProcess {
+  /** The signals of faults. TERM goes only to the first process, which ends the others itself. */
+  enum Signal { KILL, TERM, STOP, CONT }
+
+  /** Starts the server, which is down, with the address and the data that it had. */
+  void start() throws FaultNotInjected;
+
+  /** Sends a signal; does nothing if the server is down. */
+  void signal(Signal signal) throws FaultNotInjected;
+
+  /** The state according to the operating system; never LOST. */
+  Node.State state() throws FaultNotInjected;
+
+  /** Whether it has ended so completely that it can be started again. */
+  default boolean hasEnded() throws FaultNotInjected { return state().isGone(); }
+
+  /** How it ended: {@code exited with code 1}. */
+  String fate();
+
+  /** See {@link Node#program()}. */
+  String program() throws FaultNotInjected;
+
+  /** See {@link Node#output()}. */
+  String output();
+
+  /** See {@link Node#lastWords()}. */
+  String lastWords();
+}

@@ -1,0 +1,93 @@
+package minos.host.clock;
+
+import minos.host.Host;
+import minos.docker.image.ToolsImage;
+import java.time.Duration;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import minos.cluster.FaultNotInjected;
+import minos.time.Polling;
+
+/**
+ * Reads the clocks as a server started by {@code launch.sh} sees them, from a second process with
+ * the same preloaded library and setting.
+ */
+public final class PreloadedLibraryClockProbe implements ClockProbe {
+  private static final Duration EFFECT_LIMIT = Duration.ofSeconds(5);
+
+  private static final String READ =
+      "sh %1$s/%2$s sh %1$s/%3$s "
+          .formatted(ServerClocks.FOLDER, ServerClocks.LAUNCHER, ServerClocks.CLOCKS);
+
+  private static final Pattern CLOCKS = Pattern.compile("clocks (\\d+) (\\d+) (\\d+)");
+  private static final Pattern RATE = Pattern.compile("rate ([\\d.]+) ([\\d.]+)");
+  private static final Pattern TIMER = Pattern.compile("timer (\\d+) (\\d+)");
+
+  /**
+   * Tests whether the clock file was read after it was last written; every reading of the clock
+   * reads this file.
+   */
+  private static final String IS_READ =
+      "test \"$(stat -c %%x %1$s/clock)\" '>' \"$(stat -c %%y %1$s/clock)\""
+          .formatted(ServerClocks.FOLDER);
+
+  private final Host node;
+
+  public PreloadedLibraryClockProbe(Host node) {
+    this.node = node;
+  }
+
+  @Override
+  public Reading read(long waitMillis) throws FaultNotInjected {
+    String output = node.run(READ + waitMillis / 1000.0).output();
+    double[] clocks = numbers(CLOCKS, output);
+    long offset = Math.round((clocks[1] - (clocks[0] + clocks[2]) / 2) / 1000);
+    if (waitMillis == 0) {
+      return new Reading(offset, 1, 0);
+    }
+    double[] rate = numbers(RATE, output);
+    double[] timer = numbers(TIMER, output);
+    return new Reading(offset, rate[0] / rate[1], (timer[1] - timer[0]) / 1000);
+  }
+
+  private double[] numbers(Pattern line, String output) throws FaultNotInjected {
+    Matcher found = line.matcher(output);
+    if (!found.find()) {
+      throw new FaultNotInjected(node.name() + ": its clocks cannot be read: " + output.strip());
+    }
+    return IntStream.rangeClosed(1, found.groupCount())
+        .mapToDouble(i -> Double.parseDouble(found.group(i)))
+        .toArray();
+  }
+
+  /**
+   * Verifies that the server reads its clock through the C library; programs in Go do not, so their
+   * clocks cannot be changed.
+   */
+  @Override
+  public void requireEffect(Setting setting) throws FaultNotInjected {
+    String refused = node.run("cat " + ServerClocks.FOLDER + "/refused 2>/dev/null").output().strip();
+    if (!refused.isEmpty()) {
+      throw new FaultNotInjected(
+          node.name() + ": its clocks cannot be changed, because " + refused);
+    }
+    setting.apply();
+    if (!Polling.until(EFFECT_LIMIT, this::isRead) && recordsAccess()) {
+      throw new FaultNotInjected(
+          node.name()
+              + ": its clocks cannot be changed, because its server does not read them through the"
+              + " C library; programs in Go never do");
+    }
+  }
+
+  private boolean isRead() throws FaultNotInjected {
+    return node.run(IS_READ).succeeded();
+  }
+
+  /** Whether the file system records access times, tested with a reading by the probe itself. */
+  private boolean recordsAccess() throws FaultNotInjected {
+    Reading ignored = read(0);
+    return isRead();
+  }
+}

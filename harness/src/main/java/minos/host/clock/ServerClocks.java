@@ -1,0 +1,266 @@
+package minos.host.clock;
+
+import minos.local.CommandResult;
+import minos.host.HostNode;
+import minos.docker.LocalCommand;
+import minos.docker.image.ToolsImage;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import minos.cluster.ClockSetting;
+import minos.cluster.Evidence;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node;
+import minos.cluster.NodeClock;
+import minos.time.Polling;
+
+/**
+ * Changes the clocks of a node with libfaketime, which intercepts calls to the C library and reads
+ * the current setting from a file on the host. Whether it also changes the monotonic clock is
+ * fixed when the process starts, so changing the rate restarts the node.
+ */
+public final class ServerClocks implements NodeClock {
+  /**
+   * The folder that is mounted into servers whose clocks can be set; it has a shell, since their
+   * images may have none.
+   */
+  public static final String FOLDER = "/opt/minos";
+
+  /** The script that starts a command so that its clocks can be set. */
+  public static final String LAUNCHER = "launch.sh";
+
+  /** The script that prints the clocks of a process that {@link #LAUNCHER} has started. */
+  public static final String CLOCKS = "clocks.sh";
+  private static final String FILE = "clock";
+
+  /**
+   * Starts a program with libfaketime: its timers follow the true monotonic clock if the wall clock
+   * jumps, but the changed clock if the rate is changed. Otherwise timers never expire, or expire
+   * at once.
+   */
+  private static final String LAUNCH =
+      """
+      export LD_PRELOAD="$(ls /usr/lib/*/faketime/libfaketimeMT.so.1)" \
+      FAKETIME_TIMESTAMP_FILE=%1$s FAKETIME_NO_CACHE=1
+      [ -f %1$s ] || echo +0 > %1$s
+      case "$(LD_PRELOAD= cat %1$s)" in
+        *x*) ;;
+        *) export FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0 ;;
+      esac
+      exec "$@"
+      """
+          .formatted(FOLDER + "/" + FILE);
+
+  /** Responses of a busy machine may be this late, which distorts the measured offset. */
+  private static final long TOLERANCE_MILLIS = 100;
+
+  private static final double RATE_TOLERANCE = 0.1;
+  private static final long PROBE_MILLIS = 200;
+  private static final int TRIES = 5;
+
+  /**
+   * How many timers to try: a broken clock breaks all of them, whereas on a busy machine at least
+   * one expires in time.
+   */
+  private static final int WAITS = 20;
+
+  private static final Duration ANSWERING_LIMIT = Duration.ofSeconds(30);
+
+  private final HostNode node;
+  private final ClockProbe probe;
+  private boolean rated;
+  private Optional<Strobe> strobe = Optional.empty();
+
+  public ServerClocks(HostNode node, ClockProbe probe) {
+    this.node = node;
+    this.probe = probe;
+  }
+
+  /** Wraps the command of a server so that its clocks can be set. */
+  public static List<String> launching(List<String> command) {
+    List<String> words = new ArrayList<>(List.of("/bin/bash", "-c", LAUNCH, "minos"));
+    words.addAll(command);
+    return words;
+  }
+
+  /** Resets the clocks of a node that is down, for its next start. */
+  public static void rightForNextStart(HostNode node) throws FaultNotInjected {
+    if (node.state() == Node.State.GONE) {
+      node.host().put(FOLDER, FILE, "+0\n");
+    }
+  }
+
+  @Override
+  public synchronized Evidence set(ClockSetting setting) throws FaultNotInjected {
+    stopStrobe();
+    return switch (setting) {
+      case ClockSetting.Right() -> {
+        jump(0);
+        yield verified(0, 1);
+      }
+      case ClockSetting.Jump(long millis) -> {
+        jump(millis);
+        yield verified(millis, 1);
+      }
+      case ClockSetting.Strobe wanted -> {
+        jump(wanted.millis());
+        Evidence seen = verified(wanted.millis(), 1);
+        strobe = Optional.of(new Strobe(wanted));
+        yield Evidence.of(
+            "%s, and back to the right time, every %d ms"
+                .formatted(seen.observations().getFirst(), wanted.periodMillis()));
+      }
+      case ClockSetting.Rate(double factor) -> {
+        rated = true;
+        restart(String.format(Locale.ROOT, "+0 x%.3f", factor));
+        yield verifiedRate(factor);
+      }
+    };
+  }
+
+  /** Verifies that the clocks of the node are right and its timers accurate. */
+  public Evidence selfTest() throws FaultNotInjected {
+    probe.requireEffect(() -> show(0));
+    return verified(0, 1);
+  }
+
+  /**
+   * Sets the wall clock; restarts the node if it was started with a changed rate, since its clock
+   * cannot jump then.
+   */
+  private void jump(long millis) throws FaultNotInjected {
+    if (rated) {
+      restart(offset(millis));
+      rated = false;
+    } else {
+      show(millis);
+    }
+  }
+
+  private static String offset(long millis) {
+    return String.format(Locale.ROOT, "%+.3f", millis / 1000.0);
+  }
+
+  private void show(long millis) throws FaultNotInjected {
+    write(offset(millis));
+  }
+
+  private void write(String text) throws FaultNotInjected {
+    String file = FOLDER + "/" + FILE;
+    CommandResult written =
+        node.host().run("echo '" + text + "' > " + file + ".new && mv " + file + ".new " + file);
+    if (!written.succeeded()) {
+      throw new FaultNotInjected(
+          node.name() + ": cannot set its clock: " + written.output().strip());
+    }
+  }
+
+  private void restart(String text) throws FaultNotInjected {
+    if (node.state() != Node.State.GONE) {
+      node.kill();
+    }
+    node.host().put(FOLDER, FILE, text + "\n");
+    node.start();
+    if (!Polling.until(ANSWERING_LIMIT, this::answers)) {
+      throw new FaultNotInjected(node.name() + " does not respond since its clock was set");
+    }
+  }
+
+  private boolean answers() {
+    try {
+      ClockProbe.Reading ignored = probe.read(0);
+      return true;
+    } catch (FaultNotInjected e) {
+      return false;
+    }
+  }
+
+  @Override
+  public long offsetMillis() throws FaultNotInjected {
+    return probe.read(0).offsetMillis();
+  }
+
+  /** Verifies the clocks, and retries because a late response distorts the measurement. */
+  private Evidence verified(long millis, double rate) throws FaultNotInjected {
+    long offset = offsetMillis();
+    for (int i = 1; i < TRIES && Math.abs(offset - millis) > TOLERANCE_MILLIS; i++) {
+      offset = offsetMillis();
+    }
+    if (Math.abs(offset - millis) > TOLERANCE_MILLIS) {
+      throw new FaultNotInjected(
+          "%s has a clock offset of %+d ms, not %+d ms".formatted(node.name(), offset, millis));
+    }
+    requireWaits(rate);
+    return Evidence.of("%s: wall clock %+d ms, as read from inside".formatted(node.name(), offset));
+  }
+
+  private void requireWaits(double rate) throws FaultNotInjected {
+    double wanted = PROBE_MILLIS / rate;
+    double least = Double.MAX_VALUE;
+    for (int i = 0; i < WAITS; i++) {
+      double waited = probe.read(PROBE_MILLIS).waitedMillis();
+      least = Math.min(least, waited);
+      if (waited >= wanted * (1 - RATE_TOLERANCE) && waited <= wanted + TOLERANCE_MILLIS) {
+        return;
+      }
+    }
+    throw new FaultNotInjected(
+        "%s: this clock would break the node's timers: one of %d ms fires after %.0f, not %.0f ms"
+            .formatted(node.name(), PROBE_MILLIS, least, wanted));
+  }
+
+  private Evidence verifiedRate(double factor) throws FaultNotInjected {
+    double rate = probe.read(PROBE_MILLIS).rate();
+    for (int i = 1; i < TRIES && Math.abs(rate / factor - 1) > RATE_TOLERANCE; i++) {
+      rate = probe.read(PROBE_MILLIS).rate();
+    }
+    if (Math.abs(rate / factor - 1) > RATE_TOLERANCE) {
+      throw new FaultNotInjected(
+          "%s: its clock runs at %.2f times the normal rate, not %.2f"
+              .formatted(node.name(), rate, factor));
+    }
+    requireWaits(factor);
+    return Evidence.of(
+        "%s: restarted; monotonic clock at %.2f times the normal rate, as read from inside"
+            .formatted(node.name(), rate));
+  }
+
+  private void stopStrobe() {
+    strobe.ifPresent(Strobe::end);
+    strobe = Optional.empty();
+  }
+
+  /** Moves the clock back and forth until it is ended. */
+  private final class Strobe {
+    private final Thread thread;
+    private volatile boolean over;
+
+    Strobe(ClockSetting.Strobe setting) {
+      this.thread = Thread.ofVirtual().name("strobe").start(() -> turn(setting));
+    }
+
+    private void turn(ClockSetting.Strobe setting) {
+      Duration period = Duration.ofMillis(setting.periodMillis());
+      boolean off = true;
+      try {
+        while (!Polling.until(period, () -> over)) {
+          off = !off;
+          show(off ? setting.millis() : 0);
+        }
+      } catch (FaultNotInjected e) {
+        // The node is down; its clock is checked again at the end of the fault.
+      }
+    }
+
+    void end() {
+      over = true;
+      try {
+        thread.join();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+}

@@ -1,0 +1,163 @@
+package minos.host.cluster;
+
+import minos.host.ParallelTasks;
+import java.util.TreeMap;
+import minos.local.CommandResult;
+import java.util.ArrayList;
+import minos.cluster.NodeClock;
+import java.util.concurrent.atomic.AtomicInteger;
+import minos.host.disk.LoopDiskSaboteur;
+import minos.host.clock.ClockProbe;
+import minos.cluster.FaultNotInjected;
+import minos.host.Host;
+import minos.host.HostNode;
+import minos.host.clock.ServerClocks;
+import java.util.Optional;
+import minos.cluster.ClusterFailed;
+import minos.cluster.Node;
+import minos.cluster.StartProgress;
+import minos.local.MachineLoad;
+import java.util.Map;
+import java.util.List;
+import minos.cluster.Network;
+import minos.host.net.HostNetwork;
+import minos.time.Time;
+/**
+ * Servers that each run on a {@link Host}, with all faults of processes, network and clocks. A world adds how they are described and removed.
+ *
+ * @param <N> the nodes of the world
+ */
+public abstract class HostServers<N extends HostNode> implements Servers {
+  protected final List<N> nodes;
+  protected final Time time;
+  private final HostNetwork network;
+  private final Map<String, ServerClocks> clocks = new TreeMap<>();
+  private volatile Optional<ExitWatch> exits = Optional.empty();
+
+  /** @param nodes not started yet */
+  protected HostServers(List<N> nodes, Time time) {
+    this.nodes = List.copyOf(nodes);
+    this.time = time;
+    this.network = new HostNetwork(List.copyOf(nodes), time);
+  }
+
+  /** Starts all servers at the same time; they may not serve yet when this returns. */
+  protected void startAll(StartProgress progress) throws FaultNotInjected {
+    AtomicInteger up = new AtomicInteger();
+    ParallelTasks.each(nodes, FaultNotInjected.class, node -> {
+      node.start();
+      progress.at("starting nodes", up.incrementAndGet() + " of " + nodes.size());
+      return node;
+    });
+  }
+
+  /** Enables the clock faults of a node that starts with libfaketime. */
+  protected void useClocks(HostNode node, ClockProbe probe) {
+    ServerClocks settable = new ServerClocks(node, probe);
+    clocks.put(node.name(), settable);
+    node.use(settable);
+  }
+
+  protected N node(String name) {
+    return nodes.stream().filter(node -> node.name().equals(name)).findFirst().orElseThrow(() -> new IllegalArgumentException("no node " + name));
+  }
+
+  @Override
+  public List<Node> nodes() { return List.copyOf(nodes); }
+
+  @Override
+  public Network network() { return network; }
+
+  @Override
+  public Optional<Host> host(String node) { return Optional.of(node(node).host()); }
+
+  @Override
+  public boolean keepsClientsFrom(String node) { return network.keepsClientsFrom(node); }
+
+  @Override
+  public void requireRunning() throws ClusterFailed {
+    try {
+      Optional<String> fallen = fallen();
+      if (fallen.isPresent()) {
+        throw new ClusterFailed("a node exited during the start: " + fallen.get());
+      }
+    } catch (FaultNotInjected e) {
+      throw new ClusterFailed(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  @Override
+  public void ready(boolean restarts) {
+    nodes.forEach(node -> node.ownDisk().ifPresent(LoopDiskSaboteur::beginCounting));
+    exits = Optional.of(new ExitWatch(List.copyOf(nodes), time, restarts));
+    exits.get().begin();
+  }
+
+  @Override
+  public boolean isExtinct() { return exits.filter(ExitWatch::areAllGone).isPresent(); }
+
+  @Override
+  public void proveClocks() throws FaultNotInjected {
+    for (HostNode node : nodes) {
+      NodeClock unused = node.clock(); // fails for a node without settable clocks
+    }
+    ParallelTasks.each(List.copyOf(clocks.values()), FaultNotInjected.class, ServerClocks::selfTest);
+  }
+
+  @Override
+  public List<String> deaths() {
+    List<String> deaths = new ArrayList<>();
+    for (HostNode node : nodes) {
+      try {
+        node.death().ifPresent(deaths::add);
+      } catch (FaultNotInjected e) {
+        deaths.add(node.name() + " does not report whether it is running: " + e.getMessage());
+      }
+    }
+    return deaths;
+  }
+
+  /** Finds out what a kill leaves on the disk of every node. */
+  public void learnDisks() throws FaultNotInjected {
+    ParallelTasks.each(nodes, FaultNotInjected.class, HostNode::learnDisk);
+  }
+
+  /**
+   * Finds a node that has exited while the cluster starts, and describes it with its last output.
+   */
+  public Optional<String> fallen() throws FaultNotInjected {
+    for (HostNode node : nodes) {
+      if (node.state() == Node.State.GONE) {
+        return Optional.of(node.howItEnded());
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Runs a bash script in a running node and returns its output. */
+  public String run(String node, String script) throws FaultNotInjected {
+    CommandResult result = node(node).host().run(script);
+    if (!result.succeeded()) {
+      throw new FaultNotInjected(node + ": " + result.failure());
+    }
+    return result.output();
+  }
+
+  @Override
+  public Optional<MachineLoad> load() {
+    return nodes.stream().flatMap(node -> load(node).stream()).findFirst();
+  }
+
+  private static Optional<MachineLoad> load(HostNode node) {
+    try {
+      return MachineLoad.parse(node.host().run(MachineLoad.SCRIPT).output());
+    } catch (FaultNotInjected e) {
+      return Optional.empty(); // the next node reports the same
+    }
+  }
+
+
+  /** Restarts no more servers; a world then removes them. */
+  @Override
+  public void close() { exits.ifPresent(ExitWatch::close); }
+}

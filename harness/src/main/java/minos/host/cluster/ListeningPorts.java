@@ -1,0 +1,35 @@
+package minos.host.cluster;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+
+/**
+ * The ports on which a server really listens.
+ *
+ * @param addresses by port, such as {@code 127.0.0.1}, or {@link #ANY} for all
+ */
+public record ListeningPorts(SortedMap<Integer, Set<String>> addresses) {
+  static final String ANY = "0.0.0.0";
+
+  public boolean accepts(String address, int port) {
+    Set<String> open = addresses.getOrDefault(port, Set.of());
+    return open.contains(ANY) || open.contains(address);
+  }
+
+  /**
+   * Lists the addresses and ports, such as {@code 127.0.0.1:8080, 9090}; empty if the server
+   * listens nowhere.
+   */
+  @Override
+  public String toString() {
+    return addresses.entrySet().stream()
+        .flatMap(port -> port.getValue().stream().sorted().map(address -> text(address, port)))
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String text(String address, Map.Entry<Integer, ?> port) {
+    return address.equals(ANY) ? port.getKey().toString() : address + ":" + port.getKey();
+  }
+}

@@ -1,0 +1,115 @@
+package minos.host.cluster;
+
+import java.util.TreeMap;
+import minos.cluster.CustomFaults;
+import minos.cluster.NodeVersions;
+import java.time.Duration;
+import java.util.Optional;
+import minos.cluster.Cluster;
+import minos.cluster.Node;
+import minos.cluster.Capability;
+import minos.cluster.StartProgress;
+import java.nio.file.Path;
+import java.util.Map;
+import java.io.IOException;
+import java.util.List;
+import minos.cluster.Network;
+import java.util.function.Supplier;
+import minos.cluster.Members;
+import minos.cluster.ClusterFailed;
+import minos.cluster.Client;
+import minos.time.Time;
+/** A cluster of real servers: what a world provides, together with what is known of the store. */
+public class ServerCluster implements Cluster {
+  private final Servers servers;
+  private final StoreAdapter store;
+  private final Map<Capability, String> lacks;
+
+  /**
+   * Waits until the servers are ready; removes them if that fails.
+   *
+   * @param adapter is called at once, when they may not serve yet
+   */
+  public ServerCluster(Servers servers, Supplier<? extends StoreAdapter> adapter, Time time, StartProgress progress) throws ClusterFailed {
+    this.servers = servers;
+    Optional<StoreAdapter> opened = Optional.empty();
+    try {
+      store = adapter.get();
+      opened = Optional.of(store);
+      ClusterReadiness.await(servers, store, time, progress);
+      lacks = store.lacks();
+    } catch (ClusterFailed | RuntimeException e) {
+      opened.ifPresent(StoreAdapter::close);
+      servers.remove();
+      throw e;
+    }
+  }
+
+  @Override
+  public List<Node> nodes() { return servers.nodes(); }
+
+  @Override
+  public Network network() { return servers.network(); }
+
+  @Override
+  public List<String> deaths() { return servers.deaths(); }
+
+  @Override
+  public boolean isExtinct() { return servers.isExtinct(); }
+
+  @Override
+  public Optional<String> overload() { return servers.overload(); }
+
+  @Override
+  public List<String> howToReach() { return servers.howToReach(); }
+
+  @Override
+  public Client open(int process) { return store.open(process); }
+
+  @Override
+  public Optional<String> leader() { return primaries().stream().findFirst(); }
+
+  @Override
+  public List<String> primaries() { return store.primaries(); }
+
+  @Override
+  public boolean answersWhoLeads() { return store.answersWhoLeads(); }
+
+  @Override
+  public Duration takeover() { return store.takeover(); }
+
+  @Override
+  public List<String> remarks() { return store.remarks(); }
+
+  @Override
+  public Map<Capability, String> lacks() { return lacks; }
+
+  @Override
+  public Optional<Members> members() { return store.members(this); }
+
+  @Override
+  public Optional<CustomFaults> customFaults() { return store.customFaults(); }
+
+  @Override
+  public Optional<NodeVersions> versions() { return store.versions(); }
+
+  @Override
+  public Map<String, String> description() {
+    Map<String, String> description = new TreeMap<>(servers.description());
+    description.putAll(store.description());
+    versions().ifPresent(it -> description.put("versions", it.describe(nodes())));
+    return description;
+  }
+
+  @Override
+  public void collectLogs(Path folder) throws IOException {
+    servers.collectLogs(folder);
+    store.collectClientOutput(folder);
+  }
+
+  @Override
+  public void close() {
+    store.close();
+    servers.close();
+  }
+}

@@ -1,0 +1,63 @@
+package minos.host.cluster;
+
+import minos.cluster.FaultNotInjected;
+import java.time.Duration;
+import java.util.Optional;
+import minos.cluster.capability.StoreFaults;
+import minos.cluster.Cluster;
+import java.nio.file.Path;
+import java.io.IOException;
+import java.util.Map;
+import java.util.List;
+import minos.cluster.capability.ClientSource;
+import minos.cluster.capability.LeaderSource;
+import minos.cluster.Members;
+/** What Minos needs to know of a store to use its {@link Servers}, in any world. */
+public interface StoreAdapter extends ClientSource, LeaderSource, StoreFaults, AutoCloseable {
+    /** Whether a supervisor of the store restarts a server that exits. */
+    default boolean restarts() {
+      return false;
+    }
+
+    /** Whether clients can begin; may block. */
+    default boolean isReady() {
+      return !primaries().isEmpty();
+    }
+
+    /** Why the cluster is not ready although all nodes are running. */
+    default String whyNotReady() {
+      return "all nodes are running, but none has become leader, or none responds";
+    }
+
+    /** How long the start may take until it is ready. */
+    default Duration startLimit() {
+      return Duration.ofSeconds(30);
+    }
+
+    /**
+     * Called when the cluster is ready; throws if a fault that the run needs is not available.
+     */
+    default void proveReady() throws FaultNotInjected {}
+
+    /** What to add to {@link Cluster#description()}. */
+    default Map<String, String> description() {
+      return Map.of();
+    }
+
+    /** See {@link Cluster#remarks()}. */
+    default List<String> remarks() {
+      return List.of();
+    }
+
+    /** See {@link Cluster#members()}. */
+    default Optional<Members> members(Cluster cluster) {
+      return Optional.empty();
+    }
+
+    /** Copies the output of client programs; see {@link Cluster#collectLogs}. */
+    default void collectClientOutput(Path folder) throws IOException {}
+
+
+  @Override
+  void close();
+}

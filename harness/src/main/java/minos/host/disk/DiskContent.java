@@ -1,0 +1,142 @@
+package minos.host.disk;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.ToLongBiFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+
+/**
+ * Checksums of the files in a folder at one moment, to count how many bytes a server has written
+ * there, and how many of them a power loss took. Sizes alone would not do: stores allocate their
+ * files in advance, and write into them.
+ */
+final class DiskContent {
+  static final DiskContent EMPTY = new DiskContent(Map.of());
+
+  private static final int BLOCK = 512;
+  private static final int BLOCKS_PER_READ = 256;
+  private static final byte[] ZEROS = new byte[BLOCK];
+
+  /** The checksum of a block that has only zeros, or is beyond the end of its file. */
+  private static final int BLANK = 0;
+
+  private final Map<Path, Checksums> files;
+
+  private static final class Checksums {
+    private static final Checksums NONE = new Checksums(0, new int[0]);
+    private final long size;
+    private final int[] blocks;
+
+    Checksums(long size, int[] blocks) {
+      this.size = size;
+      this.blocks = blocks;
+    }
+
+    int at(int block) {
+      return block < blocks.length ? blocks[block] : BLANK;
+    }
+
+    long bytes(int block) {
+      return Math.clamp(size - (long) block * BLOCK, 0, BLOCK);
+    }
+  }
+
+  private DiskContent(Map<Path, Checksums> files) {
+    this.files = files;
+  }
+
+  /** Reads a folder while its server may be running; files that vanish meanwhile are left out. */
+  static DiskContent of(Path folder) {
+    Map<Path, Checksums> files = new HashMap<>();
+    add(folder, files);
+    return new DiskContent(files);
+  }
+
+  private static void add(Path path, Map<Path, Checksums> files) {
+    try {
+      if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+        try (Stream<Path> entries = Files.list(path)) {
+          entries.forEach(entry -> add(entry, files));
+        }
+      } else if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
+          && !LoopDisk.isOwnFile(path)) {
+        files.put(path, read(path));
+      }
+    } catch (IOException | UncheckedIOException e) {
+      // The server has removed it, or a fault has shut the disk down.
+    }
+  }
+
+  private static Checksums read(Path file) throws IOException {
+    IntStream.Builder blocks = IntStream.builder();
+    byte[] buffer = new byte[BLOCK * BLOCKS_PER_READ];
+    long size = 0;
+    try (InputStream in = Files.newInputStream(file)) {
+      int length;
+      do {
+        length = in.readNBytes(buffer, 0, buffer.length);
+        for (int from = 0; from < length; from += BLOCK) {
+          blocks.add(checksum(buffer, from, Math.min(BLOCK, length - from)));
+        }
+        size += length;
+      } while (length == buffer.length);
+    }
+    return new Checksums(size, blocks.build().toArray());
+  }
+
+  private static int checksum(byte[] buffer, int from, int length) {
+    if (Arrays.equals(buffer, from, from + length, ZEROS, 0, length)) {
+      return BLANK;
+    }
+    CRC32C sum = new CRC32C();
+    sum.update(buffer, from, length);
+    return (int) sum.getValue();
+  }
+
+  /** The bytes of all blocks that have changed since then. */
+  long writtenSince(DiskContent start) {
+    return sum((path, block) -> {
+      Checksums now = file(path);
+      return now.at(block) == BLANK || now.at(block) == start.file(path).at(block)
+          ? 0
+          : now.bytes(block);
+    });
+  }
+
+  /**
+   * The bytes that are gone later, or are again as at the start. Other differences do not count,
+   * since the server may have overwritten a block between the two readings.
+   */
+  long lostIn(DiskContent later, DiskContent start) {
+    return sum((path, block) -> {
+      Checksums now = file(path);
+      Checksums left = later.file(path);
+      if (now.at(block) == BLANK || now.at(block) == left.at(block)) {
+        return 0;
+      }
+      boolean isGone = left.at(block) == BLANK || left.at(block) == start.file(path).at(block);
+      return isGone ? now.bytes(block) : Math.max(0, now.bytes(block) - left.bytes(block));
+    });
+  }
+
+  private Checksums file(Path path) {
+    return files.getOrDefault(path, Checksums.NONE);
+  }
+
+  private long sum(ToLongBiFunction<Path, Integer> bytes) {
+    return files.keySet().stream()
+        .flatMapToLong(path ->
+            IntStream.range(0, file(path).blocks.length)
+                .mapToLong(block -> bytes.applyAsLong(path, block)))
+        .sum();
+  }
+}

@@ -1,0 +1,52 @@
+package minos.host.disk;
+
+import java.util.function.BiPredicate;
+import minos.docker.ContainerSpec;
+import java.util.List;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.StoredFiles;
+
+/**
+ * Accesses the files on the {@link LoopDisk} of a node that is down; mounts the disk for each
+ * access.
+ */
+public record LoopDiskFiles(LoopDisk disk, BiPredicate<StoredFiles.Kind, String> layout) implements StoredFiles {
+  private interface Work<T> {
+    T on(VolumeFiles files) throws FaultNotInjected;
+  }
+
+  private <T> T mounted(Work<T> work) throws FaultNotInjected {
+    return disk.whileDown(folder -> work.on(new VolumeFiles(folder, layout)));
+  }
+
+  @Override
+  public List<String> list(Kind kind) throws FaultNotInjected {
+    return mounted(files -> files.list(kind));
+  }
+
+  @Override
+  public byte[] read(String name) throws FaultNotInjected {
+    return mounted(files -> files.read(name));
+  }
+
+  @Override
+  public void write(String name, long position, byte[] bytes) throws FaultNotInjected {
+    mounted(files -> {
+      files.write(name, position, bytes);
+      return name;
+    });
+  }
+
+  @Override
+  public void truncate(String name, long size) throws FaultNotInjected {
+    mounted(files -> {
+      files.truncate(name, size);
+      return name;
+    });
+  }
+
+  @Override
+  public int wipe() throws FaultNotInjected {
+    return mounted(VolumeFiles::wipe);
+  }
+}

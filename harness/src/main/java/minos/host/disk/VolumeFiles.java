@@ -1,0 +1,111 @@
+package minos.host.disk;
+
+import minos.local.Folders;
+import java.util.function.BiPredicate;
+import minos.docker.ContainerSpec;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.StoredFiles;
+
+/** The files in the volume of a node that is down; works only on the Docker host. */
+public final class VolumeFiles implements StoredFiles {
+  private final Path folder;
+  private final BiPredicate<StoredFiles.Kind, String> layout;
+
+  /**
+   * @param folder of the volume
+   */
+  public VolumeFiles(Path folder, BiPredicate<StoredFiles.Kind, String> layout) throws FaultNotInjected {
+    if (!Files.isReadable(folder) || !Files.isWritable(folder)) {
+      throw new FaultNotInjected(
+          folder + ": changing files of a node needs root on the Docker host");
+    }
+    this.folder = folder;
+    this.layout = layout;
+  }
+
+  private interface Work<T> {
+    T on(Path file) throws IOException;
+  }
+
+  private <T> T with(String name, Work<T> work) throws FaultNotInjected {
+    try {
+      return work.on(folder.resolve(name));
+    } catch (IOException
+        | UncheckedIOException e) { // a running node may remove files while they are listed
+      throw new FaultNotInjected("file " + name + ": " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public List<String> list(Kind kind) throws FaultNotInjected {
+    Predicate<String> wanted = name -> layout.test(kind, name);
+    return names().stream().filter(wanted).toList();
+  }
+
+  private List<String> names() throws FaultNotInjected {
+    return with(
+        ".",
+        ignored -> {
+          try (Stream<Path> all = Files.walk(folder)) {
+            return all.filter(Files::isRegularFile)
+                .map(file -> folder.relativize(file).toString())
+                .sorted()
+                .toList();
+          }
+        });
+  }
+
+  @Override
+  public byte[] read(String name) throws FaultNotInjected {
+    return with(name, Files::readAllBytes);
+  }
+
+  @Override
+  public void write(String name, long position, byte[] bytes) throws FaultNotInjected {
+    with(
+        name,
+        path -> {
+          try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+            file.seek(position);
+            file.write(bytes);
+            file.getFD().sync();
+            return path;
+          }
+        });
+  }
+
+  @Override
+  public void truncate(String name, long size) throws FaultNotInjected {
+    with(
+        name,
+        path -> {
+          try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+            file.setLength(size);
+            file.getFD().sync();
+            return path;
+          }
+        });
+  }
+
+  /** Deletes all files and leaves an empty folder, which some stores need to start. */
+  @Override
+  public int wipe() throws FaultNotInjected {
+    int files = names().size();
+    with(
+        ".",
+        ignored -> {
+          Folders.deleteUnless(folder, folder::equals);
+return files;
+        });
+    return files;
+  }
+}

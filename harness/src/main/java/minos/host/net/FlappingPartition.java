@@ -1,0 +1,63 @@
+package minos.host.net;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Grudge;
+
+/** Heals and restores a partition periodically, on a thread of its own, until it is closed. */
+final class FlappingPartition implements AutoCloseable {
+  /** Activates or deactivates the partition. */
+  interface Switch {
+    void cut(boolean cut) throws FaultNotInjected;
+  }
+
+  private final ScheduledExecutorService turns =
+      Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
+  private final Future<?> turning;
+  private final Switch rules;
+  private final List<String> failures = new ArrayList<>();
+  private boolean cut = true;
+  private int joined;
+
+  FlappingPartition(Switch rules) {
+    this.rules = rules;
+    turning =
+        turns.scheduleAtFixedRate(
+            this::turn, Grudge.FLAP_NANOS, Grudge.FLAP_NANOS, TimeUnit.NANOSECONDS);
+  }
+
+  private synchronized void turn() {
+    try {
+      rules.cut(!cut);
+      cut = !cut;
+      joined += cut ? 0 : 1;
+    } catch (FaultNotInjected e) {
+      failures.add(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** What the partition did, as evidence, with the first error if there was any. */
+  synchronized List<String> observations() {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "healed and restored %d times, each for %d ms"
+            .formatted(joined, TimeUnit.NANOSECONDS.toMillis(Grudge.FLAP_NANOS)));
+    failures.stream()
+        .limit(1)
+        .map(first -> failures.size() + " changes failed: " + first)
+        .forEach(lines::add);
+    return lines;
+  }
+
+  /** Stops changing the partition, and waits for a change in progress. */
+  @Override
+  public void close() {
+    turning.cancel(false);
+    turns.close();
+  }
+}

@@ -1,0 +1,41 @@
+package minos.host.net;
+
+import java.util.List;
+import minos.cluster.FaultNotInjected;
+
+/**
+ * The clock that all hosts share, read by their shells, so that they can act at the same
+ * moment. Times are microseconds since 1970.
+ */
+final class HostClock {
+  /** A shell command that prints the time; prints nothing in a bash older than version 5. */
+  static final String TELL = "echo $EPOCHREALTIME\n";
+
+  private HostClock() {}
+
+  static long read(String printed) throws FaultNotInjected {
+    String digits = printed.replaceAll("[^0-9]", "");
+    if (digits.isEmpty()) {
+      throw new FaultNotInjected(
+          "the node's bash is older than version 5 and has no EPOCHREALTIME");
+    }
+    return Long.parseLong(digits);
+  }
+
+  static long latest(List<Long> times) {
+    return times.stream().mapToLong(Long::longValue).max().orElse(0);
+  }
+
+  static double spreadMillis(List<Long> times) {
+    return (latest(times) - times.stream().mapToLong(Long::longValue).min().orElse(0)) / 1e3;
+  }
+
+  /** Returns a shell command that waits until a time, which must be less than a second ahead. */
+  static String await(long time) {
+    return """
+    left=$((%d - ${EPOCHREALTIME/[.,]/}))
+    if [ $left -gt 0 ]; then sleep $(printf 0.%%06d $left); fi
+    """
+        .formatted(time);
+  }
+}

@@ -1,0 +1,290 @@
+package minos.host.net;
+
+import minos.host.HostNode;
+import minos.host.Host;
+import minos.docker.LocalCommand;
+import minos.host.ParallelTasks;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import minos.cluster.Disturbance;
+import minos.cluster.Evidence;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Grudge;
+import minos.cluster.Network;
+import minos.cluster.Node;
+import minos.host.net.PartitionScripts.Counter;
+import minos.time.Polling;
+import minos.time.Time;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Partitions the network between hosts, with iptables on them.
+ *
+ * <p>A restarted node has no rules. While a partition is active, they are set again a few
+ * milliseconds after its process has restarted, long before the process opens a socket. The
+ * evidence says how long that took.
+ */
+public final class HostNetwork implements Network, HostNode.StartListener {
+  private static final Duration PROOF_LIMIT = Duration.ofSeconds(3);
+  private static final long SHELLS_START_MICROS = 100_000;
+
+  private final Peers cluster;
+private final List<Host> nodes;
+  private final Map<String, String> addresses = new TreeMap<>();
+  private final Time time;
+  private final HostPacketFaults packets;
+  private final List<String> restarts = new ArrayList<>();
+  private volatile Grudge inForce = Grudge.NONE;
+  private boolean cut;
+  private @Nullable FlappingPartition flapping;
+
+  public HostNetwork(List<HostNode> servers, Time time) {
+    this.cluster = new Peers(servers);
+    this.nodes = cluster.all();
+    this.packets = new HostPacketFaults(cluster);
+    this.time = time;
+    for (HostNode node : servers) {
+      addresses.put(node.name(), node.host().address());
+      node.onStart(this);
+    }
+  }
+
+  /** Removes all rules, queues and relays of Minos from a host, and verifies that. */
+  public static void removeAllRules(Host host) throws FaultNotInjected {
+    String left = Peers.run(host, PartitionScripts.remove() + PacketFaultScripts.remove() + RelayInsertionScripts.remove());
+    if (PartitionScripts.isLeft(left) || PacketFaultScripts.isLeft(left) || RelayInsertionScripts.isLeft(left)) {
+      throw new FaultNotInjected(host.name() + " still has rules of Minos: " + left.strip());
+    }
+  }
+
+  private static String removePartition(Host host) throws FaultNotInjected {
+    String left = Peers.run(host, PartitionScripts.remove());
+    if (PartitionScripts.isLeft(left)) {
+      throw new FaultNotInjected(host.name() + " still has rules of Minos: " + left.strip());
+    }
+    return left;
+  }
+
+  /** Faults that ended while the server was down were not healed on its host. */
+  @Override
+  public void beforeRestart(Host host) throws FaultNotInjected {
+    if (host.outlivesServer()) {
+      removeAllRules(host);
+    }
+  }
+
+  @Override
+  public synchronized Evidence drop(Grudge grudge) throws FaultNotInjected {
+    requireKnown(grudge);
+    List<Host> alive = cluster.alive();
+    List<String> observations = new ArrayList<>(cut ? endOfCut(alive) : List.of());
+    inForce = grudge;
+    cut = true;
+    observations.add(setRules(alive));
+    observations.addAll(prove(alive));
+    observations.addAll(skipped(alive));
+    if (grudge.manner() == Grudge.Manner.FLAP) {
+      flapping = new FlappingPartition(this::hang);
+    }
+    return new Evidence(List.copyOf(observations));
+  }
+
+  /** Activates or deactivates the rules of the current grudge on all running nodes. */
+  private void hang(boolean in) throws FaultNotInjected {
+    String script = in ? PartitionScripts.hook() : PartitionScripts.unhook();
+    ParallelTasks.each(cluster.alive(), FaultNotInjected.class, node -> Peers.run(node, script));
+  }
+
+  @Override
+  public synchronized Evidence heal() throws FaultNotInjected {
+    List<Host> alive = cluster.alive();
+    List<String> observations = new ArrayList<>(cut ? endOfCut(alive) : List.of());
+    inForce = Grudge.NONE;
+    setRules(alive);
+    observations.addAll(prove(alive));
+    ParallelTasks.each(alive, FaultNotInjected.class, HostNetwork::removePartition);
+    cut = false;
+    observations.add("all rules of Minos removed from " + names(alive));
+    observations.addAll(skipped(alive));
+    return new Evidence(List.copyOf(observations));
+  }
+
+  @Override
+  public Evidence disturb(Disturbance disturbance) throws FaultNotInjected {
+    return packets.disturb(disturbance);
+  }
+
+  @Override
+  public Evidence calm() throws FaultNotInjected {
+    return packets.calm();
+  }
+
+  /** Evidence of the active partition, before its rules and counters are removed. */
+  private List<String> endOfCut(List<Host> alive) throws FaultNotInjected {
+    List<String> lines = new ArrayList<>();
+    if (flapping != null) {
+      flapping.close();
+      lines.addAll(flapping.observations());
+      flapping = null;
+    }
+    lines.addAll(PartitionVerifier.totals(names(alive), counters(alive)));
+    lines.addAll(restarts);
+    restarts.clear();
+    return lines;
+  }
+
+  /** Sets the rules again on a node that has lost them by a restart. */
+  @Override
+public synchronized void afterStart(Host node) throws FaultNotInjected {
+    packets.onStart(node);
+    if (!cut) {
+      return;
+    }
+    long began = time.nanos();
+    Peers.run(node, PartitionScripts.hook() + rules(node));
+    double millis = (time.nanos() - began) / 1e6;
+    restarts.add(
+        "%s restarted during the partition: rules set again after %.0f ms; earlier counts are lost"
+            .formatted(node.name(), millis));
+  }
+
+  public boolean keepsClientsFrom(String node) {
+    return inForce.cuts(Grudge.CLIENTS, node) || inForce.cuts(node, Grudge.CLIENTS);
+  }
+
+  private void requireKnown(Grudge grudge) throws FaultNotInjected {
+    for (Map.Entry<String, Set<String>> entry : grudge.drops().entrySet()) {
+      Set<String> sources = new TreeSet<>(entry.getValue());
+      sources.remove(Grudge.CLIENTS);
+      boolean known =
+          addresses.containsKey(entry.getKey()) || entry.getKey().equals(Grudge.CLIENTS);
+      if (!known || !addresses.keySet().containsAll(sources)) {
+        throw new FaultNotInjected(
+            "the partition names unknown nodes (known: " + addresses.keySet() + "): " + grudge);
+      }
+    }
+  }
+
+
+
+  private List<String> skipped(List<Host> alive) {
+    return nodes.stream()
+        .filter(node -> !alive.contains(node))
+        .map(node -> node.name() + " is down: skipped")
+        .toList();
+  }
+
+  /**
+   * Sets the rules of all nodes at the same moment, even if shells start slowly on a busy machine.
+   */
+  private String setRules(List<Host> alive) throws FaultNotInjected {
+    List<Long> ready =
+        ParallelTasks.each(
+            alive, FaultNotInjected.class, node -> timed(node, PartitionScripts.hook()));
+    String together = HostClock.await(HostClock.latest(ready) + SHELLS_START_MICROS);
+    List<Long> done =
+        ParallelTasks.each(
+            alive, FaultNotInjected.class, node -> timed(node, together + rules(node)));
+    return "rules set on %s within %.1f ms".formatted(names(alive), HostClock.spreadMillis(done));
+  }
+
+  /** Runs a script, and returns the time at which it ended. */
+  private static long timed(Host node, String script) throws FaultNotInjected {
+    return HostClock.read(Peers.run(node, script + HostClock.TELL));
+  }
+
+  private String rules(Host node) {
+    Set<String> dropped =
+        inForce.drops().getOrDefault(node.name(), Set.of()).stream()
+            .map(this::address)
+            .collect(Collectors.toSet());
+    Set<String> muted = inForce.cuts(node.name(), Grudge.CLIENTS) ? Set.of(nodes.getFirst().clientAddress()) : Set.of();
+    return PartitionScripts.set(peers(node), dropped, inForce.manner(), muted);
+  }
+
+
+
+  /**
+   * Sends a packet over every link in both directions, and checks that it passes or is dropped as
+   * the grudge says.
+   */
+  private List<String> prove(List<Host> alive) throws FaultNotInjected {
+    PartitionVerifier[] last = {PartitionVerifier.NONE};
+    boolean proven =
+        Polling.until(
+            PROOF_LIMIT,
+            () -> {
+              probe(alive);
+              last[0] = PartitionVerifier.of(names(alive), sources(), counters(alive));
+              return last[0].unproven(inForce).isEmpty();
+            });
+    if (!proven) {
+      throw new FaultNotInjected(String.join("; ", last[0].unproven(inForce)));
+    }
+    return last[0].observations(inForce);
+  }
+
+  private void probe(List<Host> alive) throws FaultNotInjected {
+    ParallelTasks.each(
+        alive,
+        FaultNotInjected.class,
+        node -> Peers.run(node, PartitionScripts.probe(peers(node), inForce.manner())));
+    if (inForce.namesClients()) {
+      for (Host node : alive) {
+        ClientPartitionProbe.to(node.address(), PartitionScripts.PROBE_PORT);
+      }
+    }
+  }
+
+  /**
+   * Sources whose packets are counted, by name: the nodes, and clients if the grudge names them.
+   */
+  private Map<String, String> sources() {
+    Map<String, String> sources = new TreeMap<>(addresses);
+    if (inForce.namesClients()) {
+      sources.put(Grudge.CLIENTS, nodes.getFirst().clientAddress());
+    }
+    return sources;
+  }
+
+
+  private Map<String, Map<String, Counter>> counters(List<Host> alive)
+      throws FaultNotInjected {
+    List<String> printed =
+        ParallelTasks.each(
+            alive, FaultNotInjected.class, node -> Peers.run(node, PartitionScripts.read()));
+    Map<String, Map<String, Counter>> byNode = new TreeMap<>();
+    for (int i = 0; i < printed.size(); i++) {
+      Host node = alive.get(i);
+      byNode.put(node.name(), PartitionScripts.parse(printed.get(i)));
+      if (inForce.cuts(node.name(), Grudge.CLIENTS)) {
+        byNode
+            .computeIfAbsent(Grudge.CLIENTS, clients -> new TreeMap<>())
+            .put(node.address(), PartitionScripts.muted(printed.get(i)));
+      }
+    }
+    return byNode;
+  }
+
+
+  private List<String> peers(Host node) {
+    return sources().entrySet().stream()
+        .filter(source -> !source.getKey().equals(node.name()))
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  private String address(String node) {
+    return sources().getOrDefault(node, "");
+  }
+
+  private static List<String> names(List<Host> nodes) {
+    return nodes.stream().map(Host::name).toList();
+  }
+}

@@ -1,0 +1,177 @@
+package minos.host.net;
+
+import minos.host.Host;
+import minos.host.ParallelTasks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import minos.cluster.Disturbance;
+import minos.cluster.Evidence;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Trouble;
+
+/**
+ * Disturbs packets between hosts with iptables and tc(8). The rules are set again
+ * when a process restarts.
+ */
+final class HostPacketFaults {
+  private final Peers cluster;
+private final List<Host> nodes;
+  private final HostRelay relay;
+  private Optional<Disturbance> inForce = Optional.empty();
+  private Optional<Boolean> netem = Optional.empty();
+
+  HostPacketFaults(Peers cluster) { this.cluster = cluster; this.nodes = cluster.all();
+    this.relay = new HostRelay(cluster);
+  }
+
+  synchronized Evidence disturb(Disturbance disturbance) throws FaultNotInjected {
+    requireKnown(disturbance);
+    List<Host> alive = cluster.alive();
+    if (HostRelay.makes(disturbance.trouble(), hasNetem(alive))) {
+      List<String> lines = new ArrayList<>();
+      lines.add(disturbance + ", made by a relay in each affected node");
+      lines.addAll(relay.disturb(disturbance, alive));
+      return new Evidence(List.copyOf(lines));
+    }
+    inForce = Optional.of(disturbance);
+    ParallelTasks.each(alive, FaultNotInjected.class, this::set);
+    List<String> observations = new ArrayList<>();
+    observations.add(disturbance + ", made by " + means(disturbance.trouble()));
+    ParallelTasks.each(
+        alive,
+        FaultNotInjected.class,
+        node ->
+            Peers.run(
+                node,
+                PacketFaultScripts.probe(disturbance.trouble(), amounts(node, alive).keySet())));
+    List<String> seen = new ArrayList<>();
+    for (Host node : alive) {
+      seen.addAll(seen(node, alive, disturbance.trouble()));
+    }
+    if (seen.isEmpty()) {
+      throw new FaultNotInjected(
+          disturbance + ": had no effect, since it affects no link " + "between running nodes");
+    }
+    observations.addAll(seen);
+    return new Evidence(List.copyOf(observations));
+  }
+
+  synchronized Evidence calm() throws FaultNotInjected {
+    List<Host> alive = cluster.alive();
+    List<String> observations = new ArrayList<>(relay.calm(alive));
+    for (Host node : alive) {
+      observations.addAll(totals(node, Peers.run(node, PacketFaultScripts.read())));
+    }
+    inForce = Optional.empty();
+    for (Host node : alive) {
+      String left = Peers.run(node, PacketFaultScripts.remove());
+      if (PacketFaultScripts.isLeft(left)) {
+        throw new FaultNotInjected(node.name() + " still has rules of Minos: " + left.strip());
+      }
+      observations.add(node.name() + ": all rules and queues of Minos removed");
+    }
+    return new Evidence(List.copyOf(observations));
+  }
+
+  synchronized void onStart(Host node) throws FaultNotInjected {
+    set(node);
+    relay.onStart(node);
+  }
+
+  /** Tries netem inside one of the nodes. */
+  private boolean hasNetem(List<Host> alive) throws FaultNotInjected {
+    if (netem.isEmpty() && !alive.isEmpty()) {
+      netem = Optional.of(alive.getFirst().run(PacketFaultScripts.tryNetem()).succeeded());
+    }
+    return netem.orElse(false);
+  }
+
+  private String set(Host node) throws FaultNotInjected {
+    Map<String, Long> amounts = amounts(node, nodes);
+    return inForce.isEmpty() || amounts.isEmpty()
+        ? ""
+        : Peers.run(node, PacketFaultScripts.set(inForce.get().trouble(), amounts));
+  }
+
+  private void requireKnown(Disturbance disturbance) throws FaultNotInjected {
+    List<String> names = nodes.stream().map(Host::name).toList();
+    if (!names.containsAll(disturbance.amounts().keySet())) {
+      throw new FaultNotInjected(
+          "the packet fault names unknown nodes (known: " + names + "): " + disturbance);
+    }
+  }
+
+  private static String means(Trouble trouble) {
+    return switch (trouble) {
+      case LOSS -> "iptables -m statistic at the receiver";
+      case DELAY, DUPLICATE, REORDER, CORRUPT -> "tc netem at the sender";
+      case HALF_OPEN -> "a relay";
+      case RATE -> "tc tbf at the sender";
+    };
+  }
+
+  /**
+   * How strongly to disturb the packets to each peer, by its address; omits peers without a
+   * disturbance.
+   */
+  private Map<String, Long> amounts(Host node, List<Host> peers) {
+    Map<String, Long> amounts = new TreeMap<>();
+    for (Host peer : peers) {
+      long amount = inForce.map(disturbance -> disturbance.on(node.name(), peer.name())).orElse(0L);
+      if (amount > 0 && !peer.equals(node)) {
+        amounts.put(peer.address(), amount);
+      }
+    }
+    return amounts;
+  }
+
+  /** Reads how many probes were affected; only running nodes receive probes. */
+  private List<String> seen(Host node, List<Host> alive, Trouble trouble)
+      throws FaultNotInjected {
+    Map<String, Long> amounts = amounts(node, alive);
+    if (amounts.isEmpty()) {
+      return List.of();
+    }
+    String printed = Peers.run(node, PacketFaultScripts.read());
+    List<String> lines = new ArrayList<>(totals(node, printed));
+    boolean met =
+        switch (trouble) {
+          case LOSS ->
+              PacketFaultScripts.losses(printed).values().stream()
+                  .anyMatch(loss -> loss.dropped() > 0);
+          case RATE -> PacketFaultScripts.queued(printed).overlimits() > 0;
+          case DELAY, DUPLICATE, REORDER, CORRUPT, HALF_OPEN ->
+              PacketFaultScripts.queued(printed).packets() > 0;
+        };
+    if (!met) {
+      throw new FaultNotInjected(
+          node.name() + ": no packet was affected by " + trouble.label() + ": " + printed.strip());
+    }
+    if (trouble == Trouble.DELAY) {
+      lines.addAll(cluster.delays(node, PacketFaultScripts.roundTrips(amounts.keySet()), peer -> amounts.getOrDefault(peer, 0L)));
+    }
+    return lines;
+  }
+
+
+  private List<String> totals(Host node, String printed) {
+    List<String> lines = new ArrayList<>();
+    PacketFaultScripts.losses(printed)
+        .forEach((peer, loss) ->
+            lines.add(
+                "%s to %s: %d of %d packets lost"
+                    .formatted(cluster.name(peer), node.name(), loss.dropped(), loss.arrived())));
+    PacketFaultScripts.Queue queue = PacketFaultScripts.queued(printed);
+    if (!queue.kind().isEmpty()) {
+      lines.add(
+          "%s: %s handled %d packets, delayed %d times, dropped %d"
+              .formatted(
+                  node.name(), queue.kind(), queue.packets(), queue.overlimits(), queue.dropped()));
+    }
+    return lines;
+  }
+
+}

@@ -1,0 +1,168 @@
+package minos.host.net;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import minos.cluster.Grudge.Manner;
+
+/**
+ * Shell scripts with iptables rules for partitions, and the parser of their output. Pure.
+ *
+ * <p>Minos has chains of its own with one rule for each peer, which drops or only counts the peer's
+ * packets. So one packet proves each direction of each link, without waiting for a timeout.
+ */
+public final class PartitionScripts {
+  static final String CHAIN = "MINOS-IN";
+
+  private static final Pattern COUNTER =
+      Pattern.compile(
+          "-A " + CHAIN + " -s ([0-9.]+)(?:/32)?( -p tcp)? -c (\\d+) \\d+(?: -j (DROP|REJECT))?");
+
+  /** The chain that drops the packets of a node to clients. */
+  private static final String CHAIN_OUT = "MINOS-OUT";
+
+  private static final Pattern MUTED =
+      Pattern.compile("-A " + CHAIN_OUT + " -d [0-9.]+(?:/32)? -c (\\d+) \\d+ -j DROP");
+
+  /** The port for probes: the discard port, where no program listens and the kernel responds. */
+  static final int PROBE_PORT = 9;
+
+  private PartitionScripts() {}
+
+  /**
+   * The counters of the rules for a peer.
+   *
+   * @param packets packets that passed or were dropped
+   * @param rejected packets that were answered by a reset
+   */
+  record Counter(long packets, boolean drops, long rejected) {
+    Counter(long packets, boolean drops) {
+      this(packets, drops, 0);
+    }
+
+    private Counter plus(Counter other) {
+      return new Counter(packets + other.packets, drops || other.drops, rejected + other.rejected);
+    }
+  }
+
+  /** Activates the chains, which drop nothing without rules of {@link #set}. Idempotent. */
+  static String hook() {
+    return eachChain(
+        """
+        iptables -w -N $2 2>/dev/null
+        iptables -w -C $1 -j $2 2>/dev/null || iptables -w -I $1 1 -j $2 || exit
+        """);
+  }
+
+  /** Deactivates the chains, but keeps their rules and counters. */
+  static String unhook() {
+    return eachChain("while iptables -w -D $1 -j $2 2>/dev/null; do :; done\n");
+  }
+
+  private static String eachChain(String commands) {
+    return "for hook in 'INPUT %s' 'OUTPUT %s'; do\nset -- $hook\n%sdone\n"
+        .formatted(CHAIN, CHAIN_OUT, commands);
+  }
+
+  /**
+   * Replaces all rules of a node atomically, so that no packet is filtered by only some of them.
+   *
+   * @param peers addresses of all other nodes, and of clients if the grudge names them
+   * @param dropped the peers whose packets are dropped
+   * @param muted addresses to which the node's own packets are dropped
+   */
+  static String set(
+      Collection<String> peers, Set<String> dropped, Manner manner, Set<String> muted) {
+    String in =
+        peers.stream()
+            .map(peer -> dropped.contains(peer) ? dropping(peer, manner) : rule(peer, ""))
+            .collect(Collectors.joining());
+    String out =
+        muted.stream()
+            .map(address -> "-A " + CHAIN_OUT + " -d " + address + " -j DROP\n")
+            .collect(Collectors.joining());
+    return """
+    iptables-restore -w --noflush <<'RULES' || exit
+    *filter
+    :%s - [0:0]
+    :%s - [0:0]
+    %s%sCOMMIT
+    RULES
+    """
+        .formatted(CHAIN, CHAIN_OUT, in, out);
+  }
+
+  /**
+   * Returns the rules that drop the packets of a peer; if they reset connections, they let the
+   * peer's own resets pass.
+   */
+  private static String dropping(String peer, Manner manner) {
+    return switch (manner) {
+      case DROP, FLAP -> rule(peer, " -j DROP");
+      case REJECT ->
+          rule(peer, " -p tcp --tcp-flags RST RST -j RETURN")
+              + rule(peer, " -p tcp -j REJECT --reject-with tcp-reset")
+              + rule(peer, " -j DROP");
+    };
+  }
+
+  private static String rule(String peer, String rest) {
+    return "-A " + CHAIN + " -s " + peer + rest + "\n";
+  }
+
+  /** Prints the counters; nothing if there are no chains of Minos. */
+  public static String read() {
+    return "for chain in %s %s; do iptables -w -v -S $chain 2>/dev/null || true; done\n"
+        .formatted(CHAIN, CHAIN_OUT);
+  }
+
+  /**
+   * Sends one datagram to each peer; if the partition resets connections, also tries to connect.
+   */
+  static String probe(Collection<String> peers, Manner manner) {
+    String connect =
+        manner == Manner.REJECT
+            ? "timeout 0.3 bash -c \"</dev/tcp/$peer/%d\"; ".formatted(PROBE_PORT)
+            : "";
+    return "for peer in %s; do printf m >/dev/udp/$peer/%d; %sdone 2>/dev/null || true\n"
+        .formatted(String.join(" ", peers), PROBE_PORT, connect);
+  }
+
+  /** Removes the chains, then prints all remaining rules. */
+  public static String remove() {
+    return unhook()
+        + eachChain("iptables -w -F $2 2>/dev/null && iptables -w -X $2\n")
+        + "iptables -w -S\n";
+  }
+
+  /** Whether the output of {@link #remove()} still has a rule of Minos. */
+  public static boolean isLeft(String printed) {
+    return printed.contains(CHAIN) || printed.contains(CHAIN_OUT);
+  }
+
+  /**
+   * Parses the output of {@link #read()}: the number of dropped packets from the node to clients.
+   */
+  static Counter muted(String printed) {
+    Matcher line = MUTED.matcher(printed);
+    return line.find() ? new Counter(Long.parseLong(line.group(1)), true) : new Counter(0, false);
+  }
+
+  /** Parses the output of {@link #read()}: the counters for each peer, by its address. */
+  static Map<String, Counter> parse(String printed) {
+    Map<String, Counter> counters = new LinkedHashMap<>();
+    Matcher line = COUNTER.matcher(printed);
+    while (line.find()) {
+      long packets = Long.parseLong(line.group(3));
+      boolean rejects = "REJECT".equals(line.group(4));
+      Counter counter =
+          rejects ? new Counter(0, true, packets) : new Counter(packets, line.group(4) != null);
+      counters.merge(line.group(1), counter, Counter::plus);
+    }
+    return counters;
+  }
+}

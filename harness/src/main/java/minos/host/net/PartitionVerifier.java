@@ -1,0 +1,128 @@
+package minos.host.net;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import minos.cluster.Grudge;
+import minos.host.net.PartitionScripts.Counter;
+
+/** Compares packet counters with the intended partition, for each direction of each link. Pure. */
+record PartitionVerifier(List<Direction> directions) {
+  static final PartitionVerifier NONE = new PartitionVerifier(List.of());
+
+  /**
+   * One direction of a link.
+   *
+   * @param packets packets that arrived at the target since its rules were set
+   * @param dropped whether the target's rule drops them
+   * @param rejected packets that were answered by a reset
+   */
+  record Direction(String source, String target, long packets, boolean dropped, long rejected) {
+    String arrow() {
+      return source + " to " + target;
+    }
+  }
+
+  /**
+   * @param addresses addresses of the nodes, and of clients if the grudge names them
+   * @param counters counters by target and source address, since the rules were set
+   */
+  static PartitionVerifier of(
+      List<String> nodes,
+      Map<String, String> addresses,
+      Map<String, Map<String, Counter>> counters) {
+    List<Direction> directions = new ArrayList<>();
+    for (String target : nodes) {
+      for (String source : sources(nodes, addresses)) {
+        if (!source.equals(target)) {
+          String address = addresses.getOrDefault(source, "");
+          Counter seen =
+              counters.getOrDefault(target, Map.of()).getOrDefault(address, new Counter(0, false));
+          directions.add(
+              new Direction(source, target, seen.packets(), seen.drops(), seen.rejected()));
+        }
+      }
+    }
+    Map<String, Counter> muted = counters.getOrDefault(Grudge.CLIENTS, Map.of());
+    for (String source : nodes) {
+      Counter seen = muted.get(addresses.getOrDefault(source, ""));
+      if (seen != null) {
+        directions.add(
+            new Direction(source, Grudge.CLIENTS, seen.packets(), seen.drops(), seen.rejected()));
+      }
+    }
+    return new PartitionVerifier(List.copyOf(directions));
+  }
+
+  private static List<String> sources(List<String> nodes, Map<String, String> addresses) {
+    List<String> sources = new ArrayList<>(nodes);
+    if (addresses.containsKey(Grudge.CLIENTS)) {
+      sources.add(Grudge.CLIENTS);
+    }
+    return sources;
+  }
+
+  /** The directions of links that are wrongly open or cut, or without proof: one line each. */
+  List<String> unproven(Grudge grudge) {
+    List<String> lines = new ArrayList<>();
+    for (Direction direction : directions) {
+      boolean cut = grudge.cuts(direction.source(), direction.target());
+      if (direction.dropped() != cut) {
+        lines.add(
+            direction.arrow()
+                + (cut ? " should be cut but is open" : " is cut but should be open"));
+      } else if (direction.packets() <= 0) {
+        lines.add(direction.arrow() + ": no packet arrived");
+      } else if (cut && rejects(grudge, direction) && direction.rejected() <= 0) {
+        lines.add(direction.arrow() + ": no connection was reset");
+      }
+    }
+    return lines;
+  }
+
+  private static boolean rejects(Grudge grudge, Direction direction) {
+    return grudge.manner() == Grudge.Manner.REJECT && !direction.source().equals(Grudge.CLIENTS);
+  }
+
+  /** Describes each cut direction, and then all open ones in one line. */
+  List<String> observations(Grudge grudge) {
+    List<String> lines = new ArrayList<>();
+    List<String> open = new ArrayList<>();
+    for (Direction direction : directions) {
+      if (grudge.cuts(direction.source(), direction.target())) {
+        String resets =
+            rejects(grudge, direction) ? ", %d reset".formatted(direction.rejected()) : "";
+        lines.add(
+            "%s: %d packets dropped%s".formatted(direction.arrow(), direction.packets(), resets));
+      } else {
+        open.add(direction.arrow());
+      }
+    }
+    if (!open.isEmpty()) {
+      lines.add("packets passed: " + String.join(", ", open));
+    }
+    return lines;
+  }
+
+  /** The number of packets that each node dropped, one line each. */
+  static List<String> totals(List<String> nodes, Map<String, Map<String, Counter>> counters) {
+    List<String> lines =
+        new ArrayList<>(
+            nodes.stream()
+                .map(node -> node + " dropped " + dropped(counters, node) + " packets")
+                .toList());
+    counters
+        .getOrDefault(Grudge.CLIENTS, Map.of())
+        .forEach((source, counter) ->
+            lines.add(
+                "%d packets from %s to clients dropped".formatted(counter.packets(), source)));
+    return lines;
+  }
+
+  private static long dropped(Map<String, Map<String, Counter>> counters, String node) {
+    return counters.getOrDefault(node, Map.of()).values().stream()
+        .filter(Counter::drops)
+        .mapToLong(counter -> counter.packets() + counter.rejected())
+        .sum();
+  }
+}

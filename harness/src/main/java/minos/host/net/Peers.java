@@ -1,0 +1,54 @@
+package minos.host.net;
+
+import minos.host.ParallelTasks;
+import java.util.Optional;
+import minos.cluster.Node;
+import minos.local.CommandResult;
+import java.util.ArrayList;
+import java.util.function.ToLongFunction;
+import minos.cluster.FaultNotInjected;
+import minos.host.Host;
+import minos.host.HostNode;
+import java.util.List;
+/** The nodes of a cluster as network faults see them. */
+record Peers(List<HostNode> nodes) {
+  List<Host> all() { return nodes.stream().map(HostNode::host).toList(); }
+
+  /** The hosts whose servers are running or paused. */
+  List<Host> alive() throws FaultNotInjected {
+    return ParallelTasks.each(nodes, FaultNotInjected.class, node -> node.state() == Node.State.GONE ? Optional.<Host>empty() : Optional.of(node.host()))
+        .stream().flatMap(Optional::stream).toList();
+  }
+
+  String name(String address) {
+    return all().stream().filter(host -> host.address().equals(address)).map(Host::name).findFirst().orElse(address);
+  }
+
+  /** Runs a script that must succeed, and returns its output. */
+  static String run(Host host, String script) throws FaultNotInjected {
+    CommandResult result = host.run(script);
+    if (!result.succeeded()) {
+      throw new FaultNotInjected(host.name() + ": iptables or tc " + result.failure());
+    }
+    return result.output();
+  }
+
+  /**
+   * Measures delays from inside a host, and returns them as evidence.
+   *
+   * @param script prints the address of each peer and the microseconds of a round trip
+   * @param wantedMillis the delay by the address of the peer
+   */
+  List<String> delays(Host host, String script, ToLongFunction<String> wantedMillis) throws FaultNotInjected {
+    List<String> lines = new ArrayList<>();
+    for (String line : run(host, script).lines().toList()) {
+      String[] words = line.split(" ", 2);
+      double millis = Long.parseLong(words[1]) / 1e3;
+      if (millis < 0.8 * wantedMillis.applyAsLong(words[0])) {
+        throw new FaultNotInjected("%s to %s: a round trip took only %.1f ms".formatted(host.name(), name(words[0]), millis));
+      }
+      lines.add("%s to %s and back: %.1f ms".formatted(host.name(), name(words[0]), millis));
+    }
+    return lines;
+  }
+}

@@ -1,0 +1,224 @@
+package minos.host.net;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import minos.cluster.Trouble;
+
+/**
+ * Shell scripts that insert a relay between a node and some peers, and the parser of their output.
+ * Pure.
+ *
+ * <p>The relay runs on the node's host, so its connections have the node's address, and
+ * partitions still apply to them. New connections to these peers are redirected to it; older ones
+ * are reset, so that they are opened again.
+ */
+public final class RelayInsertionScripts {
+  static final String CHAIN = "MINOS-RELAY";
+
+  /**
+   * The relay's port for connections; the next one is for commands, and both are above the range of
+   * ephemeral ports.
+   */
+  private static final int PORT = 65100;
+
+  private static final int ORDERS_PORT = PORT + 1;
+
+  /** The source ports of the relay's own connections; see relay.pl. */
+  private static final String OWN_PORTS = "61000:64999";
+
+  /**
+   * The factor that raises the probability for connections, because a link has fewer connections
+   * than packets.
+   */
+  private static final int CONNECTIONS_MORE = 3;
+
+  private static final Pattern COUNTS =
+      Pattern.compile(
+          "(?m)^([0-9.]+) back=(\\d+) connections=(\\d+) forth=(\\d+) silenced=(\\d+)"
+              + " swallowed=(\\d+) twice=(\\d+)$");
+
+  private RelayInsertionScripts() {}
+
+  /**
+   * Statistics of a relay for one peer.
+   *
+   * @param twice number of duplicated connections
+   * @param forth bytes to the peer
+   * @param back bytes from the peer
+   * @param swallowed bytes that it discarded
+   * @param silenced closed connections whose other end was not notified
+   */
+  record Carried(
+      long connections, long twice, long forth, long back, long swallowed, long silenced) {
+    boolean met(Trouble trouble) {
+      return switch (trouble) {
+        case DELAY -> connections > 0;
+        case DUPLICATE -> twice > 0;
+        case HALF_OPEN -> swallowed + silenced > 0;
+        case LOSS, REORDER, CORRUPT, RATE -> false;
+      };
+    }
+
+    @Override
+    public String toString() {
+      return "%d connections (%d duplicated), %d bytes to the peer, %d back, %d discarded"
+          .formatted(connections, twice, forth, back, swallowed);
+    }
+  }
+
+  /** How strongly to disturb packets in each direction between a node and a peer. */
+  record Ways(long forth, long back) {}
+
+  /**
+   * The command that starts the relay of a node.
+   *
+   * @param program the text of relay.pl
+   * @param ways amounts by the peer's address
+   */
+  static List<String> command(String program, Trouble trouble, Map<String, Ways> ways, int chance) {
+    List<String> words =
+        new ArrayList<>(
+            List.of("perl", "-e", program, String.valueOf(PORT), String.valueOf(chance)));
+    ways.forEach((peer, way) -> words.add(argument(trouble, peer, way)));
+    return words;
+  }
+
+  private static String argument(Trouble trouble, String peer, Ways way) {
+    long most = Math.max(way.forth(), way.back());
+    return switch (trouble) {
+      case DELAY -> "%s:%d:0:0:0".formatted(peer, most);
+      case DUPLICATE -> "%s:0:%d:0:0".formatted(peer, Math.min(1000, CONNECTIONS_MORE * most));
+      case HALF_OPEN -> "%s:0:0:%d:%d".formatted(peer, way.forth(), way.back());
+      case LOSS, REORDER, CORRUPT, RATE ->
+          throw new IllegalArgumentException("the relay does not support " + trouble);
+    };
+  }
+
+  /** Waits until the relay responds; fails if it does not. */
+  static String awaitRelay() {
+    return """
+    for i in {1..300}; do
+      { echo read >/dev/tcp/127.0.0.1/%d; } 2>/dev/null && exit 0
+      sleep 0.05
+    done
+    echo 'the relay does not respond'; exit 1
+    """
+        .formatted(ORDERS_PORT);
+  }
+
+  /** Redirects all new connections to these peers to the relay. */
+  static String set(Iterable<String> peers) {
+    StringBuilder nat = new StringBuilder();
+    StringBuilder filter = new StringBuilder();
+    for (String peer : peers) {
+      String to = "-A " + CHAIN + " -p tcp -d " + peer;
+      nat.append(to).append(" --sport ").append(OWN_PORTS).append(" -j RETURN\n");
+      nat.append(to).append(" -j REDIRECT --to-ports ").append(PORT).append('\n');
+      filter.append(to).append(" --sport ").append(OWN_PORTS).append(" -j RETURN\n");
+      filter.append(to).append(" --dport ").append(OWN_PORTS).append(" -j RETURN\n");
+      filter.append(to).append(" -j REJECT --reject-with tcp-reset\n");
+    }
+    return """
+    set -e
+    iptables-restore -w --noflush <<'RULES'
+    *nat
+    :%1$s - [0:0]
+    %2$sCOMMIT
+    *filter
+    :%1$s - [0:0]
+    -A %1$s -p tcp --tcp-flags RST RST -j RETURN
+    %3$sCOMMIT
+    RULES
+    for table in nat filter; do
+      iptables -w -t $table -C OUTPUT -j %1$s 2>/dev/null || iptables -w -t $table -I OUTPUT 1 -j %1$s
+    done
+    """
+        .formatted(CHAIN, nat, filter);
+  }
+
+  /**
+   * Opens connections to each peer, sends a word on each, and waits with a time limit until the
+   * peers have closed them.
+   *
+   * @param program the text of probe.pl
+   */
+  static String probe(String program, Iterable<String> peers, int connections, String seconds) {
+    return "perl - %s %d %d %s <<'PROGRAM'\n%sPROGRAM\n"
+        .formatted(
+            seconds, PartitionScripts.PROBE_PORT, connections, String.join(" ", peers), program);
+  }
+
+  /** Prints for each peer how many microseconds a refused connection takes. */
+  static String roundTrips(Iterable<String> peers) {
+    return """
+    for peer in %s; do
+      t=${EPOCHREALTIME/./}
+      timeout 5 bash -c "exec 3<>/dev/tcp/$peer/%d && cat <&3" >/dev/null 2>&1
+      echo "$peer $(( ${EPOCHREALTIME/./} - t ))"
+    done
+    """
+        .formatted(String.join(" ", peers), PartitionScripts.PROBE_PORT);
+  }
+
+  /** Prints all statistics; fails if no relay responds. */
+  static String read() {
+    return order("read");
+  }
+
+  /** Ends the relay and removes its rules, then prints all remaining rules. */
+  public static String remove() {
+    return """
+    for table in nat filter; do
+      while iptables -w -t $table -D OUTPUT -j %1$s 2>/dev/null; do :; done
+      iptables -w -t $table -F %1$s 2>/dev/null && iptables -w -t $table -X %1$s
+    done
+    ( %2$s ) >/dev/null 2>&1
+    for i in {1..40}; do
+      { : >/dev/tcp/127.0.0.1/%3$d; } 2>/dev/null || break
+      sleep 0.05
+    done
+    iptables -w -S; iptables -w -t nat -S
+    { : >/dev/tcp/127.0.0.1/%3$d; } 2>/dev/null && echo %1$s still relays
+    true
+    """
+        .formatted(CHAIN, order("end").strip(), PORT);
+  }
+
+  private static String order(String word) {
+    return "exec 3<>/dev/tcp/127.0.0.1/%d && echo %s >&3 && cat <&3\n"
+        .formatted(ORDERS_PORT, word.toLowerCase(Locale.ROOT));
+  }
+
+  public static boolean isLeft(String printed) {
+    return printed.contains(CHAIN);
+  }
+
+  /** Parses the output of {@link #read()}: the statistics for each peer, by its address. */
+  static Map<String, Carried> carried(String printed) {
+    Map<String, Carried> carried = new LinkedHashMap<>();
+    Matcher line = COUNTS.matcher(printed);
+    while (line.find()) {
+      List<Long> counts =
+          IntStream.rangeClosed(2, 7)
+              .mapToObj(group -> Long.parseLong(line.group(group)))
+              .collect(Collectors.toList());
+      carried.put(
+          line.group(1),
+          new Carried(
+              counts.get(1),
+              counts.get(5),
+              counts.get(2),
+              counts.get(0),
+              counts.get(4),
+              counts.get(3)));
+    }
+    return carried;
+  }
+}

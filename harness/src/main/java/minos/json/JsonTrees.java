@@ -1,0 +1,28 @@
+package minos.json;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import org.jspecify.annotations.Nullable;
+import com.fasterxml.jackson.databind.JsonNode;
+/** Reads and writes JSON trees. */
+public final class JsonTrees {
+  /** The only one, since each takes time to create and learns about classes anew. */
+  public static final ObjectMapper JSON = new ObjectMapper();
+
+  private JsonTrees() {}
+
+  public static ObjectNode object() { return JSON.createObjectNode(); }
+
+  public static JsonNode tree(@Nullable Object value) { return JSON.valueToTree(value); }
+
+  /** Converts a tree to lists, maps, strings and numbers; null if it is null or missing. */
+  public static @Nullable Object value(JsonNode node) {
+    return node.isMissingNode() || node.isNull() ? null : JSON.convertValue(node, Object.class);
+  }
+
+  public static JsonNode parse(String text) throws JsonProcessingException { return JSON.readTree(text); }
+
+  /** The text of a file: indented, with a line end. */
+  public static String text(JsonNode node) { return node.toPrettyString() + "\n"; }
+}

@@ -1,0 +1,19 @@
+package minos.local;
+
+/** How a program has ended; the exit code is 124, as of timeout(1), if its time was up. */
+public record CommandResult(int exit, String output) {
+  public static final int TIMED_OUT = 124;
+  private static final int NOT_EXECUTABLE = 126;
+  static final int NOT_FOUND = 127;
+
+  public boolean succeeded() { return exit == 0; }
+
+  /** Whether the program does not exist, or cannot be executed. */
+  public boolean lacksProgram() { return exit == NOT_EXECUTABLE || exit == NOT_FOUND; }
+
+  /** Why it failed, in a few words. */
+  public String failure() {
+    String said = output.isBlank() ? "" : ": " + output.strip();
+    return (exit == TIMED_OUT ? "timed out" : "failed with exit code " + exit) + said;
+  }
+}

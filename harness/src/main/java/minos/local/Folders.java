@@ -1,0 +1,39 @@
+package minos.local;
+
+import java.util.stream.Stream;
+import java.util.Comparator;
+import java.nio.file.LinkOption;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.function.Predicate;
+import java.nio.file.Path;
+/** Deletes folders with all that they contain. */
+public final class Folders {
+  private Folders() {}
+
+  /** Deletes a folder or a file, if it exists; does not follow links. */
+  public static void delete(Path folder) throws IOException { deleteUnless(folder, file -> false); }
+
+  /** Deletes everything except these files, and these folders themselves. */
+  public static void deleteUnless(Path folder, Predicate<Path> isKept) throws IOException {
+    if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
+      try (Stream<Path> files = Files.walk(folder)) {
+        for (Path file : files.filter(isKept.negate()).sorted(Comparator.reverseOrder()).toList()) {
+          Files.deleteIfExists(file);
+        }
+      } catch (UncheckedIOException e) {
+        throw new IOException(e.getMessage(), e);
+      }
+    }
+  }
+
+  /** Deletes as much of a temporary folder as possible. */
+  public static void deleteTemporary(Path folder) {
+    try {
+      delete(folder);
+    } catch (IOException e) {
+      // Others empty the folder of temporary files, too.
+    }
+  }
+}

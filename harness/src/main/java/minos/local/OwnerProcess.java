@@ -1,0 +1,70 @@
+package minos.local;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The Minos process that created a resource, such as a container; the resource may exist longer
+ * than the process. Identified by process id, start time, since ids are reused, and machine, since
+ * several may share a Docker engine.
+ *
+ * @param started start time in units of the operating system: on Linux clock ticks since boot,
+ *     which do not change when a clock is set
+ */
+public record OwnerProcess(long pid, long started, String machine) {
+  private static final int START_FIELD = 22;
+
+  /** Returns this process. */
+  public static OwnerProcess self() {
+    long pid = ProcessHandle.current().pid();
+    return new OwnerProcess(pid, started(pid).orElse(0L), machineName());
+  }
+
+  /** Parses a {@link #label()}; empty for anything else. */
+  public static Optional<OwnerProcess> parse(String label) {
+    List<String> parts = List.of(label.split("@", 3));
+    if (parts.size() != 3
+        || !parts.get(0).matches("\\d{1,18}")
+        || !parts.get(1).matches("\\d{1,18}")) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new OwnerProcess(Long.parseLong(parts.get(0)), Long.parseLong(parts.get(1)), parts.get(2)));
+  }
+
+  /** The owner as one word, which {@link #parse} can read. */
+  public String label() {
+    return pid + "@" + started + "@" + machine;
+  }
+
+  /** Whether the process has certainly ended; always false for another machine. */
+  public boolean isGone() {
+    return machine.equals(machineName())
+        && started(pid).filter(start -> start == started).isEmpty();
+  }
+
+  private static Optional<Long> started(long pid) {
+    try {
+      String stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
+      // The second field, the command in parentheses, may itself hold spaces and parentheses.
+      String[] afterCommand = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+      return Optional.of(Long.parseLong(afterCommand[START_FIELD - 3]));
+    } catch (IOException e) {
+      return ProcessHandle.of(pid)
+          .filter(ProcessHandle::isAlive)
+          .flatMap(process -> process.info().startInstant())
+          .map(start -> start.getEpochSecond());
+    }
+  }
+
+  private static String machineName() {
+    try {
+      return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
+    } catch (IOException e) {
+      return System.getenv().getOrDefault("HOSTNAME", "localhost");
+    }
+  }
+}

@@ -1,0 +1,98 @@
+package minos.process.message;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.ClosedSelectorException;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends each message as a UDP datagram on the loopback interface. The program gets the port of
+ * Minos; its own port is known from its first datagram.
+ */
+final class DatagramTransport implements MessageTransport {
+  private static final int DATAGRAM_MAX = 65_507;
+  private static final int BUFFER_BYTES = 4 << 20;
+
+  private final DatagramChannel channel;
+  private final Selector selector;
+  private final MessageListener hearer;
+  private final int port;
+  private volatile @Nullable SocketAddress program;
+
+  DatagramTransport(String name, MessageListener hearer) throws IOException {
+    this.hearer = hearer;
+    channel = DatagramChannel.open();
+    channel.setOption(StandardSocketOptions.SO_RCVBUF, BUFFER_BYTES);
+    channel.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    port = ((InetSocketAddress) channel.getLocalAddress()).getPort();
+    channel.configureBlocking(false);
+    selector = Selector.open();
+    SelectionKey unused = channel.register(selector, SelectionKey.OP_READ);
+    Thread.ofPlatform().daemon().name(name + " datagrams").start(this::read);
+  }
+
+  int port() {
+    return port;
+  }
+
+  @Override
+  public void send(ObjectNode object) {
+    byte[] message = MessagingProgram.bytes(object);
+    SocketAddress to = program;
+    if (to == null || !channel.isOpen()) {
+      return; // Lost, as for any port without a listener.
+    }
+    if (message.length > DATAGRAM_MAX) {
+      hearer.violated(
+          "was sent a message of %,d bytes, too long for a datagram".formatted(message.length));
+      return;
+    }
+    try {
+      int unused = channel.send(ByteBuffer.wrap(message), to);
+    } catch (IOException e) {
+      // The program has ended, so the datagram is lost.
+    }
+  }
+
+  private void read() {
+    ByteBuffer buffer = ByteBuffer.allocateDirect(DATAGRAM_MAX);
+    try {
+      while (channel.isOpen()) {
+        SocketAddress from = channel.receive(buffer);
+        if (from == null) {
+          hearer.idle();
+          int unused = selector.select();
+          continue;
+        }
+        program = from;
+        byte[] message = new byte[buffer.flip().remaining()];
+        buffer.get(message).clear();
+        hearer.received(message);
+      }
+    } catch (ClosedChannelException | ClosedSelectorException e) {
+      // The program has ended.
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    try {
+      channel.close();
+      selector.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,188 @@
+package minos.process.message;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import minos.cluster.Disturbance;
+import minos.cluster.Evidence;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Grudge;
+import minos.cluster.Latency;
+import minos.cluster.Mishap;
+import minos.cluster.Network;
+import minos.link.DelayDistribution;
+import minos.link.FaultyLinks;
+import minos.link.PartitionPacketFilter;
+import minos.time.Time;
+
+/**
+ * The network between programs and their clients, with simulated latency and faults. The fate of
+ * the n-th message of a link is drawn from the seed, the link and n, so it does not depend on
+ * timing. Messages of clients are never late or lost, unless a partition names clients, since
+ * delays there would only hide errors of the nodes. Thread-safe; delivers on the run's event loop.
+ */
+public final class MessageNetwork implements Network {
+  private final Time time;
+  private final List<String> nodes;
+  private final Conditions conditions;
+  private final long seed;
+  private final MessageLog log;
+  private final Map<String, Consumer<ObjectNode>> receivers = new HashMap<>();
+  private final Map<String, SplittableRandom> links = new HashMap<>();
+
+  private final MessageDeliveryFaults mishaps;
+
+  /** Receivers with the same latency as nodes, but without faults. */
+  private final Set<String> services = new HashSet<>();
+
+  private final FaultyLinks faults;
+  private long ids;
+  private long betweenNodes;
+  private long withServices;
+
+  /**
+   * The latency and loss of messages while no fault is active.
+   *
+   * @param latency of messages between nodes
+   * @param resend delay of a corrupted message that is retransmitted
+   * @param mishaps mishaps of single messages between nodes
+   */
+  record Conditions(LatencySource latency, DelayDistribution resend, List<Mishap> mishaps) {
+    private static final long MICROSECOND = 1_000;
+    private static final long MILLISECOND = 1_000_000;
+
+    /** A fast local network: 0.1 to 0.5 ms, one message in a hundred up to 5 ms. */
+    static final Conditions FAIR =
+        new Conditions(
+            new DelayDistribution(100 * MICROSECOND, 500 * MICROSECOND, 0.01, 5 * MILLISECOND)
+                ::draw,
+            new DelayDistribution(200 * MILLISECOND, 400 * MILLISECOND, 0, 400 * MILLISECOND),
+            List.of());
+
+    /** A copy with this latency between nodes. */
+    Conditions apart(Latency between) {
+      return new Conditions(between::draw, resend, between.mishaps());
+    }
+  }
+
+  /** The latency of messages. */
+  interface LatencySource {
+    /** Draws a latency in nanoseconds. */
+    long draw(SplittableRandom random);
+  }
+
+  MessageNetwork(Time time, List<String> nodes, Conditions conditions, long seed, MessageLog log) {
+    this.time = time;
+    this.nodes = nodes;
+    this.conditions = conditions;
+    this.seed = seed;
+    this.log = log;
+    this.mishaps = new MessageDeliveryFaults(conditions.mishaps());
+    this.faults = new FaultyLinks(nodes, conditions::resend, time::nanos, "Minos' own network");
+  }
+
+  /** Adds a receiver for all messages to this name. */
+  public synchronized void join(String name, Consumer<ObjectNode> receiver) {
+    receivers.put(name, receiver);
+  }
+
+  /** Adds a service of Minos that nodes can call. */
+  public synchronized void joinAsService(String name, Consumer<ObjectNode> receiver) {
+    services.add(name);
+    join(name, receiver);
+  }
+
+  /** Removes a receiver; messages to it are lost. */
+  public synchronized void leave(String name) {
+    receivers.remove(name);
+  }
+
+  /** Whether there is a receiver of that name. */
+  public synchronized boolean reaches(String name) {
+    return receivers.containsKey(name);
+  }
+
+  /** Sends a message, which must not be changed afterwards. */
+  public synchronized void send(String source, String target, ObjectNode message) {
+    long id = ids++;
+    log.sent(id, time.nanos(), source, target, message);
+    int from = nodes.indexOf(source);
+    int to = nodes.indexOf(target);
+    if (from == PartitionPacketFilter.CLIENTS
+        || to == PartitionPacketFilter.CLIENTS
+        || from == to) {
+      boolean far = services.contains(source) || services.contains(target);
+      withServices += far ? 1 : 0;
+      long usual = far ? conditions.latency().draw(chance(source, target)) : 0;
+      time.after(usual, () -> arrive(id, source, target, message));
+      return;
+    }
+    betweenNodes++;
+    SplittableRandom chance = chance(source, target);
+    long usual = conditions.latency().draw(chance);
+    List<Long> copies = mishaps.next(source, target).orElseGet(() -> faults.fate(from, to, chance));
+    if (copies.isEmpty()) {
+      log.ended(id, time.nanos(), "lost", source, target);
+    }
+    for (long more : copies) {
+      time.after(usual + more, () -> arrive(id, source, target, message));
+    }
+  }
+
+  private SplittableRandom chance(String source, String target) {
+    return links.computeIfAbsent(
+        source + " " + target, link -> new SplittableRandom(seed + 31L * link.hashCode()));
+  }
+
+  /** Delivers a message; a partition also drops messages that were already in transit. */
+  private synchronized void arrive(long id, String source, String target, ObjectNode message) {
+    int from = nodes.indexOf(source);
+    int to = nodes.indexOf(target);
+    Consumer<ObjectNode> receiver = receivers.get(target);
+    boolean safe = services.contains(source) || services.contains(target);
+    if (!safe && !faults.passes(from, to)) {
+      faults.countDropped(from, to);
+      log.ended(id, time.nanos(), "cut", source, target);
+    } else if (receiver == null) {
+      log.ended(id, time.nanos(), "nobody", source, target);
+    } else {
+      log.ended(id, time.nanos(), "arrived", source, target);
+      receiver.accept(message);
+    }
+  }
+
+  /** The number of messages between nodes so far. */
+  public synchronized long betweenNodes() {
+    return betweenNodes;
+  }
+
+  /** The number of messages to and from services of Minos so far. */
+  synchronized long withServices() {
+    return withServices;
+  }
+
+  @Override
+  public synchronized Evidence drop(Grudge grudge) throws FaultNotInjected {
+    return faults.drop(grudge);
+  }
+
+  @Override
+  public synchronized Evidence heal() throws FaultNotInjected {
+    return faults.heal();
+  }
+
+  @Override
+  public synchronized Evidence disturb(Disturbance wanted) throws FaultNotInjected {
+    return faults.disturb(wanted);
+  }
+
+  @Override
+  public synchronized Evidence calm() {
+    return faults.calm();
+  }
+}

@@ -1,0 +1,81 @@
+package minos.process.message;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import minos.cluster.Client;
+
+/**
+ * A message protocol, such as Maelstrom's: how a program's messages to nodes, clients and Minos are
+ * interpreted. One object per cluster. All calls except {@link #command} and {@link #transport}
+ * come from the run's event loop.
+ */
+public interface MessageProtocol {
+  /** How messages are transported. */
+  enum TransportKind {
+    LINES,
+    DATAGRAMS
+  }
+
+  /** What to do with a message of a node. */
+  sealed interface Interpretation {
+    /**
+     * Forwards the message to nodes or clients, by their names in the {@link MessageNetwork}; there
+     * may be none.
+     */
+    record Forward(List<String> targets) implements Interpretation {}
+
+    /** The message reports that the program is ready. */
+    record Ready() implements Interpretation {}
+
+    /** Replies to the message at once, because it was sent to Minos itself. */
+    record Reply(ObjectNode answer) implements Interpretation {}
+
+    /** The message violates the protocol, for the given reason. */
+    record Invalid(String why) implements Interpretation {}
+  }
+
+  TransportKind transport();
+
+  /** Called before the first program starts; services of Minos can join the network here. */
+  default void begin(MessageNetwork post) {}
+
+  /**
+   * The complete command of a node's program.
+   *
+   * @param words as the user gave them
+   * @param port port where Minos receives its datagrams; empty if it sends none
+   */
+  List<String> command(List<String> words, String node, OptionalInt port);
+
+  /** The first message to a program after its start; empty if the program sends first. */
+  Optional<ObjectNode> firstMessage(String node);
+
+  /**
+   * Whether a message also reaches a program that is not ready yet. Others wait until it is, since
+   * a program that does not know its own id yet could not handle them.
+   */
+  default boolean reachesStartingProgram(ObjectNode message) {
+    return true;
+  }
+
+  /** What a program that is not ready has failed to do, in words: {@code it never sent hello}. */
+  String notReadyReason();
+
+  Interpretation interpret(String node, ObjectNode message);
+
+  /** Opens a client, which joins the network under its own name. */
+  Client open(int process, MessageNetwork post);
+
+  /**
+   * Describes mistakes of the programs that this protocol tolerates, one line each. Asked at the
+   * end of a run.
+   */
+  default List<String> remarks() {
+    return List.of();
+  }
+
+  /** Nodes that claim to be leader, the newest first; empty if unknown. */
+  List<String> primaries();
+}

@@ -1,0 +1,30 @@
+package minos.process.message;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+/** Sends messages to a program and receives those that it sends. */
+interface MessageTransport extends AutoCloseable {
+  /** The maximum length of a message; a longer one is a protocol violation. */
+  int LENGTH_MAX = 1 << 20;
+
+  /** Sends a message to the program without waiting; it may be lost. */
+  void send(ObjectNode message);
+
+  @Override
+  void close();
+
+  /** Receives what a program sends, on threads of the transport. */
+  interface MessageListener {
+    /** Receives a message. May block, so that the program has to wait. */
+    void received(byte[] message);
+
+    /** Called when the program currently has nothing more to send. */
+    void idle();
+
+    /** Called when the program violated the protocol, with a description. */
+    void violated(String what);
+
+    /** Called when the program violated the protocol so badly that no more messages can be read. */
+    void failed(String why);
+  }
+}

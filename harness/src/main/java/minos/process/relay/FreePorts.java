@@ -1,0 +1,42 @@
+package minos.process.relay;
+
+import java.io.IOException;
+import java.net.ServerSocket;
+
+/**
+ * Finds unused ports, below the range of ephemeral ports. Clusters of one process share a counter,
+ * since a server opens its port only some time after it was found free.
+ */
+final class FreePorts {
+  private static final int FIRST = 10_000;
+  private static final int LAST = 30_000;
+
+  /**
+   * The next port to try; its initial value depends on the process id, so that other processes of
+   * Minos start at other ports.
+   */
+  private static int next = FIRST + (int) (ProcessHandle.current().pid() * 61 % (LAST - FIRST));
+
+  private FreePorts() {}
+
+  /** Returns a free port; the same one again only after all others. */
+  static synchronized int find() throws IOException {
+    for (int tried = FIRST; tried < LAST; tried++) {
+      int port = next;
+      next = port + 1 < LAST ? port + 1 : FIRST;
+      if (isFree(port)) {
+        return port;
+      }
+    }
+    throw new IOException("no port from " + FIRST + " to " + LAST + " is free");
+  }
+
+  private static boolean isFree(int port) {
+    try {
+      new ServerSocket(port).close();
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+}

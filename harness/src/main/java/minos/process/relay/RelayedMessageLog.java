@@ -1,0 +1,61 @@
+package minos.process.relay;
+
+import minos.process.message.MessageLog;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import minos.time.Time;
+import minos.time.WallClock;
+
+/** Logs the messages that servers send each other through the relay. Thread-safe. */
+final class RelayedMessageLog implements AutoCloseable {
+  /** The id of a message that is not logged. */
+  static final long NONE = -1;
+
+  /** The maximum number of messages to log, which take about 200 MB. */
+  private static final long MESSAGES_MAX = 500_000;
+
+  private final MessageLog log;
+  private final Time time;
+  private final List<String> nodes;
+  private final AtomicLong ids = new AtomicLong();
+  private volatile boolean closed;
+
+  RelayedMessageLog(MessageLog log, Time time, List<String> nodes) {
+    this.log = log;
+    this.time = time;
+    this.nodes = nodes;
+    log.began(time.nanos(), WallClock.system().now());
+  }
+
+  /**
+   * @param source index of the sending node; negative for others than nodes
+   * @param message empty if it cannot be read
+   * @return its id, or {@link #NONE}
+   */
+  long sent(int source, int target, Optional<ObjectNode> message) {
+    if (closed || message.isEmpty() || source < 0 || target < 0 || ids.get() >= MESSAGES_MAX) {
+      return NONE;
+    }
+    long id = ids.getAndIncrement();
+    log.sent(id, time.nanos(), nodes.get(source), nodes.get(target), message.get());
+    return id;
+  }
+
+  /**
+   * @param event {@code arrived}, or why it was lost
+   */
+  void ended(long id, int source, int target, String event) {
+    if (!closed && id != NONE) {
+      log.ended(id, time.nanos(), event, nodes.get(source), nodes.get(target));
+    }
+  }
+
+  /** Ignores later messages. */
+  @Override
+  public void close() {
+    closed = true;
+    log.close();
+  }
+}

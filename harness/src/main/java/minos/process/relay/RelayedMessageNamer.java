@@ -1,0 +1,87 @@
+package minos.process.relay;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Names the messages in one direction of a connection between servers, if they are text: HTTP,
+ * JSON, the protocol of Redis, or words. Nobody can read binary ones.
+ */
+final class RelayedMessageNamer {
+  private static final int TEXT_MAX = 300;
+  private static final int LOOKED_AT = 64;
+
+  /**
+   * The maximum number of bytes before the text of a message; many protocols send its length there.
+   */
+  private static final int LENGTH_BYTES_MAX = 8;
+
+  private static final Pattern REQUEST =
+      Pattern.compile("^([A-Z]{3,7}) (?:https?://[^/ ]+)?([^ ?]{1,60})\\S* HTTP/1\\.[01]\\r");
+  private static final Pattern RESPONSE = Pattern.compile("^HTTP/1\\.[01] (\\d{3}[^\\r]{0,30})\\r");
+  private static final Pattern REDIS = Pattern.compile("^\\*\\d+\\r\\n\\$\\d+\\r\\n([\\w.-]+)\\r");
+  private static final Pattern TYPE =
+      Pattern.compile(
+          "\"(?:type|msg_?type|message_?type|kind|method|rpc|op|cmd|command|action)\"\\s*:\\s*"
+              + "\"([^\"]{1,40})\"",
+          Pattern.CASE_INSENSITIVE);
+  private static final Pattern WORD = Pattern.compile("^\\W{0,3}([A-Za-z_][\\w.:/-]{0,40})");
+
+  private boolean http;
+
+  /**
+   * Describes the message that begins with these bytes.
+   *
+   * @return with {@code type}, {@code text} and {@code bytes}; empty if they are binary, or
+   *     continue an earlier message
+   */
+  Optional<ObjectNode> of(byte[] bytes, int count) {
+    int start = 0;
+    while (start < Math.min(count, LENGTH_BYTES_MAX) && bytes[start] != '{') {
+      start++;
+    }
+    start = start < count && bytes[start] == '{' ? start : 0;
+    for (int i = start; i < Math.min(count, start + LOOKED_AT); i++) {
+      if (bytes[i] < ' ' && bytes[i] != '\n' && bytes[i] != '\r' && bytes[i] != '\t') {
+        return Optional.empty();
+      }
+    }
+    String text =
+        new String(bytes, start, Math.min(count - start, TEXT_MAX), StandardCharsets.UTF_8);
+    return name(text)
+        .map(name ->
+            JsonNodeFactory.instance
+                .objectNode()
+                .put("type", name)
+                .put("text", text)
+                .put("bytes", count));
+  }
+
+  private Optional<String> name(String text) {
+    Matcher type = TYPE.matcher(text);
+    String kind = type.find() ? type.group(1) : "";
+    Matcher request = REQUEST.matcher(text);
+    if (request.find()) {
+      http = true;
+      return Optional.of((request.group(1) + " " + request.group(2) + " " + kind).strip());
+    }
+    Matcher response = RESPONSE.matcher(text);
+    if (response.find()) {
+      http = true;
+      return Optional.of(response.group(1));
+    }
+    if (http) {
+      return Optional.empty(); // The body came after its header.
+    }
+    if (!kind.isEmpty()) {
+      return Optional.of(kind);
+    }
+    Matcher redis = REDIS.matcher(text);
+    Matcher word = redis.find() ? redis : WORD.matcher(text);
+    return word == redis || word.find() ? Optional.of(word.group(1)) : Optional.empty();
+  }
+}

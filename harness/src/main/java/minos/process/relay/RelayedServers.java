@@ -1,0 +1,251 @@
+package minos.process.relay;
+
+import minos.host.cluster.Servers;
+import minos.process.ClusterPrograms;
+import minos.process.message.MessageLog;
+import minos.process.ProgramOutput;
+import minos.process.ProtocolViolations;
+import minos.process.RunningProgram;
+import minos.host.cluster.ServerLocation;
+import minos.host.cluster.ServerPort;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import minos.cluster.Client;
+import minos.cluster.Cluster;
+import minos.cluster.ClusterFailed;
+import minos.cluster.CustomFaults;
+import minos.local.MachineLoad;
+import minos.cluster.Members;
+import minos.cluster.Network;
+import minos.cluster.Node;
+import minos.cluster.NodeVersions;
+import minos.cluster.SystemUnderTest.Setup;
+import minos.time.Attempt;
+import minos.time.Polling;
+import minos.time.Time;
+
+/** Ordinary servers on this machine, with a relay between them. */
+public final class RelayedServers implements Servers {
+  private static final int RUNS = 250;
+
+  /**
+   * The number of clusters that this process has started so far. Those that run at the same time
+   * have different addresses.
+   */
+  private static final AtomicInteger CLUSTERS = new AtomicInteger();
+
+  private final Map<String, ServerLocation> sites = new LinkedHashMap<>();
+  private final Setup setup;
+  private final ClusterPrograms programs;
+  private final TcpRelay relay;
+  private final MessageLog log;
+  private final RelayedMessageLog messages;
+  private final ServerPlan plan;
+  private final Time time;
+
+  /** Number among the clusters of this process. */
+  private final int number = CLUSTERS.getAndIncrement() % RUNS;
+
+  private final Duration startLimit;
+
+  private RelayedServers(
+      Setup setup,
+      Path folder,
+      Time time,
+      ServerPlan plan) throws IOException {this.setup = setup;
+    this.time = time;
+    for (String node : setup.nodes()) {
+      sites.put(node, site(node, folder, plan.ports()));
+    }
+    this.plan = plan;
+    Duration delay = MachineLoad.here().map(MachineLoad::delay).orElse(Duration.ZERO);
+    this.startLimit = plan.startLimit().plus(delay);
+    this.programs =
+        new ClusterPrograms(setup, folder, time, writings -> new ServerLauncher(writings));
+    this.log = new MessageLog(folder);
+    this.messages = new RelayedMessageLog(log, time, setup.nodes());
+    this.relay =
+        new TcpRelay(
+            time,
+            setup.nodes(),
+            setup.deployment().latency(),
+            setup.seed(),
+            new ConnectionOwners(programs::processes),
+            messages);
+  }
+
+  private final class ServerLauncher implements RunningProgram.Launcher {
+    private final ProgramOutput output;
+
+ServerLauncher(ProgramOutput output) { this.output = output; }
+
+@Override
+    public RunningProgram launch(String node, ProtocolViolations violations) throws IOException {
+      ServerLocation site = Objects.requireNonNull(sites.get(node));
+      return new ServerProgram(site, plan.command().apply(site, locations()), startLimit, time, output);
+    }
+
+    @Override
+    public Duration startLimit() {
+      return startLimit;
+    }
+
+    @Override
+    public boolean restarts() {
+      return plan.restarts();
+    }
+  }
+
+  private ServerLocation site(String node, Path folder, List<ServerPort> ports) throws IOException {
+    int place = setup.nodes().indexOf(node) + 1;
+    Map<String, Integer> own = new LinkedHashMap<>();
+    Map<String, Integer> links = new LinkedHashMap<>();
+    for (ServerPort port : ports) {
+      own.put(port.name(), port.number().isPresent() ? port.number().getAsInt() : FreePorts.find());
+      links.put(port.name(), FreePorts.find());
+    }
+    // Only Linux offers all addresses of 127.0.0.0/8 without configuration.
+    long run = 1 + ProcessHandle.current().pid() % RUNS;
+    String address =
+        ConnectionOwners.isSupported()
+            ? "127." + number + "." + run + "." + place
+            : ServerLocation.LOCALHOST;
+    Path data = Files.createDirectory(folder.resolve(node + ".data"));
+    Set<String> optional =
+        ports.stream()
+            .filter(ServerPort::optional)
+            .map(ServerPort::name)
+            .collect(Collectors.toSet());
+    return new ServerLocation(node, place, address, data, own, links, optional);
+  }
+
+  /** Why network faults between servers are not available on this machine; empty if they are. */
+  public static Optional<String> whyUnsupported() {
+    return ConnectionOwners.isSupported()
+        ? Optional.empty()
+        : Optional.of("Minos needs Linux to find the owners of connections");
+  }
+
+  /**
+   * Starts all servers and waits until they accept connections.
+   *
+   * @throws ClusterFailed with the last output of the first server that does not
+   */
+  public static RelayedServers start(Setup setup, Time time, ServerPlan plan) throws ClusterFailed {
+    RelayedServers servers;
+    try {
+      servers = new RelayedServers(setup, ClusterPrograms.folder(), time, plan);
+    } catch (IOException e) {
+      throw new ClusterFailed("cannot allocate ports or folders for the servers: " + e.getMessage(), e);
+    }
+    try {
+      servers.openLinks();
+      servers.programs.start();
+      return servers;
+    } catch (ClusterFailed | RuntimeException e) {
+      servers.close();
+      throw e;
+    } catch (IOException e) {
+      servers.close();
+      throw new ClusterFailed(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  public List<ServerLocation> locations() { return List.copyOf(sites.values()); }
+
+  @Override
+  public void requireRunning() throws ClusterFailed { programs.requireSound(); }
+
+  @Override
+  public ClusterFailed notReady(String why) { return programs.failure(setup.nodes().getFirst(), why); }
+
+
+  private void openLinks() throws IOException {
+    for (ServerLocation site : sites.values()) {
+      for (Map.Entry<String, Integer> link : site.links().entrySet()) {
+        relay.open(link.getValue(), site, site.ports().getOrDefault(link.getKey(), 0));
+      }
+    }
+  }
+
+
+  @Override
+  public List<Node> nodes() {
+    return programs.nodes();
+  }
+
+  @Override
+  public Network network() {
+    return relay;
+  }
+
+
+
+
+
+
+
+
+  @Override
+  public Map<String, String> description() {
+    String addresses =
+        sites.values().stream()
+            .map(site ->
+                site.node() + "=" + site.reachedAt(site.ports().keySet()) + " " + site.ports())
+            .collect(Collectors.joining(", "));
+    Map<String, String> description = new TreeMap<>();
+    description.put("program", String.join(" ", setup.deployment().program()));
+    description.put("addresses", addresses);
+    
+    description.put("network", "relay of Minos between the servers");
+    MachineLoad.here().ifPresent(load -> description.put("machine", load.toString()));
+    return description;
+  }
+
+
+  @Override
+  public Optional<MachineLoad> load() { return MachineLoad.here(); }
+
+  @Override
+  public List<String> deaths() {
+    return programs.diagnoses();
+  }
+
+  @Override
+  public boolean isExtinct() {
+    return programs.areGoneForGood();
+  }
+
+  @Override
+  public void collectLogs(Path target) throws IOException {
+    messages.close();
+    Files.createDirectories(target);
+    log.copyTo(target);
+    programs.copyWritings(target);
+    for (ServerLocation site : sites.values()) { ServerLogCollector.copy(plan.logs().apply(site), target.resolve(site.node())); }
+  }
+
+  @Override
+  public void close() {
+    
+    programs.end();
+    relay.close();
+    messages.close();
+    programs.close();
+  }
+}

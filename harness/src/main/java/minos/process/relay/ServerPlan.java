@@ -1,0 +1,19 @@
+package minos.process.relay;
+
+import minos.host.cluster.ServerPort;
+import java.time.Duration;
+import java.util.function.Function;
+import minos.host.cluster.FileGlob;
+import minos.host.cluster.ServerLocation;
+import minos.local.LocalProgram;
+import java.util.List;
+import java.util.function.BiFunction;
+/**
+ * How to run the servers of a store as processes.
+ *
+ * @param command of a server among all; asked at each start, since its version may change
+ * @param logs the files that a server writes itself
+ * @param startLimit for a server to listen on its ports
+ * @param restarts whether a server that exits is restarted, as a service manager would do
+ */
+public record ServerPlan(List<ServerPort> ports, BiFunction<ServerLocation, List<ServerLocation>, LocalProgram> command, Function<ServerLocation, List<FileGlob>> logs, Duration startLimit, boolean restarts) {}

@@ -1,0 +1,289 @@
+package minos.process.relay;
+
+import minos.host.cluster.ServerLocation;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import minos.cluster.Disturbance;
+import minos.cluster.Evidence;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Grudge;
+import minos.cluster.Latency;
+import minos.cluster.Network;
+import minos.cluster.Trouble;
+import minos.link.DelayDistribution;
+import minos.link.FaultyLinks;
+import minos.link.PartitionPacketFilter;
+import minos.time.Polling;
+import minos.time.Time;
+
+/**
+ * A TCP proxy between servers: each server reaches the others through a port of Minos. Faults
+ * affect the byte streams as they would through TCP: a lost packet delays everything behind it, and
+ * a partition holds data back until it is healed. The caller is identified by the owner of its
+ * socket.
+ */
+final class TcpRelay implements Network, AutoCloseable {
+  private static final int PACKET_BYTES = 1500;
+  private static final int WAITING_CALLS = 128;
+  private static final long LOOK_AGAIN_MILLIS = 50;
+  private static final Duration FIRST_CALL_LIMIT = Duration.ofSeconds(2);
+  private static final DelayDistribution RESEND =
+      new DelayDistribution(200_000_000, 400_000_000, 0, 400_000_000);
+
+  private final Time time;
+  private final List<String> nodes;
+  private final Optional<Latency> latency;
+  private final long seed;
+  private final ConnectionOwners connections;
+  private final RelayedMessageLog log;
+  private final Set<AutoCloseable> open = ConcurrentHashMap.newKeySet();
+
+  /** Number of connections between nodes so far. */
+  private final AtomicLong carried = new AtomicLong();
+
+  private volatile boolean cuts;
+  private volatile boolean disturbs;
+
+  /** Guards all fields below. */
+  private final ReentrantLock lock = new ReentrantLock();
+
+  private final Condition changed = lock.newCondition();
+  private final FaultyLinks links;
+  private final Map<String, SplittableRandom> chances = new HashMap<>();
+  private boolean swallows;
+  private boolean closed;
+
+  TcpRelay(
+      Time time,
+      List<String> nodes,
+      Optional<Latency> latency,
+      long seed,
+      ConnectionOwners connections,
+      RelayedMessageLog log) {
+    this.log = log;
+    this.time = time;
+    this.nodes = nodes;
+    this.latency = latency;
+    this.seed = seed;
+    this.connections = connections;
+    this.links = new FaultyLinks(nodes, () -> RESEND, time::nanos, "Minos' relay between them");
+  }
+
+  /**
+   * Opens a port through which others reach a server, both on 127.0.0.1 and on the server's own
+   * address, so that servers have different addresses, as in containers.
+   *
+   * @param link a free port
+   * @param port port of the server
+   */
+  void open(int link, ServerLocation site, int port) throws IOException {
+    for (String address : Set.copyOf(List.of(ServerLocation.LOCALHOST, site.address()))) {
+      ServerSocket door = new ServerSocket(link, WAITING_CALLS, InetAddress.getByName(address));
+      open.add(door);
+      Thread.ofVirtual().name("link to " + site.node()).start(() -> accept(door, site, port));
+    }
+  }
+
+  private void accept(ServerSocket door, ServerLocation site, int port) {
+    while (!door.isClosed()) {
+      try {
+        Socket caller = door.accept();
+        Thread.ofVirtual().start(() -> connect(caller, site, port));
+      } catch (IOException e) {
+        // The port is closed, which ends this loop, or the caller has gone.
+      }
+    }
+  }
+
+  private void connect(Socket caller, ServerLocation site, int port) {
+    int target = nodes.indexOf(site.node());
+    try {
+      caller.setTcpNoDelay(true);
+      Optional<String> known = connections.caller(caller.getPort(), caller.getLocalPort());
+      int source = known.map(nodes::indexOf).orElse(PartitionPacketFilter.CLIENTS);
+      // If the caller is gone already, it is unknown whether a fault affects it.
+      boolean mayCall = known.isPresent() || !(cuts || disturbs);
+      if (!mayCall || !awaitPassage(source, target) || !awaitPassage(target, source)) {
+        RelayedStream.reset(caller);
+        return;
+      }
+      if (source != PartitionPacketFilter.CLIENTS && source != target) {
+        carried.incrementAndGet();
+      }
+      Socket server = site.connect(port);
+      open.add(caller);
+      open.add(server);
+      new RelayedStream(this, time, caller, server, source, target, log).start();
+      new RelayedStream(this, time, server, caller, target, source, log).start();
+    } catch (IOException e) {
+      RelayedStream.reset(caller); // As if nobody listened.
+    }
+  }
+
+  void close(Socket... sockets) {
+    for (Socket socket : sockets) {
+      open.remove(socket);
+      closeQuietly(socket);
+    }
+  }
+
+  private static void closeQuietly(AutoCloseable one) {
+    try {
+      one.close();
+    } catch (Exception e) {
+      // It is closed anyway.
+    }
+  }
+
+  /**
+   * Waits as long as a partition blocks this direction.
+   *
+   * @return false if the connection must be reset instead
+   */
+  boolean awaitPassage(int source, int target) {
+    lock.lock();
+    try {
+      boolean met = false;
+      while (!closed && !links.passes(source, target)) {
+        if (!met) {
+          links.countDropped(source, target);
+          met = true;
+        }
+        if (links.rejects()) {
+          return false;
+        }
+        boolean unused = changed.await(LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
+      }
+      return !closed;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * The additional delay of some bytes, in nanoseconds; empty if these bytes and all later ones of
+   * the connection are lost.
+   */
+  OptionalLong travel(int source, int target, int bytes) {
+    if (source == PartitionPacketFilter.CLIENTS
+        || target == PartitionPacketFilter.CLIENTS
+        || source == target) {
+      return OptionalLong.of(0);
+    }
+    lock.lock();
+    try {
+      SplittableRandom chance =
+          chances.computeIfAbsent(
+              source + " " + target, link -> new SplittableRandom(seed + 31L * link.hashCode()));
+      long longest = 0;
+      for (int packet = 0; packet < bytes; packet += PACKET_BYTES) {
+        List<Long> copies = links.fate(source, target, chance);
+        if (copies.isEmpty() && swallows) {
+          return OptionalLong.empty();
+        }
+        long more = copies.isEmpty() ? RESEND.draw(chance) : copies.getFirst();
+        longest = Math.max(longest, more);
+      }
+      return OptionalLong.of(longest + latency.map(it -> it.draw(chance)).orElse(0L));
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Refuses a fault if some connections between nodes bypass the relay. */
+  private void requireNobodyPast() throws FaultNotInjected {
+    List<String> direct;
+    try {
+      direct = connections.direct();
+    } catch (IOException e) {
+      throw new FaultNotInjected("cannot find the owners of connections: " + e.getMessage(), e);
+    }
+    if (!direct.isEmpty()) {
+      throw new FaultNotInjected(
+          "these connections bypass Minos, so it cannot cut them: "
+              + String.join(", ", direct)
+              + "; give each node the link ports of the others, which Minos relays");
+    }
+    if (!Polling.until(FIRST_CALL_LIMIT, () -> carried.get() > 0)) {
+      throw new FaultNotInjected(
+          "no node has connected to another through its link yet, so there is nothing to cut or"
+              + " disturb");
+    }
+  }
+
+  private Evidence change(Change change) throws FaultNotInjected {
+    lock.lock();
+    try {
+      Evidence evidence = change.make();
+      changed.signalAll();
+      return evidence;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private interface Change {
+    Evidence make() throws FaultNotInjected;
+  }
+
+  @Override
+  public Evidence drop(Grudge grudge) throws FaultNotInjected {
+    requireNobodyPast();
+    cuts = true;
+    return change(() -> links.drop(grudge));
+  }
+
+  @Override
+  public Evidence heal() throws FaultNotInjected {
+    Evidence evidence = change(links::heal);
+    cuts = false;
+    return evidence;
+  }
+
+  @Override
+  public Evidence disturb(Disturbance wanted) throws FaultNotInjected {
+    requireNobodyPast();
+    disturbs = true;
+    return change(() -> {
+      swallows = wanted.trouble() == Trouble.HALF_OPEN;
+      return links.disturb(wanted);
+    });
+  }
+
+  @Override
+  public Evidence calm() throws FaultNotInjected {
+    Evidence evidence = change(links::calm);
+    disturbs = false;
+    return evidence;
+  }
+
+  @Override
+  public void close() {
+    lock.lock();
+    try {
+      closed = true;
+      changed.signalAll();
+    } finally {
+      lock.unlock();
+    }
+    open.forEach(TcpRelay::closeQuietly);
+  }
+}

@@ -1,0 +1,33 @@
+package minos.results;
+
+import minos.check.Verdict;
+import minos.run.Coverage;
+import java.util.List;
+import minos.fault.FaultRecord;
+import minos.history.History;
+  /**
+   * The result of a run.
+   *
+   * @param history empty if it does not fit in memory
+   * @param faults empty if the run was aborted
+   */
+  public record RunOutcome(
+      RunFolder folder,
+      RunInfo info,
+      History history,
+      Verdict verdict,
+      List<FaultRecord> faults,
+      Coverage coverage,
+      long checkNanos) {
+
+    /**
+     * Marks the run as the smallest that shrinking found, in {@code run.json} and in the returned
+     * copy.
+     */
+    public RunOutcome shrunk(String how) throws FileAccessException {
+      RunInfo smallest = info.shrunk(how);
+      folder.write("run.json", smallest.toJson(folder.path().toString()));
+      return new RunOutcome(folder, smallest, history, verdict, faults, coverage, checkNanos);
+    }
+  }
+

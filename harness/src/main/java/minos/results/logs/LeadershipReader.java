@@ -1,0 +1,118 @@
+package minos.results.logs;
+
+import minos.results.FileAccessException;
+import minos.results.RunFolder;
+import minos.results.RunInfo;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import minos.cluster.Traced;
+import minos.history.History;
+import minos.history.Op;
+
+/**
+ * Finds out who led when: from the nodes' events, else from their answers during the run, else from
+ * what their logs say.
+ */
+public final class LeadershipReader {
+  /** Matches events with which a node begins or ends its leadership. */
+  private static final Pattern EVENT =
+      Pattern.compile("\"event\":\"(?:election-won|stepped-down|started)\"");
+
+  /**
+   * Matches log lines in which a node says that it now leads: {@code became leader}, {@code
+   * entering leader state}.
+   */
+  private static final Pattern BEGINS =
+      Pattern.compile(
+          "(?i)\\b(?:became|becoming|becomes?|entering|i am|i'm|i am now|elected as"
+              + "|(?:transition|chang|switch|convert)\\w* (?:\\w+ ){0,3}to) (?:the |a )?leader\\b"
+              + "|(?:->|=>|→) ?leader\\b|\\bwon (?:the |an )?election\\b|\\belection won\\b");
+
+  private static final Pattern ENDS =
+      Pattern.compile(
+          "(?i)\\b(?:became|becoming|becomes?|entering|(?:transition|chang|switch|convert)\\w*"
+              + " (?:\\w+ ){0,3}to) (?:the |a )?(?:follower|candidate)\\b"
+              + "|(?:->|=>|→) ?(?:follower|candidate)\\b|\\bstep(?:ped|ping|s)?[ -]?down\\b"
+              + "|\\bno longer (?:the |a )?leader\\b|\\blost (?:the )?leadership\\b");
+
+  private static final Pattern TERM = Pattern.compile("(?i)\\bterm\\W{0,3}(\\d{1,15})\\b");
+
+  private LeadershipReader() {}
+
+  /**
+   * The events of a run that begin or end a leadership, as in {@code events.jsonl}; empty if no
+   * source reports them.
+   */
+  public static List<Traced> of(RunFolder folder, RunInfo info, History history)
+      throws FileAccessException {
+    ClockOffsetCorrection clocks = ClockOffsetCorrection.of(history);
+    List<Traced> events =
+        NodeEventReader.of(folder, info, clocks, line -> EVENT.matcher(line).find(), event -> true);
+    if (events.isEmpty()) {
+      events = answers(history);
+    }
+    return events.isEmpty() ? fromLogs(folder, info, clocks) : events;
+  }
+
+  private static List<Traced> answers(History history) {
+    List<Traced> events = new ArrayList<>();
+    Collection<Object> before = new TreeSet<>();
+    for (Op op : history.ops()) {
+      if (op.isByNemesis()
+          && op.f().equals(Op.LEADERS)
+          && op.value() instanceof Collection<?> leaders) {
+        for (Object node : before) {
+          if (!leaders.contains(node)) {
+            events.add(event(op.time(), String.valueOf(node), "stepped-down", 0));
+          }
+        }
+        for (Object node : leaders) {
+          if (!before.contains(node)) {
+            events.add(event(op.time(), String.valueOf(node), "leads", 0));
+          }
+        }
+        before = new TreeSet<>(leaders);
+      }
+    }
+    return events;
+  }
+
+  private static List<Traced> fromLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection clocks)
+      throws FileAccessException {
+    List<String> nodes = info.test().nodeNames();
+    List<Traced> events = new ArrayList<>();
+    for (NodeLogMerger.Line line :
+        NodeLogMerger.lines(folder, info, clocks, line -> isAboutItself(line, nodes))) {
+      Matcher term = TERM.matcher(line.text());
+      events.add(
+          event(
+              line.nanos(),
+              line.node(),
+              BEGINS.matcher(line.text()).find() ? "leads" : "stepped-down",
+              term.find() ? Long.parseLong(term.group(1)) : 0));
+    }
+    return events;
+  }
+
+  /**
+   * Whether a log line is about the leadership of its own node; lines about other leaders contain
+   * their names.
+   */
+  private static boolean isAboutItself(NodeLogMerger.Line line, List<String> nodes) {
+    String text = line.text();
+    return (BEGINS.matcher(text).find() || ENDS.matcher(text).find())
+        && nodes.stream()
+            .filter(node -> !node.equals(line.node()))
+            .noneMatch(node -> Pattern.compile("\\b" + node + "\\b").matcher(text).find());
+  }
+
+  private static Traced event(long nanos, String node, String event, long term) {
+    var json = JsonNodeFactory.instance.objectNode().put("event", event).put("term", term);
+    return new Traced.Noted(nanos, node, json.toString());
+  }
+}

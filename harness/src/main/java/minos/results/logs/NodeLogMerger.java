@@ -1,0 +1,223 @@
+package minos.results.logs;
+
+import minos.results.FileAccessException;
+import minos.results.RunFolder;
+import minos.results.RunInfo;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import minos.cluster.LogArrivalTimes;
+import minos.cluster.World;
+
+/**
+ * Merges the logs of a run's nodes by time. A line has the time that the node wrote into it, unless
+ * the node's clock was wrong: then it has the time at which it arrived, if that is known. A line
+ * without any time belongs to the line before it.
+ */
+public final class NodeLogMerger {
+  private static final int LENGTH_MAX = 300;
+
+  /** The maximum number of lines from each log, since nobody reads more. */
+  private static final int KEPT_MAX = 20_000;
+
+  /**
+   * The names of output files without an extension: see {@code nodes/} in {@code
+   * results/README.md}.
+   */
+  private static final Set<String> OUTPUT = Set.of("stderr", "stdout");
+
+  /** How much earlier than its arrival a line may have been written: programs buffer output. */
+  private static final long BUFFERED_NANOS = 10_000_000_000L;
+
+  private static final long CLOCKS_AGREE_NANOS = 50_000_000;
+
+  private NodeLogMerger() {}
+
+  /**
+   * @param nanos since the run began
+   */
+  public record Line(long nanos, String node, String text) {}
+
+  /**
+   * All lines with timestamps in this period.
+   *
+   * @param clocks of the nodes, where faults changed them
+   * @param from nanoseconds since the run began, as is {@code to}
+   * @return ordered by time; empty if the start of the run is unknown
+   */
+  public static List<Line> between(
+      RunFolder folder, RunInfo info, ClockOffsetCorrection clocks, long from, long to)
+      throws FileAccessException {
+    return lines(folder, info, clocks, line -> line.nanos() >= from && line.nanos() <= to);
+  }
+
+  /** All lines that are wanted; see {@link #between}. */
+  static List<Line> lines(
+      RunFolder folder, RunInfo info, ClockOffsetCorrection clocks, Predicate<Line> wanted)
+      throws FileAccessException {
+    return read(folder, info, clocks, wanted, false).stream()
+        .flatMap(List::stream)
+        .sorted(Comparator.comparingLong(Line::nanos)) // stable
+        .toList();
+  }
+
+  /**
+   * The wanted lines of each log as the node wrote them, in full length, with their timestamps and
+   * in their order; empty if the start of the run is unknown.
+   */
+  public static List<List<Line>> wholeLogs(
+      RunFolder folder, RunInfo info, ClockOffsetCorrection clocks, Predicate<Line> wanted)
+      throws FileAccessException {
+    return read(folder, info, clocks, wanted, true);
+  }
+
+  private static List<List<Line>> read(
+      RunFolder folder,
+      RunInfo info,
+      ClockOffsetCorrection clocks,
+      Predicate<Line> wanted,
+      boolean isWhole)
+      throws FileAccessException {
+    Optional<Instant> began = NodeEventReader.began(info);
+    List<List<Line>> logs = new ArrayList<>();
+    if (began.isPresent()) {
+      boolean simulated = info.test().isSimulated();
+      for (String node : info.test().nodeNames()) {
+        for (Path file : logs(folder.nodes().resolve(node))) {
+          List<Line> lines = new ArrayList<>();
+          try {
+            new Log(
+                    node,
+                    simulated,
+                    began.get(),
+                    clocks,
+                    LogArrivalTimes.of(file),
+                    wanted,
+                    isWhole,
+                    lines)
+                .read(file);
+          } catch (IOException e) {
+            throw FileAccessException.reading(file, e);
+          }
+          logs.add(lines);
+        }
+      }
+    }
+    return logs;
+  }
+
+  private static List<Path> logs(Path node) throws FileAccessException {
+    if (!Files.isDirectory(node)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(node)) {
+      return files
+          .filter(file ->
+              file.toString().endsWith(".log") || OUTPUT.contains(file.getFileName().toString()))
+          .sorted()
+          .toList();
+    } catch (IOException e) {
+      throw FileAccessException.reading(node, e);
+    }
+  }
+
+  /** One log of a node. */
+  private static final class Log {
+    private final String node;
+    private final boolean simulated;
+    private final Instant began;
+    private final ClockOffsetCorrection clocks;
+    private final LogArrivalTimes arrivals;
+    private final Predicate<Line> wanted;
+    private final boolean isWhole;
+    private final List<Line> found;
+
+    /** The time of the last line, in nanoseconds since the run began. */
+    private long last = Long.MIN_VALUE / 2;
+
+    private OptionalLong lastArrival = OptionalLong.empty();
+    private int kept;
+
+    Log(
+        String node,
+        boolean simulated,
+        Instant began,
+        ClockOffsetCorrection clocks,
+        LogArrivalTimes arrivals,
+        Predicate<Line> wanted,
+        boolean isWhole,
+        List<Line> found) {
+      this.node = node;
+      this.simulated = simulated;
+      this.began = began;
+      this.clocks = clocks;
+      this.arrivals = arrivals;
+      this.wanted = wanted;
+      this.isWhole = isWhole;
+      this.found = found;
+    }
+
+    void read(Path file) throws IOException {
+      try (LogLineReader in = new LogLineReader(file)) {
+        for (String line = in.next(); line != null; line = in.next()) {
+          Optional<LogTimestamp> written =
+              simulated ? LogTimestamp.ofSimulation(line) : LogTimestamp.of(line, began);
+          OptionalLong arrival = arrival(in.position());
+          if (written.isPresent() && isRight(written.get(), arrival)) {
+            last = clocks.corrected(node, written.get().nanos(), last);
+            add(isWhole ? line : written.get().text());
+          } else {
+            // The lines of a stack trace arrive together, and after the time of the first one.
+            last = arrival.equals(lastArrival) ? last : arrival.orElse(last);
+            add(line);
+          }
+          lastArrival = arrival;
+        }
+      }
+    }
+
+    private OptionalLong arrival(long position) {
+      OptionalLong micros = arrivals.microsAt(position);
+      return micros.isEmpty()
+          ? micros
+          : OptionalLong.of(
+              Duration.between(began, Instant.EPOCH.plus(micros.getAsLong(), ChronoUnit.MICROS))
+                  .toNanos());
+    }
+
+    /**
+     * Whether to use the time that the node wrote, rather than the time at which the line arrived.
+     */
+    private boolean isRight(LogTimestamp written, OptionalLong arrival) {
+      if (arrival.isEmpty()) {
+        return true;
+      }
+      long late = arrival.getAsLong() - written.nanos();
+      return written.exact()
+          && clocks.isRight(node, arrival.getAsLong())
+          && late > -CLOCKS_AGREE_NANOS
+          && late < BUFFERED_NANOS;
+    }
+
+    private void add(String text) {
+      String shown =
+          !isWhole && text.length() > LENGTH_MAX ? text.substring(0, LENGTH_MAX) + "…" : text;
+      Line line = new Line(last, node, shown);
+      if ((isWhole || kept < KEPT_MAX) && wanted.test(line)) {
+        found.add(line);
+        kept++;
+      }
+    }
+  }
+}

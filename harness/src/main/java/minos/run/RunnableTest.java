@@ -1,0 +1,49 @@
+package minos.run;
+
+import minos.cluster.StartProgress;
+import minos.fault.Fault;
+import java.util.List;
+import minos.check.Checker;
+import java.util.stream.Collectors;
+import minos.cluster.Capability;
+import minos.time.RealTime;
+import minos.fault.NamedFaults;
+import java.util.Set;
+import minos.cluster.capability.StoreFaults;
+import minos.fault.FaultSupport;
+import minos.time.Time;
+import java.util.Optional;
+import java.util.TreeSet;
+import minos.time.VirtualTime;
+import minos.cluster.SystemUnderTest;
+import java.util.Map;
+/** A test with the workload and the system that it names. Every run is assembled from one. */
+public record RunnableTest(Test test, Workload workload, SystemUnderTest system) {
+  public RunnableTest with(Test other) { return new RunnableTest(other, workload, system); }
+
+  /** Creates the clock and the event loop of a run. */
+  public Time newTime() { return test.isSimulated() ? new VirtualTime() : new RealTime(); }
+
+  /**
+   * What the system needs to start the cluster.
+   *
+   * @param run name of the run
+   * @param keep whether to keep the cluster when it is closed
+   * @param watched whether the cluster checks its own invariants, if it can
+   */
+  public SystemUnderTest.Setup setup(String run, boolean keep, boolean watched) {
+    Set<Capability> needs = RunPlan.kinds(test, support(Map.of())).stream().flatMap(kind -> kind.faults().stream()).map(Fault::needs).collect(Collectors.toCollection(TreeSet::new));
+    return new SystemUnderTest.Setup(run, test.deployment(), test.seed(PartSeeds.Part.NETWORK), test.clients().workload(), needs, watched, keep, Optional.empty(), StartProgress.NONE, test.clients().settings().values());
+  }
+
+  /** @param lacks what the running servers have turned out to lack */
+  public FaultSupport support(Map<Capability, String> lacks) { return FaultSupport.of(system, test.deployment()).without(lacks); }
+
+  /** The faults that the test selects, before they are adapted to what the system tells. */
+  public List<NamedFaults> faults(StoreFaults cluster) { return RunPlan.kinds(test, support(cluster.lacks())); }
+
+  /** What a run does with a cluster that has started. */
+  public RunPlan plan(StoreFaults cluster) { return RunPlan.of(test, workload, support(cluster.lacks())).adaptedTo(system, test); }
+
+  public Checker checker() { return RunChecker.of(workload, test.workloadOptions()); }
+}

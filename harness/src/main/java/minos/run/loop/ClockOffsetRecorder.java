@@ -1,0 +1,72 @@
+package minos.run.loop;
+
+import java.util.Map;
+import java.util.TreeMap;
+import minos.cluster.Client.Completion;
+import minos.cluster.Cluster;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node;
+import minos.fault.Fault.Family;
+import minos.fault.inject.Nemesis;
+import minos.generate.Generator.Invocation;
+import minos.history.Op;
+import minos.time.Attempt;
+import minos.time.Time;
+
+/**
+ * Records the clock offsets of all nodes in the history while a clock fault is active, and once
+ * more after it is healed.
+ */
+final class ClockOffsetRecorder {
+  private final Cluster cluster;
+  private final Time time;
+  private final Nemesis nemesis;
+  private final HistoryRecorder recorder;
+  private boolean asking;
+  private boolean off;
+
+  ClockOffsetRecorder(Cluster cluster, Time time, Nemesis nemesis, HistoryRecorder recorder) {
+    this.cluster = cluster;
+    this.time = time;
+    this.nemesis = nemesis;
+    this.recorder = recorder;
+  }
+
+  /**
+   * Reads and records the clock offsets if a clock fault is active, unless the last reading is
+   * still in progress.
+   */
+  void read() {
+    boolean before = off;
+    off = nemesis.isInForce(Family.CLOCK);
+    if (asking || !(before || off)) {
+      return;
+    }
+    asking = true;
+    time.offload(
+        this::offsets,
+        attempt -> {
+          asking = false;
+          if (attempt instanceof Attempt.Succeeded<Map<String, Object>>(var offsets)) {
+            recorder.nemesis(
+                new Invocation(Op.CLOCK_OFFSETS, null, null),
+                new Completion(Op.Type.INFO, offsets, Map.of()));
+          }
+        });
+  }
+
+  /** Offsets in milliseconds by node, without nodes that do not respond. */
+  private Map<String, Object> offsets() {
+    Map<String, Object> offsets = new TreeMap<>();
+    for (Node node : cluster.nodes()) {
+      try {
+        if (node.state() == Node.State.RUNNING) {
+          offsets.put(node.name(), node.clock().offsetMillis());
+        }
+      } catch (FaultNotInjected e) {
+        // It is down or starting: its curve has a gap there.
+      }
+    }
+    return offsets;
+  }
+}

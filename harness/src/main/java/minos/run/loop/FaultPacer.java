@@ -1,0 +1,180 @@
+package minos.run.loop;
+
+import minos.cluster.capability.LeaderSource;
+import minos.run.RunPlan;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import minos.cluster.Cluster;
+import minos.fault.Fault;
+import minos.fault.schedule.FaultAction;
+import minos.fault.FaultRecord;
+import minos.fault.schedule.FaultSchedule;
+import minos.fault.schedule.FaultSchedule.Next;
+import minos.fault.inject.Nemesis;
+
+/**
+ * Holds a schedule back until its faults can test something, and repeats a round whose fault missed
+ * the leader. The schedule's clock stands still meanwhile, so that its later faults keep their
+ * distances. Every wait has a limit; what is still missing then is reported with the verdict.
+ */
+final class FaultPacer {
+  private static final long POLL_NANOS = 50_000_000;
+
+  /** How long a fault lasts longer until each side was asked: clients may hang in a timeout. */
+  private static final long HEAL_WAIT_NANOS = 5_000_000_000L;
+
+  /** A fault that takes effect within this time before the load ends would hardly be noticed. */
+  private static final long LATE_NANOS = 1_000_000_000;
+
+  private static final int REPEATS_MAX = 2;
+
+  private final RunPlan plan;
+  private final Nemesis nemesis;
+  private final FaultObserver observer;
+  private final LeaderRecorder leaders;
+  private final long injectWaitNanos;
+  private FaultSchedule schedule;
+  private long delayNanos;
+  private long waitedNanos;
+  private int repeats;
+
+  private Optional<Round> round = Optional.empty();
+
+  /**
+   * The begin of the latest round.
+   *
+   * @param nanos by the clock of the schedule
+   * @param faults number of faults before it
+   */
+  private record Round(FaultSchedule schedule, long nanos, int faults) {}
+
+  FaultPacer(
+      RunPlan plan,
+      LeaderSource cluster,
+      Nemesis nemesis,
+      FaultObserver observer,
+      LeaderRecorder leaders) {
+    this.plan = plan;
+    this.nemesis = nemesis;
+    this.observer = observer;
+    this.leaders = leaders;
+    this.injectWaitNanos = 2 * cluster.takeover().toNanos();
+    this.schedule = plan.faults();
+  }
+
+  /** What to do now. The same is returned again until it is {@linkplain #take taken}. */
+  Next next(long nanos) {
+    Next next = schedule.next(nanos - delayNanos);
+    if ((next instanceof Next.Done || beginsRound(next)) && mustRepeat()) {
+      Round again = round.orElseThrow();
+      round = Optional.empty();
+      repeats++;
+      schedule = again.schedule();
+      delayNanos = nanos - again.nanos();
+      return next(nanos);
+    }
+    return switch (next) {
+      case Next.Wait(long until, FaultSchedule rest) -> new Next.Wait(until + delayNanos, rest);
+      case Next.Begin begin -> paced(aimed(begin), nanos);
+      case Next.Done done -> done;
+    };
+  }
+
+  /** Moves on to what comes after this. */
+  void take(Next next, long nanos) {
+    switch (next) {
+      case Next.Wait wait -> schedule = wait.rest();
+      case Next.Begin begin -> {
+        if (beginsRound(begin)) {
+          round = Optional.of(new Round(schedule, nanos - delayNanos, nemesis.records().size()));
+        }
+        waitedNanos = 0;
+        schedule = begin.rest();
+      }
+      case Next.Done done -> {}
+    }
+  }
+
+  /**
+   * Whether a selected fault has not had its turn yet.
+   *
+   * @param plannedNanos when the load should end
+   */
+  boolean hasFaultsToCome(long plannedNanos) {
+    return schedule.hasFaultsToCome()
+        || mustRepeat()
+        || (plan.faultScript().isEmpty() && hasLateFault(plannedNanos + delayNanos));
+  }
+
+  /** Whether the only fault of a kind took so long to inject that the load would end with it. */
+  private boolean hasLateFault(long endNanos) {
+    List<FaultRecord> all = nemesis.records();
+    return plan.kinds().stream()
+        .map(kind -> all.stream().filter(fault -> kind.covers(fault.fault())).toList())
+        .filter(ofKind -> ofKind.size() == 1 && !ofKind.getFirst().healed())
+        .map(ofKind -> Objects.requireNonNullElse(ofKind.getFirst().appliedNanos(), Long.MAX_VALUE))
+        .anyMatch(applied -> applied > endNanos - Math.min(LATE_NANOS, endNanos / 10));
+  }
+
+  /** By how much the schedule has been held back. */
+  long delayNanos() {
+    return delayNanos;
+  }
+
+  private static boolean beginsRound(Next next) {
+    return next instanceof Next.Begin begin
+        && begin.mayWait()
+        && begin.action() instanceof FaultAction.Inject;
+  }
+
+  private Next.Begin aimed(Next.Begin begin) {
+    return !plan.tellsWhoLeads() && begin.action() instanceof FaultAction.Inject(Fault fault)
+        ? new Next.Begin(
+            new FaultAction.Inject(fault.withoutLeader()),
+            begin.awaited(),
+            begin.mayWait(),
+            begin.rest())
+        : begin;
+  }
+
+  private Next paced(Next.Begin begin, long nanos) {
+    boolean waits =
+        begin.action() instanceof FaultAction.Inject(Fault fault)
+            ? waitedNanos < injectWaitNanos && isTooEarly(fault, begin.mayWait())
+            : waitedNanos < HEAL_WAIT_NANOS && begin.mayWait() && hasUnaskedSide();
+    if (!waits) {
+      return begin;
+    }
+    waitedNanos += POLL_NANOS;
+    delayNanos += POLL_NANOS;
+    return new Next.Wait(nanos + POLL_NANOS, schedule);
+  }
+
+  /** While other faults are active, neither a success nor a leader can be expected. */
+  private boolean isTooEarly(Fault fault, boolean mayWait) {
+    return nemesis.inForce().isEmpty()
+        && ((mayWait && !observer.isReadyForFault(nemesis.records()))
+            || (fault.needsLeader() && leaders.isAwaited()));
+  }
+
+  private boolean hasUnaskedSide() {
+    return nemesis.records().stream()
+        .anyMatch(fault -> !fault.healed() && observer.unaskedSide(fault).isPresent());
+  }
+
+  /** Whether a fault of the latest round has missed the leader, and none of its kind has hit. */
+  private boolean mustRepeat() {
+    if (round.isEmpty() || repeats == REPEATS_MAX || !leaders.areExpected()) {
+      return false;
+    }
+    List<FaultRecord> all = nemesis.records();
+    return all.subList(round.get().faults(), all.size()).stream()
+        .filter(fault -> fault.exposure().missedLeader())
+        .flatMap(fault ->
+            plan.kinds().stream()
+                .filter(kind -> kind.isAimedByLeader() && kind.covers(fault.fault())))
+        .anyMatch(kind ->
+            all.stream().noneMatch(fault -> kind.covers(fault.fault()) && fault.effective()));
+  }
+}

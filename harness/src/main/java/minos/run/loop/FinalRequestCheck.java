@@ -1,0 +1,162 @@
+package minos.run.loop;
+
+import minos.run.RunPlan;
+import minos.run.RunResult;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import minos.cluster.Client;
+import minos.cluster.Client.Completion;
+import minos.cluster.Cluster;
+import minos.generate.Generator;
+import minos.generate.Generator.Context;
+import minos.generate.Generator.Invocation;
+import minos.generate.Generator.Next;
+import minos.history.Op;
+import minos.time.Time;
+
+/**
+ * Checks at the end of a run that servers still answer the operations that the final reads did not
+ * cover: a store may answer reads, and never again a write. These operations are no part of the
+ * history, since nobody reads what they write.
+ *
+ * @param isStopped whether to end early, because the user has stopped the run
+ */
+public record FinalRequestCheck(
+    Cluster cluster, Time time, RunPlan plan, BooleanSupplier isStopped) {
+  private static final Duration RETRY = Duration.ofMillis(200);
+
+  /**
+   * The number of steps of a workload's generator in which each of its operations occurs at least
+   * once.
+   */
+  private static final int STEPS_MAX = 1_000;
+
+  /** A process number that no client of the run has. */
+  private static final int NEWCOMER = 3_000_000;
+
+  /** Operations that a healthy store accepts whatever it contains; others may fail for good. */
+  private static final Set<String> UNCONDITIONAL =
+      Set.of("write", "put", "add", "append", "enqueue");
+
+  /**
+   * Returns the result with the operations that were not answered. Only operations that succeeded
+   * during the run are tried, and only if all final reads have succeeded.
+   *
+   * @param unused see {@link Runner#unusedLoad()}. Each attempt takes a new operation from it,
+   *     since a store may refuse to add the same element twice
+   */
+  public RunResult complete(RunResult result, Generator unused) {
+    RunResult.Recovery recovery = result.recovery();
+    boolean isServed = recovery.reads() > 0 && recovery.missing().isEmpty();
+    if (!isServed || plan.script().isPresent()) {
+      return result;
+    }
+    Map<String, String> unanswered = new TreeMap<>();
+    // Stores may recognize repeated requests by it, so it must not be that of an earlier operation.
+    long index = 2 * result.total().begun() + NEWCOMER;
+    for (List<Invocation> requests : requests(result, unused).values()) {
+      String error = lastError(requests, index, recovery.limitNanos());
+      if (!error.isEmpty()) {
+        unanswered.put(requests.getFirst().f(), error);
+      }
+      index += STEPS_MAX;
+    }
+    return isStopped.getAsBoolean() ? result : result.withUnanswered(unanswered);
+  }
+
+  /** Returns requests of each operation that succeeded during the run and is not a final read. */
+  private Map<String, List<Invocation>> requests(RunResult result, Generator unused) {
+    Set<String> read = new HashSet<>();
+    forEach(plan.finalReads(), (f, request) -> read.add(f));
+    Map<String, List<Invocation>> requests = new TreeMap<>();
+    forEach(
+        unused,
+        (f, request) -> {
+          RunResult.Counts counts = result.counts().get(f);
+          if (counts != null && counts.ok() > 0 && !read.contains(f)) {
+            requests.computeIfAbsent(f, any -> new ArrayList<>()).add(request);
+          }
+        });
+    return requests;
+  }
+
+  private static void forEach(Generator generator, BiConsumer<String, Invocation> action) {
+    Generator left = generator;
+    long nanos = 0;
+    int process = NEWCOMER;
+    for (int step = 0; step < STEPS_MAX; step++) {
+      switch (left.next(new Context(nanos, process))) {
+        case Next.Invoke(Invocation request, Generator rest) -> {
+          action.accept(request.f(), request);
+          process++; // some processes of a workload may only read
+          left = rest;
+        }
+        case Next.Wait(long until, Generator rest) -> {
+          nanos = Math.max(nanos, until);
+          left = rest;
+        }
+        case Next.Done() -> {
+          return;
+        }
+      }
+    }
+  }
+
+  /** Sends requests until a server answers one; returns the last error if none does. */
+  private String lastError(List<Invocation> requests, long index, long limitNanos) {
+    long end = time.nanos() + limitNanos;
+    String error = "";
+    for (int process = NEWCOMER; !isStopped.getAsBoolean(); process++) {
+      int attempt = (process - NEWCOMER) % requests.size();
+      Invocation request = requests.get(attempt);
+      Optional<Completion> completion = send(request, index + attempt, process);
+      if (completion.filter(ended -> isAnswer(request, ended)).isPresent()) {
+        return "";
+      }
+      error =
+          completion
+              .map(ended -> String.valueOf(ended.extra().getOrDefault("error", "unknown outcome")))
+              .orElse("no answer");
+      if (time.nanos() >= end || time.await(RETRY, isStopped)) {
+        return error;
+      }
+    }
+    return error;
+  }
+
+  private static boolean isAnswer(Invocation request, Completion completion) {
+    return switch (completion.type()) {
+      case OK -> true;
+      case FAIL -> !UNCONDITIONAL.contains(request.f());
+      case INVOKE, INFO -> false;
+    };
+  }
+
+  private Optional<Completion> send(Invocation request, long index, int process) {
+    Op op =
+        new Op(
+            index,
+            0,
+            process,
+            Op.Type.INVOKE,
+            request.f(),
+            request.key(),
+            request.value(),
+            request.extra());
+    Completion[] ended = new Completion[1];
+    try (Client client = cluster.open(process)) {
+      client.invoke(op, completion -> ended[0] = completion);
+      boolean unused =
+          time.await(plan.limits().op(), () -> ended[0] != null || isStopped.getAsBoolean());
+    }
+    return Optional.ofNullable(ended[0]);
+  }
+}

@@ -1,0 +1,171 @@
+package minos.run.loop;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
+import minos.cluster.Client.Completion;
+import minos.generate.Generator;
+import minos.generate.Generator.Context;
+import minos.generate.Generator.Invocation;
+import minos.generate.Generator.Next;
+import minos.generate.Generators;
+import minos.history.Op;
+import minos.time.Time;
+import org.jspecify.annotations.Nullable;
+
+/** Starts the operations of generators on free processes, one generator after the other. */
+final class GeneratedOperationStarter implements OperationStarter {
+  /**
+   * The maximum number of operations to start in one task of the event loop, so that other tasks
+   * get their turn.
+   */
+  private static final int BURST = 64;
+
+  private final LogicalProcesses processes;
+  private final Time time;
+  private final HistoryRecorder recorder;
+  private final BiConsumer<Invocation, Completion> ended;
+  private final ArrayDeque<Generator> todo = new ArrayDeque<>();
+  private UnaryOperator<Invocation> replacement = UnaryOperator.identity();
+  private Time.@Nullable Timer timer;
+  private boolean pumping;
+
+  /**
+   * @param first the first generator
+   */
+  GeneratedOperationStarter(
+      Generator first,
+      LogicalProcesses processes,
+      Time time,
+      HistoryRecorder recorder,
+      BiConsumer<Invocation, Completion> ended) {
+    this.todo.add(first);
+    this.processes = processes;
+    this.time = time;
+    this.recorder = recorder;
+    this.ended = ended;
+  }
+
+  /** Starts what this returns for each generated operation. */
+  GeneratedOperationStarter replacing(UnaryOperator<Invocation> other) {
+    replacement = other;
+    return this;
+  }
+
+  /** Starts operations whenever a process is free. */
+  @Override
+  public void start() {
+    processes.onFree(this::pump);
+    pump();
+  }
+
+  /** Adds a generator, which starts when all earlier ones have ended. */
+  void add(Generator generator) {
+    todo.add(generator);
+    pump();
+  }
+
+  /** The generators that have not ended yet. */
+  List<Generator> left() {
+    return List.copyOf(todo);
+  }
+
+  @Override
+  public Generator unused() {
+    return Generators.sequence(todo.toArray(Generator[]::new));
+  }
+
+  @Override
+  public void surge(int factor) {
+    if (!todo.isEmpty()) {
+      todo.addFirst(todo.remove().surge(factor));
+      stopWaiting();
+      pump();
+    }
+  }
+
+  @Override
+  public Generator stop() {
+    Generator last =
+        Generators.sequence(todo.stream().map(Generator::last).toArray(Generator[]::new));
+    todo.clear();
+    stopWaiting();
+    return last;
+  }
+
+  private void stopWaiting() {
+    if (timer != null) {
+      timer.cancel();
+      timer = null;
+    }
+  }
+
+  @Override
+  public boolean isEmpty() {
+    return todo.isEmpty();
+  }
+
+  private void pump() {
+    // A client that completes at once calls this again from the loop below, which continues anyway.
+    if (pumping) {
+      return;
+    }
+    pumping = true;
+    try {
+      for (int left = BURST; left > 0 && canStep(); left--) {
+        step();
+      }
+    } finally {
+      pumping = false;
+    }
+    if (canStep()) {
+      wakeIn(0);
+    }
+  }
+
+  private boolean canStep() {
+    return timer == null && !todo.isEmpty() && processes.nextFree() != null;
+  }
+
+  private void step() {
+    Integer process = processes.nextFree();
+    if (process == null) {
+      return;
+    }
+    long now = recorder.nanos();
+    switch (todo.remove().next(new Context(now, process))) {
+      case Next.Invoke(Invocation generated, Generator rest) -> {
+        todo.addFirst(rest);
+        Invocation invocation = replacement.apply(generated);
+        processes.begin(invocation, completion -> end(invocation, completion));
+      }
+      case Next.Wait(long until, Generator rest) -> {
+        todo.addFirst(rest);
+        wakeIn(Math.max(1, until - now));
+      }
+      case Next.Done done -> {}
+    }
+  }
+
+  private void end(Invocation invocation, Completion completion) {
+    if (completion.type() == Op.Type.OK && !todo.isEmpty()) {
+      for (Invocation next : todo.getFirst().after(invocation)) {
+        if (processes.nextFree() != null) {
+          processes.begin(next, said -> ended.accept(next, said));
+        }
+      }
+    }
+    ended.accept(invocation, completion);
+  }
+
+  private void wakeIn(long nanos) {
+    timer =
+        time.after(
+            nanos,
+            () -> {
+              timer = null;
+              pump();
+            });
+  }
+}

@@ -1,0 +1,224 @@
+package minos.run.loop;
+
+import minos.run.Coverage;
+import minos.run.OperationEffect;
+import minos.run.RunResult;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import minos.cluster.Client.Completion;
+import minos.fault.inject.Nemesis;
+import minos.generate.Generator.Invocation;
+import minos.history.Op;
+import minos.time.Time;
+import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives every operation its index and time and passes it to a sink. Keeps only counts, since the
+ * operations of a run may not fit in memory.
+ */
+final class HistoryRecorder implements Nemesis.Witness {
+  private static final int LATENCY_DIGITS = 3;
+
+  private final Time time;
+  private final long began;
+  private final Consumer<Op> sink;
+  private final Map<String, Tally> tallies = new TreeMap<>();
+  private final Tally total = new Tally();
+  private final FaultObserver observer;
+  private final Map<String, Coverage.Successes> successes = new HashMap<>();
+  private long index;
+  private @Nullable RuntimeException failure;
+
+  /** Creates a recorder, and starts the clock of the run. */
+  HistoryRecorder(Time time, Consumer<Op> sink, FaultObserver observer) {
+    this.observer = observer;
+    this.time = time;
+    this.began = time.nanos();
+    this.sink = sink;
+  }
+
+  @Override
+  public long nanos() {
+    return time.nanos() - began;
+  }
+
+  @Override
+  public long begun() {
+    return total.begun;
+  }
+
+  @Override
+  public long ended() {
+    return total.ok + total.fail + total.info;
+  }
+
+  @Override
+  public long ok() {
+    return total.ok;
+  }
+
+  FaultObserver observer() {
+    return observer;
+  }
+
+  /**
+   * @param node to which the run has sent the operation; empty if its client chooses
+   */
+  Op invoked(int process, Invocation invocation, String node) {
+    observer.invoked(node);
+    total.begun++;
+    tally(invocation.f()).begun++;
+    return record(
+        new Op(
+            index,
+            nanos(),
+            process,
+            Op.Type.INVOKE,
+            invocation.f(),
+            invocation.key(),
+            invocation.value(),
+            invocation.extra()));
+  }
+
+  void completed(Op invocation, Completion completion, String node) {
+    Op op =
+        record(
+            new Op(
+                index,
+                nanos(),
+                invocation.process(),
+                completion.type(),
+                invocation.f(),
+                invocation.key(),
+                completion.value(),
+                completion.extra()));
+    total.count(op.type());
+    tally(op.f()).count(op.type());
+    tally(op.f()).note(completion.extra().get("error"));
+    observer.completed(invocation, node, op.type(), op.time());
+    if (op.type() == Op.Type.OK) {
+      boolean changes = OperationEffect.of(invocation.f(), invocation.value()).changes();
+      successes.merge(
+          String.valueOf(completion.extra().getOrDefault("node", node)),
+          new Coverage.Successes(changes ? 0 : 1, changes ? 1 : 0),
+          Coverage.Successes::plus);
+      tally(op.f()).latency.recordValue(op.time() - invocation.time());
+    }
+  }
+
+  /** Records the invocation or the completion of a fault or of its healing. */
+  void nemesis(Invocation asked, Completion said) {
+    record(
+        new Op(
+            index,
+            nanos(),
+            Op.NEMESIS,
+            said.type(),
+            asked.f(),
+            asked.key(),
+            said.value(),
+            said.extra()));
+  }
+
+  RunResult.Counts counts() {
+    return total.counts();
+  }
+
+  /** Successful operations by the node that answered; by the empty name if that is unknown. */
+  Map<String, Coverage.Successes> successes() {
+    return Map.copyOf(successes);
+  }
+
+  Map<String, RunResult.Counts> countsByF() {
+    Map<String, RunResult.Counts> counts = new TreeMap<>();
+    tallies.forEach((f, tally) -> counts.put(f, tally.counts()));
+    return counts;
+  }
+
+  /** The first error of each kind of operation. */
+  Map<String, String> errorsByF() {
+    Map<String, String> errors = new TreeMap<>();
+    tallies.forEach((f, tally) -> {
+      if (tally.error != null) {
+        errors.put(f, tally.error);
+      }
+    });
+    return errors;
+  }
+
+  Map<String, Histogram> latenciesByF() {
+    Map<String, Histogram> latencies = new TreeMap<>();
+    tallies.forEach((f, tally) -> latencies.put(f, tally.latency));
+    return latencies;
+  }
+
+  /**
+   * Marks the run as failed. A caller may swallow the exception, so it is remembered.
+   *
+   * @return the exception, to be thrown
+   */
+  <E extends RuntimeException> E fail(E why) {
+    if (failure == null) {
+      failure = why;
+    }
+    return why;
+  }
+
+  /**
+   * Throws the exception that made the run fail, if there is one.
+   *
+   * @throws RuntimeException what was noted by {@link #fail}
+   */
+  void checkSound() {
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  private Op record(Op op) {
+    checkSound();
+    index++;
+    try {
+      sink.accept(op);
+    } catch (RuntimeException e) {
+      throw fail(e);
+    }
+    return op;
+  }
+
+  private Tally tally(String f) {
+    return tallies.computeIfAbsent(f, any -> new Tally());
+  }
+
+  private static final class Tally {
+    private final Histogram latency = new Histogram(LATENCY_DIGITS);
+    private long begun;
+    private long ok;
+    private long fail;
+    private long info;
+    private @Nullable String error;
+
+    void note(@Nullable Object said) {
+      if (error == null && said != null) {
+        error = said.toString();
+      }
+    }
+
+    void count(Op.Type type) {
+      switch (type) {
+        case INVOKE ->
+            throw new IllegalArgumentException("an operation cannot complete with type invoke");
+        case OK -> ok++;
+        case FAIL -> fail++;
+        case INFO -> info++;
+      }
+    }
+
+    RunResult.Counts counts() {
+      return new RunResult.Counts(begun, ok, fail, info);
+    }
+  }
+}

@@ -1,0 +1,127 @@
+package minos.run.loop;
+
+import minos.cluster.capability.LeaderSource;
+import minos.run.RunResult;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import minos.cluster.Client.Completion;
+import minos.cluster.Cluster;
+import minos.generate.Generator.Invocation;
+import minos.history.Op;
+import minos.time.Attempt;
+import minos.time.Time;
+
+/**
+ * Asks the nodes which of them leads: for the status of the run, and for its history if they report
+ * it in no other way.
+ */
+final class LeaderRecorder {
+  /**
+   * The pause after an answer, as a multiple of the time that it took, so that questions do not
+   * slow the nodes down.
+   */
+  private static final long PAUSE_PER_ANSWER_TIME = 5;
+
+  private final LeaderSource cluster;
+  private final Time time;
+  private final HistoryRecorder recorder;
+  private boolean asking;
+
+  /**
+   * Whether the latest answer named a leader; in virtual time it is known before it is recorded.
+   */
+  private volatile boolean hasLeader;
+
+  private Optional<String> lastLeader = Optional.empty();
+  private int changes;
+
+  private long pausesUntil;
+  private List<String> leaders = List.of();
+  private Optional<RunResult.LeaderChange> lastChange = Optional.empty();
+
+  LeaderRecorder(LeaderSource cluster, Time time, HistoryRecorder recorder) {
+    this.cluster = cluster;
+    this.time = time;
+    this.recorder = recorder;
+  }
+
+  /** The last known leader; the one with the highest term if several nodes claim to lead. */
+  Optional<String> current() {
+    return leaders.stream().findFirst();
+  }
+
+  /** When the leaders last changed, as far as the nodes were asked; empty if none ever led. */
+  Optional<RunResult.LeaderChange> lastChange() {
+    return lastChange;
+  }
+
+  /** How often another node has become leader; empty if no leader was ever known. */
+  OptionalInt changes() {
+    return lastLeader.isPresent() ? OptionalInt.of(changes) : OptionalInt.empty();
+  }
+
+  /** Whether the store has leaders, and names them. */
+  boolean areExpected() {
+    return cluster.answersWhoLeads() || lastLeader.isPresent();
+  }
+
+  /** Whether the store has leaders, but none is known now. */
+  boolean isAwaited() {
+    read();
+    return areExpected() && !hasLeader;
+  }
+
+  /** Whether the last question has been answered. */
+  boolean isAnswered() {
+    return !asking;
+  }
+
+  /** Also asks between two status updates, since leaders can change within less than a second. */
+  void readAgain() {
+    if (cluster.answersWhoLeads() && recorder.nanos() >= pausesUntil) {
+      read();
+    }
+  }
+
+  /** Asks the nodes which of them leads, unless the last answers have not arrived yet. */
+  void read() {
+    if (!isAnswered()) {
+      return;
+    }
+    asking = true;
+    long asked = recorder.nanos();
+    time.offload(
+        () -> {
+          List<String> found = cluster.primaries();
+          hasLeader = !found.isEmpty();
+          return found;
+        },
+        attempt -> {
+          asking = false;
+          long answered = recorder.nanos();
+          pausesUntil = answered + PAUSE_PER_ANSWER_TIME * (answered - asked);
+          answered(
+              switch (attempt) {
+                case Attempt.Succeeded<List<String>>(List<String> found) -> found;
+                case Attempt.Failed<List<String>> failed -> List.of();
+              });
+        });
+  }
+
+  private void answered(List<String> found) {
+    if (cluster.answersWhoLeads() && !found.equals(leaders)) {
+      recorder.nemesis(
+          new Invocation(Op.LEADERS, null, null), new Completion(Op.Type.INFO, found, Map.of()));
+    }
+    if (!found.equals(leaders)) {
+      lastChange = Optional.of(new RunResult.LeaderChange(recorder.nanos(), found));
+    }
+    leaders = found;
+    if (!found.isEmpty()) {
+      changes += lastLeader.isEmpty() || lastLeader.equals(current()) ? 0 : 1;
+      lastLeader = current();
+    }
+  }
+}

@@ -1,0 +1,209 @@
+package minos.run.loop;
+
+import minos.run.RunTimeouts;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import minos.cluster.Client.Completion;
+import minos.fault.schedule.FaultAction;
+import minos.fault.schedule.FaultFootprint;
+import minos.fault.schedule.FaultSchedule;
+import minos.fault.schedule.FaultSchedule.Next;
+import minos.fault.inject.Nemesis;
+import minos.generate.Generator.Invocation;
+import minos.history.Op;
+import minos.time.Time;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Injects the faults of a schedule, heals all of them at the end, and records both in the history.
+ */
+final class NemesisProcess {
+  private static final int HEAL_ROUNDS_MAX = 3;
+  private static final long HEAL_RETRY_NANOS = 500_000_000;
+
+  private final Nemesis nemesis;
+  private final Time time;
+  private final HistoryRecorder recorder;
+  private final LoadSurges surges;
+  private final long callLimitNanos;
+  private final FaultPacer schedule;
+  private final FaultObserver observer;
+  private final Runnable onChange;
+  private Time.@Nullable Timer timer;
+
+  /** Calls that have not completed, with their footprints. */
+  private final Map<Call, FaultFootprint> underWay = new LinkedHashMap<>();
+
+  private boolean healing;
+  private boolean stopped;
+
+  /**
+   * @param onChange runs whenever a fault has begun or ended
+   */
+  NemesisProcess(
+      Nemesis nemesis,
+      FaultPacer schedule,
+      Runnable onChange,
+      Time time,
+      HistoryRecorder recorder,
+      LoadSurges surges,
+      RunTimeouts limits) {
+    this.nemesis = nemesis;
+    this.schedule = schedule;
+    this.observer = recorder.observer();
+    this.onChange = onChange;
+    this.time = time;
+    this.recorder = recorder;
+    this.surges = surges;
+    this.callLimitNanos = limits.faultCall().toNanos();
+  }
+
+  /** Performs the next action of the schedule, as soon as its time has come. */
+  void advance() {
+    if (stopped) {
+      return;
+    }
+    if (timer != null) {
+      timer.cancel();
+    }
+    long now = recorder.nanos();
+    Next next = schedule.next(now);
+    switch (next) {
+      case Next.Begin(FaultAction action, boolean awaited, boolean mayWait, FaultSchedule rest) -> {
+        if (mustWait(action)) {
+          return; // the completion of a running call calls this again
+        }
+        schedule.take(next, now);
+        if (!awaited) {
+          // In simulated time, a call returns only after it has completed.
+          Time.Timer ignored = time.after(1, this::startBesides);
+        }
+        call(action, this::advance);
+      }
+      case Next.Wait(long until, FaultSchedule rest) -> {
+        schedule.take(next, now);
+        surges.expectChangeIn(until - now);
+        timer = time.after(Math.max(1, until - now), this::advance);
+      }
+      case Next.Done done -> stopped = true;
+    }
+  }
+
+  /** Performs the next action while earlier ones are still running. */
+  private void startBesides() {
+    if (!underWay.isEmpty()) {
+      advance();
+    }
+  }
+
+  private boolean mustWait(FaultAction action) {
+    if (underWay.isEmpty()) {
+      return false;
+    }
+    FaultFootprint own = nemesis.footprint(action);
+    return underWay.values().stream().anyMatch(own::overlaps);
+  }
+
+  /** Ends the schedule; a running call continues. */
+  void stop() {
+    stopped = true;
+    if (timer != null) {
+      timer.cancel();
+    }
+  }
+
+  /** Whether the schedule has ended and no call is running. */
+  boolean isOver() {
+    return stopped && !isBusy();
+  }
+
+  /** How much longer than planned the load must last for the faults to have their turns. */
+  long extraNanos(long plannedNanos) {
+    return schedule.delayNanos()
+        + (!stopped && schedule.hasFaultsToCome(plannedNanos) ? plannedNanos / 2 : 0);
+  }
+
+  boolean isBusy() {
+    return healing || !underWay.isEmpty();
+  }
+
+  /** Heals all active faults, with a few retries. */
+  void heal() {
+    healRound(1);
+  }
+
+  private void healRound(int round) {
+    healing = true;
+    nemesis.abandonActions();
+    healNext(nemesis.healingActions(), round);
+  }
+
+  private void healNext(List<FaultAction> remedies, int round) {
+    if (!remedies.isEmpty()) {
+      call(remedies.getFirst(), () -> healNext(remedies.subList(1, remedies.size()), round));
+    } else if (nemesis.healingActions().isEmpty() || round == HEAL_ROUNDS_MAX) {
+      healing = false;
+    } else {
+      time.after(HEAL_RETRY_NANOS, () -> healRound(round + 1));
+    }
+  }
+
+  private void call(FaultAction action, Runnable then) {
+    Invocation asked = action.operation();
+    surges.changeBegan();
+    observer.nemesisBegan();
+    if (action instanceof FaultAction.Heal) {
+      observer.guard().healingBegan();
+    }
+    recorder.nemesis(asked, new Completion(Op.Type.INFO, asked.value(), asked.extra()));
+    long limitNanos = callLimitNanos * nemesis.turns(action);
+    Call call = new Call(action, limitNanos, then);
+    underWay.put(call, nemesis.footprint(action));
+    call.watchdog = time.after(limitNanos, call::giveUp);
+    nemesis.perform(action, call::end);
+  }
+
+  /** A running call to the nemesis. */
+  private final class Call {
+    private final FaultAction action;
+    private final Invocation asked;
+    private final long limitNanos;
+    private final Runnable then;
+    private Time.@Nullable Timer watchdog;
+    private boolean over;
+
+    Call(FaultAction action, long limitNanos, Runnable then) {
+      this.action = action;
+      this.asked = action.operation();
+      this.limitNanos = limitNanos;
+      this.then = then;
+    }
+
+    void giveUp() {
+      String why = "no answer within " + limitNanos / 1_000_000 + " ms";
+      end(new Completion(Op.Type.INFO, asked.value(), Map.of("error", why)));
+    }
+
+    void end(Completion completion) {
+      if (over) {
+        return;
+      }
+      over = true;
+      if (watchdog != null) {
+        watchdog.cancel();
+      }
+      recorder.nemesis(asked, completion);
+      underWay.remove(this);
+      if (underWay.isEmpty() && action instanceof FaultAction.Inject) {
+        observer.faultBegan(nemesis.records(), recorder.nanos());
+      }
+      if (action instanceof FaultAction.Heal) {
+        observer.guard().healingEnded(recorder.nanos());
+      }
+      onChange.run();
+      surges.changeCompleted();
+      then.run();
+    }
+  }
+}

@@ -1,0 +1,31 @@
+package minos.run.loop;
+
+import minos.generate.Generator;
+import minos.generate.Generators;
+
+/** Starts client operations during the load phase. */
+interface OperationStarter {
+  void start();
+
+  /**
+   * Begins or ends a surge of the load, unless the operations have fixed times.
+   *
+   * @param factor as in {@link Generator#surge}
+   */
+  default void surge(int factor) {}
+
+  /**
+   * Starts no more operations.
+   *
+   * @return final reads in addition to those of the workload
+   */
+  Generator stop();
+
+  /** The operations that would come next; none if they have fixed times. */
+  default Generator unused() {
+    return Generators.nothing();
+  }
+
+  /** Whether all operations have started. */
+  boolean isEmpty();
+}

@@ -1,0 +1,309 @@
+package minos.run.loop;
+
+import minos.run.trust.ClientRecoveryCheck;
+import minos.run.Coverage;
+import minos.run.NodeSwitches;
+import minos.run.RunPlan;
+import minos.run.RunResult;
+import minos.run.RunStatus;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import minos.cluster.Client;
+import minos.cluster.Cluster;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node;
+import minos.fault.inject.ActiveFaultJournal;
+import minos.fault.inject.Nemesis;
+import minos.generate.Generator;
+import minos.generate.Generators;
+import minos.history.Op;
+import minos.run.RunResult.Phase;
+import minos.time.Time;
+
+/**
+ * Performs a run on one event loop: load with faults, drain, heal, final reads. Every operation
+ * goes to a sink at once; the history is not kept here.
+ */
+public final class Runner {
+  private static final long TICK_NANOS = 100_000_000;
+  private static final int TICKS_PER_STATUS = 10;
+
+  /** How much longer than planned a run may take until each selected fault has had its turn. */
+  private static final long EXTRA_NANOS_MAX = 60_000_000_000L;
+
+  private final RunPlan plan;
+  private final Time time;
+  private final Cluster cluster;
+  private final Consumer<RunStatus> listener;
+  private final HistoryRecorder recorder;
+  private final List<String> nodes;
+  private final Nemesis nemesis;
+  private final LogicalProcesses processes;
+  private final OperationStarter load;
+  private final NemesisProcess faults;
+  private final ClockOffsetRecorder clocks;
+  private final LeaderRecorder leaders;
+  private final List<RunResult.Span> phases = new ArrayList<>();
+  private Generator lastReads = Generators.nothing();
+  private Generator unusedLoad = Generators.nothing();
+  private Optional<FinalReadRunner> finalReads = Optional.empty();
+  private Phase phase = Phase.LOAD;
+  private long phaseBegan;
+  private long ticks;
+  private long endedASecondAgo;
+  private long endedLastSecond;
+  private volatile boolean stopAsked;
+
+  /** Creates a run whose cluster ends with this process, so that its faults need no journal. */
+  public Runner(
+      RunPlan plan, Cluster cluster, Time time, Consumer<Op> sink, Consumer<RunStatus> listener) {
+    this(plan, cluster, time, sink, ActiveFaultJournal.NONE, listener);
+  }
+
+  /**
+   * Creates a run, waits until its clients are ready, and starts its clock.
+   *
+   * @param sink receives every line of the history in order, on the loop
+   * @param journal receives every fault before it is injected
+   * @param listener receives the status about once a second, on the loop
+   */
+  public Runner(
+      RunPlan plan,
+      Cluster cluster,
+      Time time,
+      Consumer<Op> sink,
+      ActiveFaultJournal journal,
+      Consumer<RunStatus> listener) {
+    this.plan = plan;
+    this.time = time;
+    this.cluster = cluster;
+    this.listener = listener;
+    ClientConnections connections = new ClientConnections(cluster, plan.pipeline());
+    List<Client> clients = PreparedClients.open(connections, plan, time);
+    this.nodes = cluster.nodes().stream().map(Node::name).toList();
+    this.recorder = new HistoryRecorder(time, sink, new FaultObserver(cluster));
+    Optional<ClientRouter> router =
+        plan.routesClients() ? Optional.of(new ClientRouter(nodes, time::nanos)) : Optional.empty();
+    this.nemesis = new Nemesis(cluster, time, recorder, journal, plan.seed());
+    this.processes =
+        new LogicalProcesses(connections, clients, router, time, recorder, plan.limits().op());
+    this.load =
+        plan.script()
+            .<OperationStarter>map(
+                script -> new ScriptedOperationStarter(script.load(), processes, time, recorder))
+            .orElseGet(this::generatedLoad);
+    this.clocks = new ClockOffsetRecorder(cluster, time, nemesis, recorder);
+    this.leaders = new LeaderRecorder(cluster, time, recorder);
+    LoadSurges surges = new LoadSurges(load, plan.surge(), time);
+    FaultPacer pacer = new FaultPacer(plan, cluster, nemesis, recorder.observer(), leaders);
+    Runnable visitAll = () -> router.ifPresent(ClientRouter::visitAll);
+    this.faults =
+        new NemesisProcess(nemesis, pacer, visitAll, time, recorder, surges, plan.limits());
+  }
+
+  private OperationStarter generatedLoad() {
+    GeneratedOperationStarter generated =
+        new GeneratedOperationStarter(plan.load(), processes, time, recorder, (asked, said) -> {});
+    return plan.routesClients()
+        ? generated.replacing(next -> recorder.observer().guard().instead(next, recorder.nanos()))
+        : generated;
+  }
+
+  /**
+   * Runs the test to its end on the calling thread, which becomes the thread of the event loop.
+   * When it returns or throws, clients are closed and faults are healed.
+   *
+   * @throws RunAbortedException if that is thrown on the loop; faults are not healed then
+   * @throws IllegalStateException if a client breaks its contract, or the sink throws; faults that
+   *     could not be healed are suppressed exceptions
+   */
+  public RunResult run() {
+    try (processes) {
+      return runToEnd();
+    } catch (RunAbortedException e) {
+      throw e;
+    } catch (RuntimeException | Error e) {
+      nemesis.healNow().forEach(left -> e.addSuppressed(new IllegalStateException(left)));
+      throw e;
+    }
+  }
+
+  private RunResult runToEnd() {
+    load.start();
+    faults.advance();
+    tick();
+    time.runUntil(() -> advance() == Phase.DONE);
+    return result();
+  }
+
+  /** The operations that the load would have continued with; no client has used their values. */
+  public Generator unusedLoad() {
+    return unusedLoad;
+  }
+
+  /** Nanoseconds since the run began. */
+  public long nanos() {
+    return recorder.nanos();
+  }
+
+  /**
+   * Ends the load soon; the run then heals all faults and makes the final reads with shorter time
+   * limits. May be called by any thread.
+   */
+  public void stop() {
+    stopAsked = true;
+  }
+
+  /** Called after each task; enters the next phase as soon as possible. */
+  private Phase advance() {
+    recorder.checkSound();
+    switch (phase) {
+      case LOAD -> {
+        if (stopAsked || isLoadOver()) {
+          unusedLoad = load.unused();
+          lastReads = load.stop();
+          faults.stop();
+          enter(Phase.DRAIN);
+        }
+      }
+      case DRAIN -> {
+        if (processes.open() == 0 && !faults.isBusy()) {
+          enter(Phase.HEAL);
+          cluster.clearUp();
+          faults.heal();
+        }
+      }
+      case HEAL -> {
+        if (!faults.isBusy()) {
+          enter(Phase.FINAL_READS);
+          beginFinalReads();
+        }
+      }
+      case FINAL_READS -> {
+        if (finalReads.orElseThrow().isOver()) {
+          enter(Phase.DONE);
+        }
+      }
+      case DONE -> {}
+    }
+    return phase;
+  }
+
+  private boolean isLoadOver() {
+    boolean scripted = plan.script().isPresent() || plan.faultScript().isPresent();
+    boolean faultsToCome = scripted && !faults.isOver();
+    long planned = plan.time().toNanos();
+    long beyond = recorder.nanos() - planned;
+    return (beyond >= 0 && beyond >= Math.min(faults.extraNanos(planned), EXTRA_NANOS_MAX))
+        || (load.isEmpty() && processes.open() == 0 && !faultsToCome);
+  }
+
+  private void beginFinalReads() {
+    long limit = plan.limits().recovery(cluster.takeover()).toNanos();
+    Generator last = plan.routesClients() ? NodeSwitches.atEachNode(nodes, lastReads) : lastReads;
+    Generator all = Generators.sequence(plan.finalReads(), last);
+    FinalReadRunner reads = new FinalReadRunner(all, plan, processes, time, recorder, limit);
+    finalReads = Optional.of(reads);
+    reads.start();
+  }
+
+  private void enter(Phase next) {
+    long now = recorder.nanos();
+    phases.add(new RunResult.Span(phase, phaseBegan, now));
+    phase = next;
+    phaseBegan = now;
+    tellStatus();
+  }
+
+  /** Runs every 100 ms, so that a phase ends even if no other task wakes the loop. */
+  private void tick() {
+    if (phase == Phase.DONE) {
+      return;
+    }
+    if (stopAsked) {
+      finalReads.ifPresent(
+          reads -> reads.finishWithin(plan.limits().recoveryWhenStopped().toNanos()));
+    }
+    if (ticks++ % TICKS_PER_STATUS == 0) {
+      endedLastSecond = recorder.ended() - endedASecondAgo;
+      endedASecondAgo = recorder.ended();
+      tellStatus();
+      leaders.read();
+      clocks.read();
+    } else {
+      leaders.readAgain();
+    }
+    time.after(TICK_NANOS, this::tick);
+  }
+
+  private void tellStatus() {
+    listener.accept(
+        new RunStatus(
+            phase,
+            recorder.nanos(),
+            recorder.counts(),
+            endedLastSecond,
+            nemesis.inForce(),
+            leaders.current()));
+  }
+
+  private RunResult result() {
+    return new RunResult(
+        recorder.countsByF(),
+        recorder.errorsByF(),
+        recorder.latenciesByF(),
+        plan.kinds(),
+        plan.faultScript(),
+        plan.script().isPresent()
+            ? nemesis.records()
+            : recorder.observer().judged(nemesis.records()),
+        cluster.deaths(),
+        cluster.overload(),
+        List.copyOf(phases),
+        recovery(finalReads.orElseThrow()),
+        cluster.takeover().toNanos(),
+        stopAsked,
+        Coverage.of(nodes, recorder.successes(), leaders.changes(), plan.routesClients()),
+        leaders.areExpected());
+  }
+
+  private RunResult.Recovery recovery(FinalReadRunner reads) {
+    return new RunResult.Recovery(
+        reads.succeeded(),
+        reads.missing(),
+        Map.of(),
+        reads.nanosToLastSuccess(),
+        reads.limitNanos(),
+        plan.limits().promisesRecovery(),
+        reads.lastError(),
+        reads.missing().isEmpty() ? Map.of() : answers(reads.answers()),
+        cluster.isExtinct(),
+        leaders.lastChange());
+  }
+
+  /** What each node answered to final reads, or its state if it is not running. */
+  private Map<String, String> answers(Map<String, String> toReads) {
+    String otherwise = toReads.isEmpty() ? "running" : "no answer";
+    Map<String, String> answers = new LinkedHashMap<>();
+    for (Node node : cluster.nodes()) {
+      answers.put(node.name(), state(node).orElse(toReads.getOrDefault(node.name(), otherwise)));
+    }
+    return answers;
+  }
+
+  private static Optional<String> state(Node node) {
+    try {
+      return switch (node.state()) {
+        case RUNNING -> Optional.empty();
+        case PAUSED -> Optional.of("paused");
+        case GONE, LOST -> Optional.of(ClientRecoveryCheck.NOT_RUNNING);
+      };
+    } catch (FaultNotInjected e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package minos.run.loop;
+
+import minos.run.RunnableTest;
+import minos.time.Time;
+import minos.run.RunPlan;
+import minos.run.RunResult;
+import minos.run.Test;
+import minos.run.Workload;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import minos.cluster.Cluster;
+import minos.cluster.ClusterFailed;
+import minos.cluster.SystemUnderTest;
+import minos.cluster.Traced;
+import minos.fault.schedule.FaultScript;
+import minos.fault.FaultSupport;
+import minos.history.Op;
+import minos.time.VirtualTime;
+
+/** A run in the simulation that writes nothing to disk. */
+public record SimulatedRun(List<Op> history, RunResult result) {
+  public SimulatedRun {
+    history = List.copyOf(history);
+  }
+
+  public static SimulatedRun of(Test test, Workload workload, SystemUnderTest system)
+      throws ClusterFailed {
+    return of(test, workload, system, event -> {});
+  }
+
+  /**
+   * @param viewer receives the messages and events of the nodes, on the calling thread
+   */
+  public static SimulatedRun of(
+      Test test, Workload workload, SystemUnderTest system, Consumer<Traced> viewer)
+      throws ClusterFailed {
+    List<Op> history = new ArrayList<>();
+    RunResult result = perform(test, workload, system, history::add, viewer);
+    return new SimulatedRun(history, result);
+  }
+
+  /**
+   * Performs a run without keeping its history.
+   *
+   * @param sink receives each line of the history; may end the run with a {@link
+   *     RunAbortedException}
+   */
+  public static RunResult perform(
+      Test test,
+      Workload workload,
+      SystemUnderTest system,
+      Consumer<Op> sink,
+      Consumer<Traced> viewer)
+      throws ClusterFailed {
+    RunnableTest run = new RunnableTest(test, workload, system);
+Time time = run.newTime();
+try (Cluster cluster = system.start(run.setup(test.name(), false, false), time)) {
+      cluster.trace(viewer);
+      return new Runner(run.plan(cluster), cluster, time, sink, status -> {}).run();
+    }
+  }
+
+  /** The faults of the run with their targets, without those that never took effect. */
+  public List<FaultScript.Entry> faults() {
+    return result.faults().stream().flatMap(fault -> FaultScript.Entry.of(fault).stream()).toList();
+  }
+}

@@ -1,0 +1,35 @@
+package minos.run.trust;
+
+import java.util.List;
+import java.util.Locale;
+import minos.check.Validity;
+import minos.check.Verdict;
+import minos.run.RunResult.Counts;
+
+/** Checks whether enough operations succeeded, if the test sets a minimum. */
+public final class AvailabilityCheck {
+  /** The name of this check in the verdict. */
+  public static final String NAME = "availability";
+
+  private static final double PERCENT = 100;
+
+  private AvailabilityCheck() {}
+
+  /**
+   * @param required the share of operations that must succeed
+   */
+  public static Verdict of(Counts operations, double required) {
+    if (operations.ok() >= required * operations.begun()) {
+      return Verdict.valid(NAME);
+    }
+    String reason =
+        String.format(
+            Locale.ROOT,
+            "Only %,d of %,d operations succeeded (%.2f %%), but the test requires %s.",
+            operations.ok(),
+            operations.begun(),
+            PERCENT * operations.ok() / operations.begun(),
+            required == 1 ? "all" : String.format(Locale.ROOT, "%.2f %%", PERCENT * required));
+    return new Verdict(Validity.INVALID, NAME, List.of(reason), List.of());
+  }
+}

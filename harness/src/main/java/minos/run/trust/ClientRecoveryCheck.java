@@ -1,0 +1,145 @@
+package minos.run.trust;
+
+import minos.run.RunResult;
+import static java.util.stream.Collectors.joining;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import minos.check.StoreFailure;
+import minos.check.Validity;
+import minos.check.Verdict;
+import minos.generate.Generator.Invocation;
+
+/**
+ * Decides whether clients were served again after the load had ended and all faults were healed.
+ */
+public final class ClientRecoveryCheck {
+  static final String NAME = "recovery";
+
+  /** The state of a server that has ended, among {@link RunResult.Recovery#answers}. */
+  public static final String NOT_RUNNING = "not running";
+
+  private static final double NANOS_PER_SECOND = 1e9;
+  private static final int NAMED_MAX = 5;
+
+  private final RunResult result;
+  private final RunResult.Recovery recovery;
+
+  private ClientRecoveryCheck(RunResult result) {
+    this.result = result;
+    this.recovery = result.recovery();
+  }
+
+  /**
+   * Returns valid if clients were served again. Otherwise the store {@linkplain
+   * StoreFailure#DID_NOT_RECOVER did not recover}, which is invalid if the user promised that it
+   * would; but if something else may explain it, the result is just unknown.
+   */
+  static Verdict of(RunResult result) {
+    return new ClientRecoveryCheck(result).verdict();
+  }
+
+  private Verdict verdict() {
+    List<String> reasons = reasons();
+    if (reasons.isEmpty()) {
+      return Verdict.valid(NAME);
+    }
+    if (!isFaultOfStore()) {
+      return new Verdict(Validity.UNKNOWN, NAME, reasons, List.of());
+    }
+    boolean isBroken = recovery.promised() && result.overload().isEmpty();
+    if (!isBroken && haveAllCrashed()) {
+      // Reports then say that a server failed, which is the cause.
+      return new Verdict(Validity.UNKNOWN, NAME, reasons, List.of());
+    }
+    return StoreFailure.DID_NOT_RECOVER.verdict(
+        isBroken ? Validity.INVALID : Validity.UNKNOWN, NAME, reasons);
+  }
+
+  /**
+   * Whether nothing else explains that clients failed: clients can talk to the store, every fault
+   * was healed, and there was enough time, unless no server was left.
+   */
+  private boolean isFaultOfStore() {
+    boolean wasServing = result.total().ok() > recovery.reads();
+    boolean isWhole =
+        result.faults().stream().allMatch(fault -> fault.healed() || fault.hitNobody());
+    return wasServing
+        && isWhole
+        && (!result.stopped() || recovery.extinct())
+        && !(recovery.missing().isEmpty() && recovery.unanswered().isEmpty());
+  }
+
+  /** Whether servers failed by themselves, and none is left that could serve clients. */
+  private boolean haveAllCrashed() {
+    return !result.deaths().isEmpty()
+        && !recovery.answers().isEmpty()
+        && recovery.answers().values().stream().allMatch(NOT_RUNNING::equals);
+  }
+
+  private List<String> reasons() {
+    if (recovery.reads() == 0 && recovery.missing().isEmpty()) {
+      return result.faults().isEmpty()
+          ? List.of()
+          : List.of("No final read was made after the faults were healed.");
+    }
+    if (recovery.missing().isEmpty() && recovery.unanswered().isEmpty()) {
+      return List.of();
+    }
+    List<String> reasons = new ArrayList<>();
+    if (!recovery.missing().isEmpty()) {
+      reasons.add(
+          "Final reads did not succeed within "
+              + after()
+              + ": "
+              + listed(recovery.missing())
+              + recovery.why().map(why -> "; last error: " + why).orElse("")
+              + ".");
+      reasons.add("Last answers of the servers: " + answers() + ".");
+    }
+    recovery
+        .unanswered()
+        .forEach((f, error) ->
+            reasons.add(
+                "No server answered %s within %s, although reads succeeded; last error: %s."
+                    .formatted(f, after(), error)));
+    recovery.lastLeaderChange().map(ClientRecoveryCheck::described).ifPresent(reasons::add);
+    return reasons;
+  }
+
+  private String after() {
+    boolean hadFaults = result.faults().stream().anyMatch(fault -> !fault.hitNobody());
+    return seconds(recovery.limitNanos())
+        + (hadFaults ? " after the faults were healed" : " after the load ended");
+  }
+
+  private String answers() {
+    return recovery.answers().entrySet().stream()
+        .map(answer -> answer.getKey() + ": " + answer.getValue())
+        .collect(joining("; "));
+  }
+
+  private static String described(RunResult.LeaderChange change) {
+    return "The last known leader change was at %s: %s."
+        .formatted(
+            seconds(change.nanos()),
+            change.leaders().isEmpty()
+                ? "since then no server has led"
+                : String.join(" and ", change.leaders()) + " began to lead");
+  }
+
+  private static String listed(List<Invocation> reads) {
+    String some =
+        reads.stream().limit(NAMED_MAX).map(ClientRecoveryCheck::described).collect(joining(", "));
+    return reads.size() <= NAMED_MAX ? some : some + " and " + (reads.size() - NAMED_MAX) + " more";
+  }
+
+  private static String described(Invocation read) {
+    return read.key() == null ? read.f() : read.f() + " of " + read.key();
+  }
+
+  private static String seconds(long nanos) {
+    return String.format(Locale.ROOT, "%.1f s", nanos / NANOS_PER_SECOND);
+  }
+}

@@ -1,0 +1,133 @@
+package minos.shrink;
+
+import java.time.Duration;
+import minos.run.ParallelRuns;
+import minos.time.Attempt;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import minos.shrink.ScheduleExecution.Ending;
+
+/**
+ * Executes schedules in parallel, since real programs mostly wait; executes fewer at a time if
+ * clusters do not start, which mostly means that the machine is too busy.
+ */
+final class CandidateBatches<R> {
+  private static final long LOOK_NANOS = 1_000_000_000;
+
+  /**
+   * How long to wait for the removal of clusters after runs were cut off; a longer removal ends in
+   * the background.
+   */
+  private static final long REMOVAL_NANOS = 2_000_000_000;
+
+  private final Function<RunSchedule, ScheduleExecution<R>> runs;
+  private int together;
+  private final ShrinkDeadline deadline;
+  private final FlakyRunShrinker.Listener listener;
+  private final ParallelRuns<Active<R>, Ending<R>> pool = new ParallelRuns<>();
+private int finished;
+  private long failureNanos;
+
+  /**
+   * A run in progress, compared by identity, since the same schedule can be tried twice at a time.
+   */
+  private static final class Active<R> {
+    private final Reduction tried;
+    private final ScheduleExecution<R> run;
+    private final long begun;
+
+    Active(Reduction tried, ScheduleExecution<R> run, long begun) {
+      this.tried = tried;
+      this.run = run;
+      this.begun = begun;
+    }
+  }
+
+
+  /**
+   * The results of a series of runs.
+   *
+   * @param finished number of runs that were not cut off
+   */
+  record Batch<R>(List<FailedRun<R>> failed, int finished) {}
+
+  CandidateBatches(
+      Function<RunSchedule, ScheduleExecution<R>> runs,
+      int together,
+      ShrinkDeadline deadline,
+      FlakyRunShrinker.Listener listener) {
+    this.runs = runs;
+    this.together = together;
+    this.deadline = deadline;
+    this.listener = listener;
+  }
+
+  /** The number of runs so far, without those that were cut off. */
+  int finished() {
+    return finished;
+  }
+
+  /** How long the latest failed run took, including the start of its cluster. */
+  long failureNanos() {
+    return failureNanos;
+  }
+
+  /**
+   * Executes schedules in order until the given number of them has failed, and then cuts off the
+   * others.
+   *
+   * @param reserveNanos how long before the deadline to stop
+   */
+  Batch<R> run(Iterator<Reduction> schedules, int failuresMax, long reserveNanos) {
+    List<FailedRun<R>> failed = new ArrayList<>();
+    int before = finished;
+    while (true) {
+      long left = deadline.leftNanos() - reserveNanos;
+      boolean goesOn = left > 0 && failed.size() < failuresMax;
+      if (goesOn) {
+        while (pool.active().size() < together && schedules.hasNext()) {
+          start(schedules.next());
+        }
+      } else {
+        pool.active().forEach(one -> one.run.cutOff());
+      }
+      if (pool.active().isEmpty() || left < -REMOVAL_NANOS) {
+        return new Batch<>(failed, finished - before);
+      }
+      await(goesOn ? Math.min(left, LOOK_NANOS) : LOOK_NANOS, failed);
+    }
+  }
+
+  private void start(Reduction next) {
+    Active<R> started = new Active<>(next, runs.apply(next.schedule()), deadline.leftNanos());
+    pool.start(started, started.run::execute);
+}
+
+private void await(long nanos, List<FailedRun<R>> failed) {
+    try {
+      pool.next(Duration.ofNanos(nanos)).ifPresentOrElse(one -> ended(one.job(), one.result(), failed), () -> listener.waiting(pool.active().size()));
+} catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      deadline.bringForward();
+    }
+  }
+
+  private void ended(Active<R> run, Attempt<Ending<R>> result, List<FailedRun<R>> failed) {
+    Ending<R> ending = result instanceof Attempt.Failed<Ending<R>>(Exception cause) ? new Ending.Aborted<>(String.valueOf(cause.getMessage()), false) : result.orThrow(RuntimeException.class);
+    if (ending instanceof Ending.Failed<R>(FailedRun<R> failure)) {
+      failed.add(failure);
+      failureNanos = run.begun - deadline.leftNanos();
+    }
+    if (ending instanceof Ending.Aborted<R>(String why, boolean cutOff)) {
+      together = cutOff ? together : Math.max(1, together / 2);
+    } else {
+      finished++;
+    }
+    listener.ended(run.tried.what(), run.tried.schedule(), ending);
+  }
+}

@@ -1,0 +1,218 @@
+package minos.store;
+
+import minos.store.request.ClientProgramProtocol;
+import minos.store.world.ContainerWorld;
+import minos.store.adapter.DescribedStoreAdapter;
+import minos.store.description.StoreDescription;
+import minos.store.parse.StoreDescriptionParser;
+import minos.store.request.StoreOperation;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import minos.cluster.Client.Completion;
+import minos.cluster.Cluster;
+import minos.cluster.ClusterFailed;
+import minos.cluster.Deployment;
+import minos.cluster.Node;
+import minos.cluster.StartProgress;
+import minos.cluster.SystemUnderTest.Setup;
+import minos.cluster.World;
+import minos.history.Op;
+import minos.process.relay.RelayedServers;
+import minos.host.cluster.ServerLocation;
+import minos.text.MinosCommandName;
+import minos.time.RealTime;
+import minos.yaml.MalformedYamlException;
+
+/**
+ * Tries out a store description: starts servers, performs each operation, and shows the request,
+ * the answer, and how Minos interprets the answer. A mistake in the file shows here within seconds,
+ * where in a run it would look like a fault of the store.
+ */
+public final class StoreTrial {
+  private final StoreDescription store;
+
+  private StoreTrial(StoreDescription store) {
+    this.store = store;
+  }
+
+  /**
+   * An operation with its request, answer and interpretation.
+   *
+   * @param operation such as {@code write 1 7}
+   * @param understood such as {@code ok 7}
+   * @param objection why that cannot be right; empty if it can
+   */
+  public record Step(
+      String operation, String request, String answer, String understood, String objection) {}
+
+  /** Receives each step as soon as it has ended. */
+  public interface Listener extends StartProgress {
+    /**
+     * @param command of the server, or that its image has it
+     * @param address such as {@code client 127.0.0.1:10022}
+     */
+    void started(String node, String command, String address);
+
+    void tried(Step step);
+
+    /**
+     * Called at the end if an answer was not as expected.
+     *
+     * @param output the last output of the server that answered, or that there was none
+     */
+    void logged(String node, String output);
+  }
+
+  /**
+   * @throws IllegalArgumentException with one clear line if the file describes no store
+   */
+  public static StoreTrial of(Path file) {
+    try {
+      return new StoreTrial(StoreDescriptionParser.read(file));
+    } catch (MalformedYamlException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    } catch (IOException e) {
+      throw new IllegalArgumentException(
+          "cannot read the store description %s; %s init writes one"
+              .formatted(file, MinosCommandName.get()),
+          e);
+    }
+  }
+
+  public String name() {
+    return store.name();
+  }
+
+  /** The workloads that the store supports. */
+  public List<String> workloads() {
+    return store.workloads();
+  }
+
+  /**
+   * Where to run the servers: in the given world, or else where {@code minos run} would run them.
+   *
+   * @throws IllegalArgumentException with the reason if that is not possible
+   */
+  public World world(Optional<World> asked) {
+    DescribedStoreSystem system = new DescribedStoreSystem(Optional.of(store));
+    World world = asked.orElseGet(() -> usualWorld(system));
+    if (!system.worlds().contains(world)) {
+      String needed = world.runsImages() ? "'image' or 'build'" : "'command'";
+      throw new IllegalArgumentException(
+          world.hasVirtualTime()
+              ? "--in sim: only the reference store can be simulated; drop --in"
+              : "--in %s: %s has no %s; add it, or drop --in"
+                  .formatted(world.label(), store.file(), needed));
+    }
+    system
+        .unavailable(world)
+        .ifPresent(why -> {
+          throw new IllegalArgumentException("cannot run in " + world.label() + ": " + why);
+        });
+    return world;
+  }
+
+  /**
+   * @throws IllegalArgumentException if the store cannot have that many servers
+   */
+  public void requireNodes(int nodes) {
+    if (nodes < 1) {
+      throw new IllegalArgumentException("--nodes " + nodes + ": must be at least 1");
+    }
+    if (!store.services().isEmpty() && nodes > store.services().size()) {
+      throw new IllegalArgumentException(
+          "--nodes %d: %s defines only %d".formatted(nodes, store.file(), store.services().size()));
+    }
+  }
+
+  private static World usualWorld(DescribedStoreSystem system) {
+    List<World> worlds = system.worlds().stream().sorted().toList();
+    return worlds.stream().filter(world -> system.unavailable(world).isEmpty()).findFirst().orElse(worlds.getFirst());
+  }
+
+  /**
+   * @param world see {@link #world}
+   * @return whether each operation came to what was expected
+   */
+  public boolean run(World world, int nodes, Listener listener) throws ClusterFailed {
+    try {
+      return tryAll(world, nodes, listener);
+    } catch (ClusterFailed e) {
+      throw new ClusterFailed(masked(String.valueOf(e.getMessage())), e);
+    }
+  }
+
+  private boolean tryAll(World world, int nodes, Listener listener) throws ClusterFailed {
+    
+    Deployment deployment =
+        new Deployment("exec", world, nodes, List.of(), "").running(List.of(store.file()));
+    Setup setup =
+        new Setup("try-" + ProcessHandle.current().pid(), deployment, 1).telling(listener);
+    List<ServerLocation> servers = new ArrayList<>();
+    try (Cluster cluster = DescribedStoreSystem.start(store, false, setup, new RealTime(), servers::addAll);
+        StoreTrialClient client = StoreTrialClient.of(store, servers.getFirst())) {
+      for (ServerLocation server : servers) {
+        listener.started(
+            server.node(),
+            (store.server().command().isEmpty() ? "started by its image " : "")
+                + masked(String.join(" ", store.server().command(server, servers).words())),
+            addresses(server));
+      }
+      boolean asExpected = true;
+      for (StoreTrialStep step : StoreTrialStep.of(store.workloads(), store.operations())) {
+        Step tried = attempt(client, step);
+        listener.tried(tried);
+        asExpected &= tried.objection().isEmpty();
+      }
+      List<String> deaths = new ArrayList<>(cluster.deaths());
+      if (!deaths.isEmpty()) {
+        throw new ClusterFailed(deaths.getFirst());
+      }
+      if (!asExpected) {
+        Node asked = cluster.nodes().getFirst();
+        listener.logged(asked.name(), masked(asked.lastWords()));
+      }
+      return asExpected;
+    }
+  }
+
+  private static String addresses(ServerLocation server) {
+    return server.ports().entrySet().stream()
+        .map(port ->
+            "%s %s:%d"
+                .formatted(
+                    port.getKey(), server.reachedAt(List.of(port.getKey())), port.getValue()))
+        .collect(Collectors.joining(", "));
+  }
+
+
+  private Step attempt(StoreTrialClient client, StoreTrialStep step) throws ClusterFailed {
+    StoreTrialClient.Exchange exchange = client.ask(step.op(0));
+    Completion completion = exchange.completion();
+    return new Step(
+        step.toString(),
+        masked(exchange.request()),
+        masked(exchange.answer()),
+        masked(words(completion, step.operation())),
+        masked(step.objection(completion)));
+  }
+
+  private String masked(String text) {
+    return store.secrets().mask(text);
+  }
+
+  private static String words(Completion completion, StoreOperation operation) {
+    if (completion.type() == Op.Type.OK) {
+      String value =
+          completion.value() == null ? "nil" : ClientProgramProtocol.text(completion.value());
+      return operation.returnsValue() ? "ok " + value : "ok";
+    }
+    return completion.type().name().toLowerCase(java.util.Locale.ROOT)
+        + ": "
+        + completion.extra().getOrDefault("error", "no reason");
+  }
+}

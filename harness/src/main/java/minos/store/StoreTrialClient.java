@@ -1,0 +1,241 @@
+package minos.store;
+
+import minos.store.description.BuiltInClientDescription;
+import minos.store.description.ClientProgramDescription;
+import minos.store.request.ClientProgramProtocol;
+import minos.store.client.DescribedStoreClient;
+import minos.store.client.ExternalProgramClient;
+import minos.store.request.Placeholders;
+import minos.store.request.RequestDescription;
+import minos.store.request.RequestResult;
+import minos.store.request.RequestSender;
+import minos.store.request.RequestTemplate;
+import minos.store.request.StoreCommandFactory;
+import minos.store.description.StoreDescription;
+import minos.store.request.StoreOperation;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import minos.cluster.Client;
+import minos.cluster.Client.Completion;
+import minos.cluster.ClusterFailed;
+import minos.history.Op;
+import minos.process.ClientProgram;
+import minos.process.ClientPrograms;
+import minos.host.cluster.ServerLocation;
+import minos.store.driver.StoreDriver;
+import minos.time.RealTime;
+
+/**
+ * Performs operations for {@code minos try}, one after the other, and records each request and
+ * answer.
+ */
+interface StoreTrialClient extends AutoCloseable {
+  /**
+   * @param answer as it came; empty if none came
+   */
+  record Exchange(String request, String answer, Completion completion) {}
+
+  /**
+   * @throws ClusterFailed if no further operation can be tried
+   */
+  Exchange ask(Op op) throws ClusterFailed;
+
+  @Override
+  void close();
+
+  static StoreTrialClient of(StoreDescription store, ServerLocation server) throws ClusterFailed {
+    if (store.driver().isPresent()) {
+      return new ByDriver(store, store.driver().get(), server);
+    }
+    return store.client().isPresent()
+        ? new ByProgram(store.client().get(), server)
+        : new ByRequest(store, server);
+  }
+
+  /** Sends the request like {@link DescribedStoreClient}. */
+  final class ByRequest implements StoreTrialClient {
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    private final StoreDescription store;
+    private final ServerLocation server;
+    private final RequestSender sender;
+
+    ByRequest(StoreDescription store, ServerLocation server) {
+      this.store = store;
+      this.server = server;
+      this.sender = new RequestSender(store.server().folder());
+    }
+
+    @Override
+    public Exchange ask(Op op) {
+      RequestDescription call = Objects.requireNonNull(store.calls().get(StoreOperation.of(op)));
+      Map<String, String> values = DescribedStoreClient.values(server, call.request(), op);
+      RequestResult result = sender.askWhole(call, values, PATIENCE);
+      return new Exchange(
+          text(call.request(), values),
+          result instanceof RequestResult.Answer answer ? answer.toString() : "",
+          call.completion(op, result, server.node()));
+    }
+
+    private static String text(RequestTemplate request, Map<String, String> values) {
+      return switch (request) {
+        case RequestTemplate.Http http ->
+            http.method()
+                + " "
+                + http.url().fill(values)
+                + http.body().map(body -> " " + body.fill(values)).orElse("");
+        case RequestTemplate.Command command ->
+            command.words().stream()
+                .map(word -> word.fill(values))
+                .collect(Collectors.joining(" "));
+      };
+    }
+
+    @Override
+    public void close() {
+      sender.close();
+    }
+  }
+
+  /** Uses a built-in client of Minos. */
+  final class ByDriver implements StoreTrialClient {
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private final String name;
+    private final RealTime time = new RealTime();
+    private final StoreDriver driver;
+    private final Client client;
+
+    ByDriver(StoreDescription store, BuiltInClientDescription description, ServerLocation server) {
+      this.name = description.protocol().label();
+      this.driver = description.connect(List.of(server), store.isolation(), time);
+      this.client = driver.open(0);
+    }
+
+    @Override
+    public Exchange ask(Op op) {
+      AtomicReference<Completion> result =
+          new AtomicReference<>(
+              new Completion(Op.Type.INFO, op.value(), Map.of("error", "no answer within 10 s")));
+      AtomicBoolean done = new AtomicBoolean();
+      client.invoke(
+          op,
+          completion -> {
+            result.set(completion);
+            done.set(true);
+          });
+      boolean ignored = time.await(PATIENCE, done::get);
+      Completion completion = result.get();
+      return new Exchange(
+          "%s of a %s by the %s client"
+              .formatted(op.f(), op.extra().getOrDefault("object", "register"), name),
+          String.valueOf(
+              completion
+                  .extra()
+                  .getOrDefault("error", ClientProgramProtocol.text(completion.value()))),
+          completion);
+    }
+
+    @Override
+    public void close() {
+      client.close();
+      driver.close();
+    }
+  }
+
+  /** Sends the request like {@link ExternalProgramClient}. */
+  final class ByProgram implements StoreTrialClient, ClientProgram.Listener {
+    private static final String NAME = "client";
+    private static final long PATIENCE_SECONDS = 20;
+
+    private final ServerLocation server;
+    private final ClientPrograms programs = new ClientPrograms();
+    private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
+    private final ClientProgram program;
+    private final String place;
+    private volatile String end = "";
+    private long lastId;
+
+    ByProgram(ClientProgramDescription command, ServerLocation server) throws ClusterFailed {
+      this.server = server;
+      this.place = command.place();
+      Map<String, String> values = Placeholders.ofClient(server, command.words());
+      try {
+        program =
+            programs.start(
+                NAME,
+                StoreCommandFactory.of(
+                    command.words().stream().map(word -> word.fill(values)).toList(),
+                    command.folder(),
+                    Map.of()),
+                this);
+      } catch (IOException e) {
+        programs.close();
+        throw new ClusterFailed(command.place() + ": client does not start: " + e.getMessage(), e);
+      }
+    }
+
+    @Override
+    public void received(String line) {
+      if (!line.isBlank()) {
+        lines.add(line);
+      }
+    }
+
+    @Override
+    public void ended(String how) {
+      end = how;
+      lines.add("");
+    }
+
+    @Override
+    public Exchange ask(Op op) throws ClusterFailed {
+      String request = ClientProgramProtocol.request(++lastId, op);
+      program.send(request);
+      String line = next();
+      if (line.isEmpty() && !end.isEmpty()) {
+        String words = programs.lastWords(NAME);
+        throw new ClusterFailed(
+            "%s: client %s before it answered %s%s"
+                .formatted(place, end, op.f(), words.isEmpty() ? "" : ": " + words));
+      }
+      try {
+        ClientProgramProtocol.Result result = ClientProgramProtocol.result(line);
+        if (result.id() != lastId) {
+          throw new ClientProgramProtocol.Malformed("answered request " + result.id());
+        }
+        result.requireFits(StoreOperation.of(op));
+        return new Exchange(
+            request, line, ExternalProgramClient.completion(op, result, server.node()));
+      } catch (ClientProgramProtocol.Malformed e) {
+        String error = line.isEmpty() ? "no answer within 20 s" : "client " + e.getMessage();
+        return new Exchange(
+            request, line, new Completion(Op.Type.INFO, op.value(), Map.of("error", error)));
+      }
+    }
+
+    private String next() {
+      try {
+        String line = lines.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        return line == null ? "" : line;
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return "";
+      }
+    }
+
+    @Override
+    public void close() {
+      programs.close();
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package minos.store.adapter;
+
+import minos.store.description.FaultCommand;
+import minos.store.request.TextTemplate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import minos.cluster.CustomFaults;
+import minos.cluster.Evidence;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node;
+import minos.time.Polling;
+
+/**
+ * Injects faults with the commands of a store description, and keeps the output of the commands as
+ * evidence.
+ */
+public record FaultCommandInjector(Map<String, FaultCommand> faults, ServerShell shell)
+    implements CustomFaults {
+  /**
+   * The time limit for the proof of a fault, since many stores confirm a request at once and carry
+   * it out later.
+   */
+  private static final Duration PROOF_LIMIT = Duration.ofSeconds(10);
+
+  @Override
+  public Evidence inject(String fault, Node node) throws FaultNotInjected {
+    FaultCommand described = Objects.requireNonNull(faults.get(fault));
+    if (described.crashes()) {
+      node.mayEnd(true);
+    }
+    List<String> seen = new ArrayList<>(List.of(succeeded(described.command(), node)));
+    if (described.proof().isPresent()) {
+      seen.add(proven(described.proof().get(), node));
+    }
+    return new Evidence(seen);
+  }
+
+  @Override
+  public Evidence heal(String fault, Node node) throws FaultNotInjected {
+    FaultCommand described = Objects.requireNonNull(faults.get(fault));
+    List<String> seen = new ArrayList<>();
+    if (described.crashes()) {
+      node.start();
+      node.mayEnd(false);
+      seen.add(node.name() + ": " + node.state());
+    }
+    Optional<TextTemplate> heal = described.heal();
+    seen.add(
+        heal.isPresent() ? succeeded(heal.get(), node) : node.name() + ": " + fault + " has ended");
+    return new Evidence(seen);
+  }
+
+  private String succeeded(TextTemplate command, Node node) throws FaultNotInjected {
+    return evidence(shell.run(command, node.name()), node);
+  }
+
+  private String proven(TextTemplate proof, Node node) throws FaultNotInjected {
+    ServerShell.Finished[] last = {shell.run(proof, node.name())};
+    boolean unused =
+        Polling.until(
+            PROOF_LIMIT,
+            () -> {
+              if (!last[0].succeeded()) {
+                last[0] = shell.run(proof, node.name());
+              }
+              return last[0].succeeded();
+            });
+    return "proof: " + evidence(last[0], node);
+  }
+
+  private static String evidence(ServerShell.Finished command, Node node) throws FaultNotInjected {
+    if (!command.succeeded()) {
+      throw new FaultNotInjected(node.name() + ": " + command);
+    }
+    return node.name() + ": " + command;
+  }
+}

@@ -1,0 +1,123 @@
+package minos.store.client;
+
+import minos.store.request.ClientProgramProtocol;
+import minos.store.request.Placeholders;
+import minos.store.request.RequestDescription;
+import minos.store.request.RequestResult;
+import minos.store.request.RequestSender;
+import minos.store.request.RequestTemplate;
+import minos.store.description.StoreDescription;
+import minos.store.request.StoreOperation;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import minos.cluster.Client;
+import minos.history.Op;
+import minos.host.cluster.ServerLocation;
+import minos.time.Attempt;
+import minos.time.Time;
+
+/**
+ * A client that sends the requests of a store description, one for each operation.
+ *
+ * <p>It repeats a request only if that contains an id by which the store recognizes it. The second
+ * attempt goes to the next server.
+ */
+public final class DescribedStoreClient implements Client {
+  private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+  /**
+   * Longer, since a node that is cut off may wait for its leader before it answers with an old
+   * value.
+   */
+  private static final Duration READ_PATIENCE = Duration.ofSeconds(4);
+
+  /** With more attempts, an operation could take longer than the run waits for it. */
+  private static final int ATTEMPTS_MAX = 2;
+
+  private final StoreDescription store;
+  private final List<ServerLocation> sites;
+  private final List<String> names;
+  private final RequestSender asker;
+  private final Time time;
+  private int current;
+
+  /**
+   * @param first index of the server to begin with
+   */
+  public DescribedStoreClient(
+      StoreDescription store,
+      List<ServerLocation> sites,
+      RequestSender asker,
+      int first,
+      Time time) {
+    this.store = store;
+    this.sites = sites;
+    this.names = sites.stream().map(ServerLocation::node).toList();
+    this.asker = asker;
+    this.current = first % sites.size();
+    this.time = time;
+  }
+
+  @Override
+  public void invoke(Op invocation, Consumer<Completion> done) {
+    current = Client.position(invocation, names, current);
+    ask(invocation, 1, done);
+  }
+
+  private void ask(Op op, int attempt, Consumer<Completion> done) {
+    ServerLocation site = sites.get(current);
+    RequestDescription call = Objects.requireNonNull(store.calls().get(StoreOperation.of(op)));
+    Map<String, String> places = values(site, call.request(), op);
+    time.offload(
+        () -> asker.askWhole(call, places, call.changes() ? PATIENCE : READ_PATIENCE),
+        said -> {
+          Completion completion = call.completion(op, said.orThrow(RuntimeException.class), site.node());
+
+          end(op, call.request().isRepeatable(), attempt, completion, done);
+        });
+  }
+
+
+  /**
+   * Ends an operation, or sends its request again if its outcome is unknown and the store
+   * recognizes the request. Once it was unknown, only a success ends the doubt: the first request
+   * may still take effect after the second one was refused.
+   */
+  private void end(
+      Op op, boolean isRepeatable, int attempt, Completion completion, Consumer<Completion> done) {
+    boolean isInDoubt = attempt > 1 || completion.type() == Op.Type.INFO;
+    if (completion.type() == Op.Type.OK || !isRepeatable || !isInDoubt) {
+      done.accept(completion);
+    } else if (attempt < ATTEMPTS_MAX) {
+      current = (current + 1) % sites.size();
+      ask(op, attempt + 1, done);
+    } else {
+      done.accept(new Completion(Op.Type.INFO, completion.value(), completion.extra()));
+    }
+  }
+
+  /** The values of the placeholders in a request. */
+  public static Map<String, String> values(ServerLocation server, RequestTemplate request, Op op) {
+    Map<String, String> values =
+        new HashMap<>(Placeholders.ofClient(server, request.destination()));
+    values.put("key", String.valueOf(op.key()));
+    values.put(Placeholders.REQUEST_ID, String.valueOf(op.index()));
+    values.put(
+        "owner", String.valueOf(op.extra().getOrDefault("owner", "process " + op.process())));
+    if (StoreOperation.of(op) == StoreOperation.CAS && op.value() instanceof List<?> pair) {
+      values.put("old", String.valueOf(pair.getFirst()));
+      values.put("new", String.valueOf(pair.getLast()));
+    } else {
+      values.put("value", ClientProgramProtocol.text(op.value()));
+    }
+    return values;
+  }
+
+  /** Does nothing, because all clients of the cluster share the connections. */
+  @Override
+  public void close() {}
+}

@@ -1,0 +1,88 @@
+package minos.store.client;
+
+import minos.store.request.ClientProgramProtocol;
+import minos.store.request.StoreOperation;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import minos.cluster.Client;
+import minos.history.Op;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client that passes each operation to a client program of the user, also before earlier ones
+ * have ended. It keeps its program as long as its operations go to the same server.
+ */
+public final class ExternalProgramClient implements Client {
+
+  private final ClientProgramPool pool;
+  private int server;
+
+  private @Nullable ClientProgramSession connection;
+
+  /**
+   * @param server index of the server to begin with
+   */
+  public ExternalProgramClient(ClientProgramPool pool, int server) {
+    this.pool = pool;
+    this.server = server % pool.nodes().size();
+    // At once: a driver may need seconds to load.
+    this.connection = pool.connect(this.server);
+  }
+
+  @Override
+  public void prepare(Op read, Runnable ready) {
+    if (connection == null || connection.hasEnded()) {
+      ready.run();
+    } else {
+      connection.request(read, result -> ready.run());
+    }
+  }
+
+  @Override
+  public void invoke(Op invocation, Consumer<Completion> done) {
+    pool.requireUsable();
+    int wanted = Client.position(invocation, pool.nodes(), server);
+    if (wanted != server) {
+      leave();
+      server = wanted;
+    }
+    if (connection == null || connection.hasEnded()) {
+      connection = pool.connect(server);
+    }
+    ClientProgramSession used = connection;
+    used.request(invocation, result -> done.accept(completion(invocation, result, used.node())));
+  }
+
+  public static Completion completion(Op op, ClientProgramProtocol.Result result, String node) {
+    StoreOperation operation = StoreOperation.of(op);
+    if (result.type() == Op.Type.OK) {
+      return new Completion(
+          Op.Type.OK,
+          operation.returnsValue() ? result.historyValue() : op.value(),
+          Map.of("node", node));
+    }
+    // A read without an answer changed nothing, whatever became of it.
+    Op.Type type = operation.changes() ? result.type() : Op.Type.FAIL;
+    String error = result.error().isEmpty() ? "no reason given" : result.error();
+    return new Completion(type, op.value(), new TreeMap<>(Map.of("error", error, "node", node)));
+  }
+
+  /** Returns the program to the pool once it has answered the requests of all processes. */
+  private void leave() {
+    if (connection != null) {
+      ClientProgramSession left = connection;
+      left.whenIdle(() -> pool.giveBack(left));
+      connection = null;
+    }
+  }
+
+  /** Returns the program to the pool. */
+  @Override
+  public void close() {
+    if (connection != null) {
+      pool.giveBack(connection);
+      connection = null;
+    }
+  }
+}

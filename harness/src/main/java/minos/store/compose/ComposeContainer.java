@@ -1,0 +1,85 @@
+package minos.store.compose;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import minos.docker.ContainerSettings;
+import minos.docker.image.ImageDefaults;
+
+/** The container that Docker Compose would create for a service from its image. */
+public record ComposeContainer(ComposeService service, ImageDefaults image) {
+
+  /**
+   * The entry point and the arguments; if the service sets its own entry point, the arguments of
+   * the image do not apply.
+   */
+  public List<String> command() {
+    List<String> words = new ArrayList<>(service.entrypoint().orElse(image.entrypoint()));
+    List<String> usual = service.entrypoint().isPresent() ? List.of() : image.arguments();
+    words.addAll(service.command().orElse(usual));
+    return words;
+  }
+
+  /** Whether the service replaces the command of the image. */
+  public boolean hasOwnCommand() {
+    return service.entrypoint().isPresent() || service.command().isPresent();
+  }
+
+  /**
+   * The folders that may have the data of the container: its volumes, the empty folders of this
+   * machine that it may write to, and the volumes of its image. Each run gets empty ones instead.
+   */
+  public List<String> volumes() {
+    List<ComposeService.Mount> writable =
+        service.mounts().stream().filter(mount -> !mount.readOnly()).toList();
+    Set<String> mounted =
+        service.mounts().stream().map(ComposeService.Mount::target).collect(Collectors.toSet());
+    return Stream.of(
+            writable.stream()
+                .filter(mount -> mount.source().isEmpty())
+                .map(ComposeService.Mount::target),
+            writable.stream()
+                .filter(mount -> !mount.source().isEmpty() && isEmpty(Path.of(mount.source())))
+                .map(ComposeService.Mount::target),
+            image.volumes().stream().filter(volume -> !mounted.contains(volume)))
+        .flatMap(folders -> folders)
+        .toList();
+  }
+
+  private static boolean isEmpty(Path folder) {
+    if (!Files.exists(folder)) {
+      return true;
+    }
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.findAny().isEmpty();
+    } catch (IOException e) {
+      return false; // a file
+    }
+  }
+
+  /**
+   * @param data the folders that get empty volumes
+   */
+  public ContainerSettings settings(List<String> data) {
+    Map<String, String> readOnly = new LinkedHashMap<>();
+    for (ComposeService.Mount mount : service.mounts()) {
+      if (!mount.source().isEmpty() && !data.contains(Path.of(mount.target()).toString())) {
+        readOnly.put(mount.target(), mount.source());
+      }
+    }
+    return new ContainerSettings(
+        false,
+        service.hostNames(),
+        readOnly,
+        service.user().orElse(""),
+        service.workingFolder().orElse(""),
+        "");
+  }
+}

@@ -1,0 +1,97 @@
+package minos.store.compose;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import minos.yaml.MalformedYamlException;
+import minos.yaml.YamlNode;
+
+/**
+ * Replaces variables such as {@code ${PORT:-6379}} by their values, and merges the mappings that
+ * {@code <<} refers to, as Compose does.
+ *
+ * @param file named in errors
+ */
+record ComposeVariables(String file, Map<String, String> values) {
+  private static final Pattern VARIABLE =
+      Pattern.compile("\\$(?:(\\$)|(\\w+)|\\{(\\w+)(?:(:?[-?+])((?:[^{}]|\\$\\{[^{}]*\\})*))?\\})");
+
+  private static final String MERGE = "<<";
+
+  YamlNode resolve(YamlNode node) throws MalformedYamlException {
+    return switch (node) {
+      case YamlNode.Scalar(int line, String text) -> new YamlNode.Scalar(line, fill(text, line));
+      case YamlNode.Sequence(int line, List<YamlNode> elements) -> {
+        List<YamlNode> resolved = new ArrayList<>();
+        for (YamlNode element : elements) {
+          resolved.add(resolve(element));
+        }
+        yield new YamlNode.Sequence(line, resolved);
+      }
+      case YamlNode.Mapping mapping -> new YamlNode.Mapping(mapping.line(), keys(mapping));
+    };
+  }
+
+  /**
+   * Returns the keys of a mapping with their values; its own keys take precedence over merged ones.
+   */
+  private Map<String, YamlNode.Entry> keys(YamlNode.Mapping mapping) throws MalformedYamlException {
+    Map<String, YamlNode.Entry> keys = new LinkedHashMap<>();
+    for (Map.Entry<String, YamlNode.Entry> each : mapping.keys().entrySet()) {
+      YamlNode.Entry entry = each.getValue();
+      if (!each.getKey().equals(MERGE)) {
+        keys.put(each.getKey(), new YamlNode.Entry(entry.line(), resolve(entry.value())));
+      }
+    }
+    YamlNode.Entry merged = mapping.keys().get(MERGE);
+    if (merged != null) {
+      List<YamlNode> parts =
+          merged.value() instanceof YamlNode.Sequence sequence
+              ? sequence.elements()
+              : List.of(merged.value());
+      for (YamlNode part : parts) {
+        if (resolve(part) instanceof YamlNode.Mapping other) {
+          other.keys().forEach(keys::putIfAbsent);
+        }
+      }
+    }
+    return keys;
+  }
+
+  private String fill(String text, int line) throws MalformedYamlException {
+    Matcher variable = VARIABLE.matcher(text);
+    StringBuilder filled = new StringBuilder();
+    while (variable.find()) {
+      variable.appendReplacement(filled, Matcher.quoteReplacement(value(variable, line)));
+    }
+    return variable.appendTail(filled).toString();
+  }
+
+  private String value(Matcher variable, int line) throws MalformedYamlException {
+    if (variable.group(1) != null) {
+      return "$";
+    }
+    String name = variable.group(2) == null ? variable.group(3) : variable.group(2);
+    String value = values.getOrDefault(name, "");
+    String operator = variable.group(4);
+    if (operator == null) {
+      return value;
+    }
+    String other = fill(variable.group(5), line);
+    boolean isSet = operator.startsWith(":") ? !value.isEmpty() : values.containsKey(name);
+    return switch (operator.charAt(operator.length() - 1)) {
+      case '-' -> isSet ? value : other;
+      case '+' -> isSet ? other : "";
+      default -> {
+        if (!isSet) {
+          throw new MalformedYamlException(
+              file, line, "needs the environment variable " + name + ": " + other);
+        }
+        yield value;
+      }
+    };
+  }
+}

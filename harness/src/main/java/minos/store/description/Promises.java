@@ -1,0 +1,77 @@
+package minos.store.description;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import minos.check.anomaly.Isolation;
+import minos.text.ClosestMatch;
+import minos.yaml.MalformedYamlException;
+import minos.yaml.YamlFields;
+
+/**
+ * The consistency that a store promises: {@code promises: {txn: serializable, queue:
+ * at-least-once}}.
+ *
+ * @param isolation of transactions
+ * @param queue checks of the workload {@code queue}; empty for a linearizable FIFO queue
+ */
+public record Promises(Isolation isolation, Optional<String> queue) {
+  public static final String KEY = "promises";
+
+  private static final String TXN = "txn";
+  private static final String QUEUE = "queue";
+  private static final String FIFO = "fifo";
+
+  /** The checks for each promise of a queue that keeps no order. */
+  private static final Map<String, String> QUEUE_CHECKS =
+      Map.of(
+          "at-least-once",
+          "at-least-once",
+          "at-most-once",
+          "queue:strict",
+          "exactly-once",
+          "at-least-once,queue:strict");
+
+  public static Promises parse(YamlFields root) throws MalformedYamlException {
+    if (root.node(KEY).isEmpty()) {
+      return new Promises(Isolation.STRICT_SERIALIZABLE, Optional.empty());
+    }
+    YamlFields part = root.parts(KEY).getFirst();
+    part.requireKnownKeys(List.of(TXN, QUEUE));
+    return new Promises(isolation(part), queue(part));
+  }
+
+  /** See {@link minos.cluster.SystemUnderTest#promisedChecks}. */
+  public Optional<String> checks(String workload) {
+    return workload.equals(QUEUE) ? queue : Optional.empty();
+  }
+
+  private static Optional<String> queue(YamlFields part) throws MalformedYamlException {
+    String name = part.text(QUEUE).orElse(FIFO);
+    if (!name.equals(FIFO) && !QUEUE_CHECKS.containsKey(name)) {
+      throw part.error(
+          QUEUE,
+          "is '%s'; use %s or %s"
+              .formatted(name, String.join(", ", new TreeSet<>(QUEUE_CHECKS.keySet())), FIFO));
+    }
+    return Optional.ofNullable(QUEUE_CHECKS.get(name));
+  }
+
+  private static Isolation isolation(YamlFields part) throws MalformedYamlException {
+    String name = part.text(TXN).orElse(Isolation.STRICT_SERIALIZABLE.name());
+    Optional<Isolation> level = Isolation.named(name);
+    if (level.isEmpty()) {
+      List<String> known = Isolation.all().stream().map(Isolation::name).toList();
+      throw part.error(
+          TXN,
+          "is '%s', not an isolation level%s 'minos list' shows all"
+              .formatted(
+                  name,
+                  ClosestMatch.of(name, known)
+                      .map(match -> "; did you mean '" + match + "'?")
+                      .orElse(";")));
+    }
+    return level.get();
+  }
+}

@@ -1,0 +1,59 @@
+package minos.store.description;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import minos.cluster.ClusterFailed;
+import minos.cluster.StartProgress;
+import minos.docker.Engine;
+import minos.docker.ImageBuild;
+import minos.docker.image.ImageDefaults;
+import minos.docker.image.ImagePuller;
+import minos.docker.Images;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The container image of a described store.
+ *
+ * @param name of the image
+ * @param build how to build it; empty if it is pulled
+ * @param place file and line that name it, for errors
+ */
+public record StoreImage(String name, Optional<ImageBuild> build, String place) {
+  private static final Logger LOG = LoggerFactory.getLogger(StoreImage.class);
+
+  /**
+   * Creates an image that has to be built. Its name is that of the store and of its folder, since
+   * other projects may have a store with the same name.
+   */
+  public static StoreImage built(String store, ImageBuild build, String place) {
+    String name =
+        "minos-store-%s-%06x"
+            .formatted(
+                store.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-"),
+                build.context().toAbsolutePath().normalize().hashCode() & 0xffffff);
+    return new StoreImage(name, Optional.of(build), place);
+  }
+
+  /** Builds or pulls the image, unless the engine has it. */
+  public ImageDefaults ensure(Engine engine, StartProgress progress) throws ClusterFailed {
+    try {
+      if (build.isPresent()) {
+        // The engine keeps every step that has not changed.
+        String unused =
+            Images.build(
+                engine,
+                name,
+                build.get(),
+                Map.of(),
+                Images.steps(name, progress, line -> LOG.info("{}", line)));
+      } else {
+        ImagePuller.ensure(engine, name, progress);
+      }
+    } catch (ClusterFailed e) {
+      throw new ClusterFailed(place + ": " + e.getMessage(), e);
+    }
+    return ImageDefaults.of(engine, name);
+  }
+}

@@ -1,0 +1,131 @@
+package minos.store.driver;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import minos.cluster.Client;
+import minos.history.Op;
+import minos.store.driver.ServerSession.Answer;
+import minos.time.Time;
+
+/**
+ * A client with a blocking connection to each server that it has used, and a thread for each open
+ * operation.
+ */
+final class BlockingClient implements Client {
+  private static final int REDIRECTS_MAX = 2;
+
+  private final List<DriverSettings.Server> servers;
+  private final List<String> nodes;
+  private final StoreConnection.Opener opener;
+  private final Time time;
+
+  /** Platform threads: many database drivers would block all virtual threads before JDK 24. */
+  private final ExecutorService threads;
+
+  /** The position of the server for operations that name none. */
+  private final int first;
+
+  /** By the position of the server; used only on the event loop. */
+  private final Map<Integer, ServerSession> sessions = new HashMap<>();
+
+  /**
+   * @param process decides with which server it begins
+   */
+  BlockingClient(
+      List<DriverSettings.Server> servers, StoreConnection.Opener opener, int process, Time time) {
+    this.servers = servers;
+    this.nodes = servers.stream().map(DriverSettings.Server::node).toList();
+    this.opener = opener;
+    this.first = process % servers.size();
+    this.time = time;
+    this.threads =
+        Executors.newCachedThreadPool(
+            Thread.ofPlatform().daemon().name("client " + process).factory());
+  }
+
+  /** Performs a read, which connects and creates the tables of a SQL database. */
+  @Override
+  public void prepare(Op read, Runnable ready) {
+    invoke(read, completion -> ready.run());
+  }
+
+  @Override
+  public void invoke(Op invocation, Consumer<Completion> done) {
+    perform(Client.position(invocation, nodes, first), invocation, REDIRECTS_MAX, done);
+  }
+
+  /**
+   * Performs an operation and follows redirects, which are no retries because the first server did
+   * nothing.
+   */
+  private void perform(int server, Op op, int redirects, Consumer<Completion> done) {
+    ServerSession used =
+        sessions.computeIfAbsent(server, any -> new ServerSession(servers.get(server), opener));
+    offload(
+        used,
+        op,
+        answer -> {
+          if (answer.shouldLeave() && sessions.remove(server, used)) {
+            threads.execute(used::release);
+          }
+          Optional<Integer> next = answer.redirect().flatMap(this::serverAt);
+          if (next.isPresent() && redirects > 0 && !threads.isShutdown()) {
+            perform(next.get(), op, redirects - 1, done);
+          } else {
+            done.accept(answer.completion());
+          }
+        });
+  }
+
+  private void offload(ServerSession used, Op op, Consumer<Answer> onLoop) {
+    used.retain();
+    threads.execute(() -> {
+      try {
+        Answer answer = used.perform(op);
+        time.after(0, () -> onLoop.accept(answer));
+      } catch (RuntimeException e) {
+        // On the event loop it ends the run; here it would be lost.
+        time.after(
+            0,
+            () -> {
+              throw e;
+            });
+      } finally {
+        used.release();
+      }
+    });
+  }
+
+  /**
+   * Finds the server that a redirect names: by its port if no other server has that port, since the
+   * host may have several addresses, otherwise by the whole address.
+   */
+  private Optional<Integer> serverAt(String address) {
+    String port = address.substring(address.lastIndexOf(':') + 1);
+    List<Integer> samePort = placesOf(server -> server.endsWith(":" + port));
+    return samePort.size() == 1
+        ? Optional.of(samePort.getFirst())
+        : placesOf(address::equals).stream().findFirst();
+  }
+
+  private List<Integer> placesOf(Predicate<String> address) {
+    return IntStream.range(0, servers.size())
+        .filter(place -> address.test(servers.get(place).address()))
+        .boxed()
+        .toList();
+  }
+
+  @Override
+  public void close() {
+    sessions.values().forEach(session -> threads.execute(session::release));
+    sessions.clear();
+    threads.shutdown();
+  }
+}

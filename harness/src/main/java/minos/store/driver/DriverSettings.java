@@ -1,0 +1,20 @@
+package minos.store.driver;
+
+import java.util.List;
+import minos.check.anomaly.Isolation;
+
+/**
+ * The connection settings of a driver.
+ *
+ * @param servers in the order of the nodes
+ * @param user empty if the store asks for none
+ * @param isolation level at which transactions run
+ */
+public record DriverSettings(
+    List<Server> servers, String user, String password, Isolation isolation) {
+  /**
+   * @param node its name
+   * @param address as the protocol writes it, such as {@code 127.0.0.1:6379}
+   */
+  public record Server(String node, String address) {}
+}

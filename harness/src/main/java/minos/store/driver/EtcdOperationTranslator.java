@@ -1,0 +1,187 @@
+package minos.store.driver;
+
+import static minos.json.JsonTrees.JSON;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import minos.cluster.Client.Completion;
+import minos.history.Op;
+import minos.cluster.OperationArguments;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates an operation into a request to etcd, and the answer into the outcome.
+ *
+ * <p>Uses the JSON gateway of API v3, with keys and values in base64. Reads are linearizable, which
+ * is etcd's default. A register is one key. A set is all keys with a common prefix, one per
+ * element. Pure.
+ *
+ * @param mayTakeEffect whether the operation may take effect once the request is sent
+ */
+record EtcdOperationTranslator(
+    Op op, String path, String body, boolean mayTakeEffect, Function<JsonNode, Answer> read) {
+  private static final String RANGE = "/v3/kv/range";
+  private static final int OK = 200;
+
+  /** The outcome according to a successful response. */
+  private record Answer(Op.Type type, @Nullable Object value, String error) {
+    static Answer ok(@Nullable Object value) {
+      return new Answer(Op.Type.OK, value, "");
+    }
+  }
+
+  /**
+   * @throws IllegalArgumentException if etcd has no such operation, or an argument is wrong
+   */
+  static EtcdOperationTranslator of(Op op) {
+    Object object = op.extra().getOrDefault("object", "register");
+    return switch (object.toString()) {
+      case "register" -> ofRegister(op, "register/" + OperationArguments.key(op));
+      case "set" -> ofSet(op, "set/" + OperationArguments.key(op) + "/");
+      default ->
+          throw new IllegalArgumentException("etcd supports registers and sets, not " + object);
+    };
+  }
+
+  private static EtcdOperationTranslator ofRegister(Op op, String key) {
+    return switch (op.f()) {
+      case "read", "get" ->
+          new EtcdOperationTranslator(
+              op, RANGE, keyed(key).toString(), false, EtcdOperationTranslator::valueRead);
+      case "write", "put" -> put(op, key, OperationArguments.text(op));
+      case "delete" -> change(op, "/v3/kv/deleterange", keyed(key));
+      case "cas" -> compareAndSet(op, key);
+      default ->
+          throw new IllegalArgumentException(
+              "etcd registers support read, write, cas, delete, get, put, not " + op.f());
+    };
+  }
+
+  private static EtcdOperationTranslator ofSet(Op op, String prefix) {
+    return switch (op.f()) {
+      case "add" -> put(op, prefix + OperationArguments.text(op), "in");
+      case "read" -> {
+        ObjectNode all = keyed(prefix).put("keys_only", true);
+        // The first key after all keys with this prefix.
+        all.put("range_end", base64(prefix.substring(0, prefix.length() - 1) + "0"));
+        yield new EtcdOperationTranslator(
+            op, RANGE, all.toString(), false, body -> elements(body, prefix));
+      }
+      default ->
+          throw new IllegalArgumentException("etcd sets support add and read, not " + op.f());
+    };
+  }
+
+  private static EtcdOperationTranslator put(Op op, String key, String value) {
+    return change(op, "/v3/kv/put", keyed(key).put("value", base64(value)));
+  }
+
+  private static EtcdOperationTranslator change(Op op, String path, ObjectNode body) {
+    return new EtcdOperationTranslator(
+        op, path, body.toString(), true, answer -> Answer.ok(op.value()));
+  }
+
+  private static EtcdOperationTranslator compareAndSet(Op op, String key) {
+    if (!(op.value() instanceof List<?> pair && pair.size() == 2)) {
+      throw new IllegalArgumentException("cas needs [old, new], not " + op.value());
+    }
+    String expected = Long.toString(OperationArguments.number(op, pair.getFirst()));
+    String next = Long.toString(OperationArguments.number(op, pair.getLast()));
+    ObjectNode transaction = JSON.createObjectNode();
+    transaction
+        .putArray("compare")
+        .add(
+            keyed(key)
+                .put("target", "VALUE")
+                .put("result", "EQUAL")
+                .put("value", base64(expected)));
+    transaction
+        .putArray("success")
+        .addObject()
+        .set("request_put", keyed(key).put("value", base64(next)));
+    return new EtcdOperationTranslator(
+        op,
+        "/v3/kv/txn",
+        transaction.toString(),
+        true,
+        body ->
+            body.path("succeeded").asBoolean()
+                ? Answer.ok(op.value())
+                : new Answer(Op.Type.FAIL, op.value(), "value differed"));
+  }
+
+  private static ObjectNode keyed(String key) {
+    return JSON.createObjectNode().put("key", base64(key));
+  }
+
+  private static Answer valueRead(JsonNode body) {
+    JsonNode found = body.path("kvs").path(0);
+    return Answer.ok(
+        found.isMissingNode() ? null : Long.valueOf(text(found.path("value").asText())));
+  }
+
+  private static Answer elements(JsonNode body, String prefix) {
+    List<Long> elements = new ArrayList<>();
+    body.path("kvs")
+        .forEach(found ->
+            elements.add(
+                Long.valueOf(text(found.path("key").asText()).substring(prefix.length()))));
+    return Answer.ok(elements.stream().sorted().toList());
+  }
+
+  /**
+   * Returns the outcome that a response shows. After an error, the outcome of a change is unknown.
+   */
+  Completion completion(int status, JsonNode body, String node) {
+    if (status != OK) {
+      return doubtful(error(status, body), node);
+    }
+    if (!body.isObject() || body.has("error")) {
+      return doubtful(body.isObject() ? error(status, body) : "HTTP 200, but no JSON object", node);
+    }
+    Answer answer = read.apply(body);
+    return answer.error().isEmpty()
+        ? new Completion(answer.type(), answer.value(), Map.of("node", node))
+        : ended(answer.type(), answer.error(), node);
+  }
+
+  /** Version 3.6 gives the reason only as {@code message}. */
+  static String error(int status, JsonNode body) {
+    return "HTTP "
+        + status
+        + ": "
+        + body.path("error").asText(body.path("message").asText("no reason"));
+  }
+
+  /**
+   * Returns the outcome of an operation without a clear answer: a read has failed, but a change may
+   * have taken effect.
+   */
+  Completion doubtful(String why, String node) {
+    return ended(mayTakeEffect ? Op.Type.INFO : Op.Type.FAIL, why, node);
+  }
+
+  /** Returns the outcome of an operation whose request was never sent. */
+  Completion unsent(String why, String node) {
+    return ended(Op.Type.FAIL, why, node);
+  }
+
+  private Completion ended(Op.Type type, String why, String node) {
+    return new Completion(type, op.value(), new TreeMap<>(Map.of("error", why, "node", node)));
+  }
+
+  private static String base64(String text) {
+    return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static String text(String base64) {
+    return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
+  }
+}

@@ -1,0 +1,287 @@
+package minos.store.driver;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import minos.history.Op;
+import minos.cluster.OperationArguments;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Performs operations in a store that supports the protocol of Redis. Each object is one key, such
+ * as {@code register:3}. Compare-and-set and transactions use MULTI, which needs no scripts.
+ */
+final class RedisConnection implements StoreConnection {
+  private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  /** Errors after which a command was not executed, because this server could not do it. */
+  private static final Set<String> REFUSALS =
+      Set.of(
+          "ASK",
+          "BUSY",
+          "CLUSTERDOWN",
+          "CROSSSLOT",
+          "EXECABORT",
+          "LOADING",
+          "MASTERDOWN",
+          "MISCONF",
+          "NOAUTH",
+          "NOPERM",
+          "NOREPLICAS",
+          "OOM",
+          "READONLY",
+          "TRYAGAIN",
+          "WRONGPASS");
+
+  /** Puts all keys of transactions into one slot of a cluster, as MULTI demands. */
+  private static final String HASH_TAG = "{minos}";
+
+  private final RespConnection stream;
+
+  private RedisConnection(RespConnection stream) {
+    this.stream = stream;
+  }
+
+  static RedisConnection open(DriverSettings.Server server, String user, String password)
+      throws IOException, DefiniteFailureException {
+    RespConnection stream = new RespConnection(address(server.address()), CONNECT_TIMEOUT, TIMEOUT);
+    RedisConnection connection = new RedisConnection(stream);
+    try {
+      if (!password.isEmpty() || !user.isEmpty()) {
+        connection.call(
+            user.isEmpty() ? List.of("AUTH", password) : List.of("AUTH", user, password));
+      }
+      connection.requireMaster();
+      return connection;
+    } catch (IOException | DefiniteFailureException e) {
+      stream.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Fails unless this server is a master, since replicas answer reads with old values. Users may be
+   * denied ROLE, but HELLO has the role, too. A store that knows neither has no replicas.
+   */
+  private void requireMaster() throws IOException, DefiniteFailureException {
+    Object reply = stream.send(List.of(List.of("ROLE"))).getFirst();
+    Object role =
+        reply instanceof List<?> parts && !parts.isEmpty() ? parts.getFirst() : roleInHello();
+    if (role == null
+        && reply instanceof RespConnection.ErrorReply error
+        && REFUSALS.contains(error.code())) {
+      throw DefiniteFailureException.here(
+          "cannot tell whether this server is a master: " + error.message());
+    }
+    if (role != null && !role.equals("master")) {
+      throw DefiniteFailureException.here(
+          "this server is a " + (role.equals("slave") ? "replica" : role));
+    }
+  }
+
+  private @Nullable Object roleInHello() throws IOException {
+    return stream.send(List.of(List.of("HELLO", "2"))).getFirst() instanceof List<?> fields
+            && fields.contains("role")
+            && fields.indexOf("role") + 1 < fields.size()
+        ? fields.get(fields.indexOf("role") + 1)
+        : null;
+  }
+
+  /**
+   * @throws IllegalArgumentException if the text is not {@code host:port}
+   */
+  static InetSocketAddress address(String text) {
+    int colon = text.lastIndexOf(':');
+    if (colon < 1 || !text.substring(colon + 1).matches("\\d{1,5}")) {
+      throw new IllegalArgumentException("'" + text + "' is not an address such as 127.0.0.1:6379");
+    }
+    return new InetSocketAddress(
+        text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
+  }
+
+  /** A master that was demoted refuses changes, but keeps its connections and answers reads. */
+  @Override
+  public @Nullable Object perform(Op op) throws IOException, DefiniteFailureException {
+    Object result = send(op);
+    if (ServerSession.onlyReads(op)) {
+      requireMaster();
+    }
+    return result;
+  }
+
+  private @Nullable Object send(Op op) throws IOException, DefiniteFailureException {
+    if (op.f().equals("txn")) {
+      return alone(() -> transaction(op));
+    }
+    String object = op.extra().getOrDefault("object", "register").toString();
+    String key = object + ":" + OperationArguments.key(op);
+    return switch (object + " " + op.f()) {
+      case "register read", "register get" -> value(call(List.of("GET", key)));
+      case "register write", "register put" -> change(op, "SET", key, OperationArguments.text(op));
+      case "register delete" -> change(op, "DEL", key);
+      case "register cas" -> alone(() -> compareAndSet(op, key));
+      case "set add" -> change(op, "SADD", key, OperationArguments.text(op));
+      case "set read" -> values(call(List.of("SMEMBERS", key)));
+      case "counter add" -> change(op, "INCRBY", key, OperationArguments.text(op));
+      case "counter read" -> Objects.requireNonNullElse(value(call(List.of("GET", key))), 0L);
+      case "list append" -> change(op, "RPUSH", key, OperationArguments.text(op));
+      case "list read" -> values(call(List.of("LRANGE", key, "0", "-1")));
+      case "queue enqueue" -> change(op, "LPUSH", key, OperationArguments.text(op));
+      case "queue dequeue" -> value(call(List.of("RPOP", key)));
+      default ->
+          throw new IllegalArgumentException(
+              "the redis client does not support %s on a %s".formatted(op.f(), object));
+    };
+  }
+
+  /** Performs commands with MULTI, which would also take in those of other threads. */
+  private @Nullable Object alone(Exchange exchange) throws IOException, DefiniteFailureException {
+    synchronized (stream) {
+      try {
+        return exchange.perform();
+      } catch (IOException | DefiniteFailureException e) {
+        if (!(e instanceof DefiniteFailureException failure) || failure.mayWorkElsewhere()) {
+          // The transaction may still be open, and the server would only queue further commands.
+          stream.close();
+        }
+        throw e;
+      }
+    }
+  }
+
+  private interface Exchange {
+    @Nullable Object perform() throws IOException, DefiniteFailureException;
+  }
+
+  private @Nullable Object change(Op op, String... command)
+      throws IOException, DefiniteFailureException {
+    Object ignored = call(List.of(command));
+    return op.value();
+  }
+
+  /**
+   * Performs a compare-and-set; sends SET only after the answer to MULTI, because a store without
+   * MULTI would execute SET at once.
+   */
+  private @Nullable Object compareAndSet(Op op, String key)
+      throws IOException, DefiniteFailureException {
+    if (!(op.value() instanceof List<?> pair && pair.size() == 2)) {
+      throw new IllegalArgumentException("cas needs [old, new], not " + op.value());
+    }
+    List<@Nullable Object> state =
+        calls(List.of(List.of("WATCH", key), List.of("GET", key), List.of("MULTI")));
+    Object found = value(state.get(1));
+    if (!Objects.equals(pair.getFirst(), found)) {
+      Object ignored = call(List.of("DISCARD"));
+      throw DefiniteFailureException.because("found " + found);
+    }
+    if (execute(List.of(List.of("SET", key, String.valueOf(pair.getLast())))).isEmpty()) {
+      throw DefiniteFailureException.because("the value changed meanwhile");
+    }
+    return op.value();
+  }
+
+  private Object transaction(Op op) throws IOException, DefiniteFailureException {
+    boolean lists = op.extra().getOrDefault("object", "list").equals("list");
+    List<TransactionStep> steps = TransactionStep.of(op);
+    List<List<String>> commands = new ArrayList<>();
+    for (TransactionStep step : steps) {
+      String key = HASH_TAG + (lists ? "list:" : "register:") + step.key();
+      commands.add(
+          switch (step.f()) {
+            case TransactionStep.READ ->
+                lists ? List.of("LRANGE", key, "0", "-1") : List.of("GET", key);
+            case "append" -> List.of("RPUSH", key, String.valueOf(step.value()));
+            case "w" -> List.of("SET", key, String.valueOf(step.value()));
+            default -> throw new IllegalArgumentException("unknown step " + step);
+          });
+    }
+    Object ignored = call(List.of("MULTI"));
+    List<?> replies = execute(commands).orElseThrow(() -> new IOException("EXEC returned nothing"));
+    List<Object> done = new ArrayList<>();
+    for (int at = 0; at < steps.size(); at++) {
+      TransactionStep step = steps.get(at);
+      Object reply = replies.get(at);
+      done.add(step.found(step.reads() ? lists ? values(reply) : value(reply) : step.value()));
+    }
+    return done;
+  }
+
+  /**
+   * Executes the commands of a transaction that {@code MULTI} has begun.
+   *
+   * @return their replies; empty if a watched key has changed, so that nothing was executed
+   * @throws IOException also if a single command failed: the others were executed
+   */
+  private Optional<List<?>> execute(List<List<String>> commands)
+      throws IOException, DefiniteFailureException {
+    List<List<String>> all = new ArrayList<>(commands);
+    all.add(List.of("EXEC"));
+    Object result = calls(all).getLast();
+    if (result == null) {
+      return Optional.empty();
+    }
+    if (!(result instanceof List<?> replies) || replies.size() != commands.size()) {
+      throw new IOException("EXEC did not return a reply for each command");
+    }
+    for (Object reply : replies) {
+      if (reply instanceof RespConnection.ErrorReply error) {
+        throw new IOException("a part of the transaction failed: " + error.message());
+      }
+    }
+    return Optional.of(replies);
+  }
+
+  private @Nullable Object call(List<String> command) throws IOException, DefiniteFailureException {
+    return calls(List.of(command)).getFirst();
+  }
+
+  /** Sends commands together; fails with the first error among the replies. */
+  private List<@Nullable Object> calls(List<List<String>> commands)
+      throws IOException, DefiniteFailureException {
+    List<@Nullable Object> replies = stream.send(commands);
+    for (Object reply : replies) {
+      if (reply instanceof RespConnection.ErrorReply error) {
+        if (replies.getLast() instanceof List<?>) {
+          throw new IOException(
+              "a transaction was executed without one of its commands: " + error.message());
+        }
+        if (error.code().equals("MOVED")) {
+          throw DefiniteFailureException.movedTo(
+              error.message().substring(error.message().lastIndexOf(' ') + 1), error.message());
+        }
+        if (REFUSALS.contains(error.code())) {
+          throw DefiniteFailureException.here(error.message());
+        }
+        throw new IOException(error.message());
+      }
+    }
+    return replies;
+  }
+
+  /** Converts a text that is a whole number to that number; returns any other reply unchanged. */
+  private static @Nullable Object value(@Nullable Object reply) {
+    return reply instanceof String text && text.matches("-?\\d{1,18}") ? Long.valueOf(text) : reply;
+  }
+
+  private static List<@Nullable Object> values(@Nullable Object reply) throws IOException {
+    List<@Nullable Object> values = new ArrayList<>();
+    if (reply instanceof List<?> elements) {
+      elements.forEach(element -> values.add(value(element)));
+    } else if (reply != null) {
+      throw new IOException("not a list: " + reply);
+    }
+    return values;
+  }
+
+  @Override
+  public void close() throws IOException {
+    stream.close();
+  }
+}

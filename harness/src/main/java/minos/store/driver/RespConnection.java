@@ -1,0 +1,173 @@
+package minos.store.driver;
+
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends commands in the Redis serialization protocol (RESP2) and reads the replies: a {@code
+ * String}, a {@code Long}, a {@code List}, an {@link ErrorReply}, or null.
+ *
+ * <p>Thread-safe: a thread sends its commands without waiting for the replies to those of others,
+ * and the threads read their replies in the order in which they have sent.
+ */
+final class RespConnection implements AutoCloseable {
+  private static final int BYTES_MAX = 1 << 26;
+
+  private final Socket socket;
+  private final InputStream in;
+  private final OutputStream out;
+
+  /** Completes when the replies to all commands so far were read, or with false if that failed. */
+  private CompletableFuture<Boolean> allRead = CompletableFuture.completedFuture(true);
+
+  /** A reply that reports an error, such as {@code READONLY You can't write against a replica}. */
+  record ErrorReply(String message) {
+    /** The first word, which identifies the kind of error. */
+    String code() {
+      return message.split(" ", 2)[0];
+    }
+  }
+
+  /**
+   * @param timeout for each reply
+   */
+  RespConnection(InetSocketAddress server, Duration connectTimeout, Duration timeout)
+      throws IOException {
+    socket = new Socket();
+    try {
+      socket.setTcpNoDelay(true);
+      socket.setSoTimeout((int) timeout.toMillis());
+      socket.connect(server, (int) connectTimeout.toMillis());
+      in = new BufferedInputStream(socket.getInputStream());
+      out = socket.getOutputStream();
+    } catch (IOException e) {
+      socket.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Sends several commands together, and returns their replies. No other thread sends anything
+   * while the caller holds the lock of this object.
+   */
+  List<@Nullable Object> send(List<List<String>> commands) throws IOException {
+    CompletableFuture<Boolean> ownRead = new CompletableFuture<>();
+    try {
+      if (!enqueue(commands, ownRead).join()) {
+        // The next reply could belong to an earlier command.
+        throw new IOException("an earlier command on the same connection got no reply");
+      }
+      List<@Nullable Object> replies = new ArrayList<>();
+      for (int count = 0; count < commands.size(); count++) {
+        replies.add(reply());
+      }
+      ownRead.complete(true);
+      return replies;
+    } finally {
+      ownRead.complete(false);
+    }
+  }
+
+  /** Writes commands, and returns what completes when their replies are the next ones. */
+  private synchronized CompletableFuture<Boolean> enqueue(
+      List<List<String>> commands, CompletableFuture<Boolean> ownRead) throws IOException {
+    CompletableFuture<Boolean> earlierRead = allRead;
+    allRead = ownRead;
+    ByteArrayOutputStream request = new ByteArrayOutputStream();
+    for (List<String> words : commands) {
+      write(request, "*" + words.size());
+      for (String word : words) {
+        write(request, "$" + word.getBytes(StandardCharsets.UTF_8).length);
+        write(request, word);
+      }
+    }
+    request.writeTo(out);
+    return earlierRead;
+  }
+
+  private static void write(ByteArrayOutputStream request, String line) {
+    request.writeBytes((line + "\r\n").getBytes(StandardCharsets.UTF_8));
+  }
+
+  private @Nullable Object reply() throws IOException {
+    String line = line();
+    String rest = line.isEmpty() ? "" : line.substring(1);
+    return switch (line.isEmpty() ? ' ' : line.charAt(0)) {
+      case '+' -> rest;
+      case '-' -> new ErrorReply(rest);
+      case ':' -> number(rest);
+      case '$' -> text(size(rest));
+      case '*' -> list(size(rest));
+      default -> throw new IOException("not a reply of the Redis protocol: " + line);
+    };
+  }
+
+  /** Reads a text of this size; returns null if the size is negative. */
+  private @Nullable String text(int size) throws IOException {
+    if (size < 0) {
+      return null;
+    }
+    byte[] bytes = in.readNBytes(size);
+    if (bytes.length < size || !line().isEmpty()) {
+      throw new EOFException("the reply is incomplete");
+    }
+    return new String(bytes, StandardCharsets.UTF_8);
+  }
+
+  private @Nullable List<@Nullable Object> list(int size) throws IOException {
+    if (size < 0) {
+      return null;
+    }
+    List<@Nullable Object> elements = new ArrayList<>();
+    for (int count = 0; count < size; count++) {
+      elements.add(reply());
+    }
+    return elements;
+  }
+
+  private static int size(String text) throws IOException {
+    long size = number(text);
+    if (size > BYTES_MAX) {
+      throw new IOException("a reply of %,d bytes or elements".formatted(size));
+    }
+    return (int) size;
+  }
+
+  private static long number(String text) throws IOException {
+    try {
+      return Long.parseLong(text);
+    } catch (NumberFormatException e) {
+      throw new IOException("not a number in a reply of the Redis protocol: " + text, e);
+    }
+  }
+
+  private String line() throws IOException {
+    ByteArrayOutputStream line = new ByteArrayOutputStream();
+    for (int next = in.read(); next != '\n'; next = in.read()) {
+      if (next < 0) {
+        throw new EOFException("the server closed the connection");
+      }
+      if (next != '\r') {
+        line.write(next);
+      }
+    }
+    return line.toString(StandardCharsets.UTF_8);
+  }
+
+  @Override
+  public void close() throws IOException {
+    socket.close();
+  }
+}

@@ -1,0 +1,176 @@
+package minos.store.driver;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.sql.SQLWarning;
+import java.time.Duration;
+import java.util.Properties;
+import java.util.Set;
+import minos.check.anomaly.Isolation;
+import minos.history.Op;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Performs operations in an SQL database, each as a transaction.
+ *
+ * <p>An error before the commit is a failure only if nothing was written, or if the server has
+ * confirmed a real rollback: some tables, such as those of MyISAM, apply each statement at once.
+ */
+final class SqlConnection implements StoreConnection {
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  /** The class of the SQLSTATE codes that report a rollback, such as a serialization failure. */
+  private static final String ROLLBACK = "40";
+
+  /**
+   * The SQLSTATE code for "statement completion unknown", which does not prove a rollback although
+   * it is in the class of rollbacks.
+   */
+  private static final String UNKNOWN = "40003";
+
+  /** The class of the SQLSTATE codes that report a violated constraint. */
+  private static final String CONSTRAINT = "23";
+
+  /** The SQLSTATE codes of statements that were interrupted, possibly after they had written. */
+  private static final Set<String> INTERRUPTED = Set.of(UNKNOWN, "57014", "70100");
+
+  /** The warning of MySQL and MariaDB that a rollback has left changes behind. */
+  private static final int INCOMPLETE_ROLLBACK = 1196;
+
+  private final Connection connection;
+  private final SqlStatements objects;
+
+  /** Whether the server has warned that the latest rollback was incomplete. */
+  private boolean hasLeftChanges;
+
+  private SqlConnection(Connection connection) {
+    this.connection = connection;
+    this.objects = new SqlStatements(connection);
+  }
+
+  static SqlConnection open(DriverSettings.Server server, DriverSettings settings, SqlTables tables)
+      throws SQLException {
+    Properties login = new Properties();
+    if (!settings.user().isEmpty()) {
+      login.setProperty("user", settings.user());
+    }
+    if (!settings.user().isEmpty() || !settings.password().isEmpty()) {
+      login.setProperty("password", settings.password());
+    }
+    DriverManager.setLoginTimeout((int) TIMEOUT.toSeconds());
+    Connection connection = DriverManager.getConnection(server.address(), login);
+    try {
+      limitReplies(connection);
+      tables.create(connection, server.node());
+      isolate(connection, settings.isolation());
+      connection.setAutoCommit(false);
+      return new SqlConnection(connection);
+    } catch (SQLException e) {
+      connection.close();
+      throw e;
+    }
+  }
+
+  private static void isolate(Connection connection, Isolation isolation) throws SQLException {
+    try {
+      connection.setTransactionIsolation(level(isolation));
+    } catch (SQLException e) {
+      throw new SQLException(
+          "cannot set the isolation level %s (name another one in 'promises: {txn: ...}'): %s"
+              .formatted(isolation.name(), e.getMessage()),
+          e.getSQLState(),
+          e);
+    }
+  }
+
+  /** Limits how long a reply may take, if the driver can. */
+  private static void limitReplies(Connection connection) throws SQLException {
+    try {
+      connection.setNetworkTimeout(Runnable::run, (int) TIMEOUT.toMillis());
+    } catch (SQLFeatureNotSupportedException e) {
+      // The run limits each operation, too.
+    }
+  }
+
+  /** The isolation level for JDBC, where snapshot isolation is called repeatable read. */
+  static int level(Isolation isolation) {
+    return switch (isolation.level()) {
+      case READ_UNCOMMITTED -> Connection.TRANSACTION_READ_UNCOMMITTED;
+      case READ_COMMITTED -> Connection.TRANSACTION_READ_COMMITTED;
+      case CURSOR_STABILITY, READ_ATOMIC, CAUSAL, PREFIX, SNAPSHOT_ISOLATION, REPEATABLE_READ ->
+          Connection.TRANSACTION_REPEATABLE_READ;
+      case SERIALIZABLE -> Connection.TRANSACTION_SERIALIZABLE;
+    };
+  }
+
+  @Override
+  public synchronized @Nullable Object perform(Op op)
+      throws SQLException, DefiniteFailureException {
+    Object result;
+    try {
+      result = objects.perform(op);
+    } catch (SQLException e) {
+      boolean isAnswered = rollBack() && connection.isValid((int) TIMEOUT.toSeconds());
+      if (objects.hasSentWrite() && !(isAnswered && isUndone(e))) {
+        throw e;
+      }
+      throw isAnswered && rolledBack(e)
+          ? DefiniteFailureException.because(describe(e))
+          : DefiniteFailureException.here(describe(e));
+    } catch (DefiniteFailureException e) {
+      boolean ignored = rollBack();
+      throw e;
+    }
+    try {
+      connection.commit();
+    } catch (SQLException e) {
+      if (rolledBack(e)) {
+        throw rollBack()
+            ? DefiniteFailureException.because(describe(e))
+            : DefiniteFailureException.here(describe(e));
+      }
+      throw e;
+    }
+    return result;
+  }
+
+  /** Whether the rollback after this error has undone all writes. */
+  private boolean isUndone(SQLException e) throws SQLException {
+    return !INTERRUPTED.contains(String.valueOf(e.getSQLState()))
+        && connection.getMetaData().supportsTransactions()
+        && !hasLeftChanges;
+  }
+
+  static boolean rolledBack(SQLException e) {
+    String state = String.valueOf(e.getSQLState());
+    return !state.equals(UNKNOWN) && (state.startsWith(ROLLBACK) || state.startsWith(CONSTRAINT));
+  }
+
+  private static String describe(SQLException e) {
+    return (e.getSQLState() + " " + e.getMessage()).lines().findFirst().orElse("");
+  }
+
+  /**
+   * Rolls back, and returns whether the connection is still usable; if it is broken, the server
+   * rolls back by itself.
+   */
+  private boolean rollBack() {
+    try {
+      connection.rollback();
+      hasLeftChanges = false;
+      for (SQLWarning each = connection.getWarnings(); each != null; each = each.getNextWarning()) {
+        hasLeftChanges |= each.getErrorCode() == INCOMPLETE_ROLLBACK;
+      }
+      return true;
+    } catch (SQLException e) {
+      return false;
+    }
+  }
+
+  @Override
+  public void close() throws SQLException {
+    connection.close();
+  }
+}

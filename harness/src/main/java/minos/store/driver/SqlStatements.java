@@ -1,0 +1,166 @@
+package minos.store.driver;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import minos.history.Op;
+import minos.cluster.OperationArguments;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Performs operations by SQL statements, within an open transaction. They are those that
+ * PostgreSQL, MariaDB and H2 have in common.
+ *
+ * <p>A list is one text such as {@code 1,2,3} in one row, so that appends to it are writes of the
+ * same row.
+ */
+final class SqlStatements {
+  private final Connection connection;
+  private boolean hasSentWrite;
+
+  SqlStatements(Connection connection) {
+    this.connection = connection;
+  }
+
+  /**
+   * @throws DefiniteFailureException if the state of the object does not allow the operation
+   */
+  @Nullable Object perform(Op op) throws SQLException, DefiniteFailureException {
+    hasSentWrite = false;
+    if (op.f().equals("txn")) {
+      return transaction(op);
+    }
+    String object = op.extra().getOrDefault("object", "register").toString();
+    Object key = op.key();
+    return switch (object + " " + op.f()) {
+      case "register read", "register get" -> value("minos_register", key);
+      case "register write", "register put" -> write(key, op);
+      case "register delete" -> {
+        int ignored = update("DELETE FROM minos_register WHERE id = ?", key);
+        yield op.value();
+      }
+      case "register cas" -> compareAndSet(op);
+      case "set add" -> {
+        int ignored = update("INSERT INTO minos_set (id, element) VALUES (?, ?)", key, op.value());
+        yield op.value();
+      }
+      case "set read" -> query("SELECT element FROM minos_set WHERE id = ? ORDER BY element", key);
+      case "counter add" -> {
+        updateOrInsert("minos_counter", "val + ?", key, op.value());
+        yield op.value();
+      }
+      case "counter read" -> Objects.requireNonNullElse(value("minos_counter", key), 0L);
+      case "list append" -> {
+        append(key, op.value());
+        yield op.value();
+      }
+      case "list read" -> list(key);
+      default ->
+          throw new IllegalArgumentException(
+              "the jdbc client does not support %s on a %s".formatted(op.f(), object));
+    };
+  }
+
+  /** Whether the latest operation has sent a statement that writes. */
+  boolean hasSentWrite() {
+    return hasSentWrite;
+  }
+
+  private Object transaction(Op op) throws SQLException {
+    boolean lists = op.extra().getOrDefault("object", "list").equals("list");
+    List<Object> done = new ArrayList<>();
+    for (TransactionStep step : TransactionStep.of(op)) {
+      done.add(step.found(perform(step, lists)));
+    }
+    return done;
+  }
+
+  private @Nullable Object perform(TransactionStep step, boolean lists) throws SQLException {
+    switch (step.f()) {
+      case TransactionStep.READ -> {
+        return lists ? list(step.key()) : value("minos_register", step.key());
+      }
+      case "append" -> append(step.key(), step.value());
+      case "w" -> updateOrInsert("minos_register", "?", step.key(), step.value());
+      default -> throw new IllegalArgumentException("unknown step " + step);
+    }
+    return step.value();
+  }
+
+  private @Nullable Object write(@Nullable Object key, Op op) throws SQLException {
+    updateOrInsert("minos_register", "?", key, OperationArguments.number(op, op.value()));
+    return op.value();
+  }
+
+  private @Nullable Object compareAndSet(Op op) throws SQLException, DefiniteFailureException {
+    if (!(op.value() instanceof List<?> pair && pair.size() == 2)) {
+      throw new IllegalArgumentException("cas needs [old, new], not " + op.value());
+    }
+    String sql = "UPDATE minos_register SET val = ? WHERE id = ? AND val = ?";
+    if (update(sql, pair.getLast(), op.key(), pair.getFirst()) == 0) {
+      throw DefiniteFailureException.because("another value");
+    }
+    return op.value();
+  }
+
+  private void append(@Nullable Object key, @Nullable Object value) throws SQLException {
+    if (update("UPDATE minos_list SET val = CONCAT(val, ?) WHERE id = ?", "," + value, key) == 0) {
+      int ignored =
+          update("INSERT INTO minos_list (id, val) VALUES (?, ?)", key, String.valueOf(value));
+    }
+  }
+
+  /**
+   * Updates a row, or inserts it if it does not exist, in two statements, since databases have no
+   * common statement for both. If another client inserts the row in between, the transaction fails.
+   */
+  private void updateOrInsert(
+      String table, String next, @Nullable Object key, @Nullable Object value) throws SQLException {
+    if (update("UPDATE " + table + " SET val = " + next + " WHERE id = ?", value, key) == 0) {
+      int ignored = update("INSERT INTO " + table + " (id, val) VALUES (?, ?)", key, value);
+    }
+  }
+
+  private @Nullable Object value(String table, @Nullable Object key) throws SQLException {
+    List<Object> values = query("SELECT val FROM " + table + " WHERE id = ?", key);
+    return values.isEmpty() ? null : values.getFirst();
+  }
+
+  private List<Long> list(@Nullable Object key) throws SQLException {
+    List<Object> rows = query("SELECT val FROM minos_list WHERE id = ?", key);
+    return rows.isEmpty()
+        ? List.of()
+        : Arrays.stream(rows.getFirst().toString().split(",", -1)).map(Long::valueOf).toList();
+  }
+
+  private List<Object> query(String sql, @Nullable Object key) throws SQLException {
+    try (PreparedStatement statement = prepared(sql, key);
+        ResultSet rows = statement.executeQuery()) {
+      List<Object> values = new ArrayList<>();
+      while (rows.next()) {
+        values.add(rows.getObject(1));
+      }
+      return values;
+    }
+  }
+
+  private int update(String sql, @Nullable Object... values) throws SQLException {
+    try (PreparedStatement statement = prepared(sql, values)) {
+      hasSentWrite = true;
+      return statement.executeUpdate();
+    }
+  }
+
+  private PreparedStatement prepared(String sql, @Nullable Object... values) throws SQLException {
+    PreparedStatement statement = connection.prepareStatement(sql);
+    for (int at = 0; at < values.length; at++) {
+      statement.setObject(at + 1, values[at]);
+    }
+    return statement;
+  }
+}

@@ -1,0 +1,60 @@
+package minos.store.driver;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Creates the tables that a run needs, once on each server, before the first operation there. A
+ * server that replicates them from another one may refuse that.
+ */
+final class SqlTables {
+  /**
+   * The statements that create the tables; databases that have {@code IF NOT EXISTS} accept them,
+   * such as PostgreSQL, MariaDB, MySQL and H2.
+   */
+  private static final List<String> STATEMENTS =
+      List.of(
+          "CREATE TABLE IF NOT EXISTS minos_register (id BIGINT PRIMARY KEY, val BIGINT)",
+          "CREATE TABLE IF NOT EXISTS minos_counter (id BIGINT PRIMARY KEY, val BIGINT)",
+          "CREATE TABLE IF NOT EXISTS minos_list (id BIGINT PRIMARY KEY, val VARCHAR(10000))",
+          "CREATE TABLE IF NOT EXISTS minos_set (id BIGINT, element BIGINT,"
+              + " PRIMARY KEY (id, element))");
+
+  private final Set<String> attempted = new HashSet<>();
+  private boolean created;
+
+  /**
+   * Creates the tables; one client at a time, because concurrent statements for the same table fail
+   * in some databases.
+   */
+  synchronized void create(Connection connection, String server) throws SQLException {
+    if (attempted.contains(server)) {
+      return;
+    }
+    try (Statement statement = connection.createStatement()) {
+      boolean isSqlServer =
+          connection.getMetaData().getDatabaseProductName().contains("SQL Server");
+      for (String sql : STATEMENTS) {
+        boolean ignored = statement.execute(isSqlServer ? forSqlServer(sql) : sql);
+      }
+      created = true;
+    } catch (SQLException e) {
+      if (!created) {
+        throw e;
+      }
+    }
+    attempted.add(server);
+  }
+
+  /** SQL Server has no {@code IF NOT EXISTS}, and no texts of a stated length above 8,000. */
+  static String forSqlServer(String statement) {
+    return statement
+        .replaceFirst(
+            "CREATE TABLE IF NOT EXISTS (\\w+)", "IF OBJECT_ID('$1') IS NULL CREATE TABLE $1")
+        .replace("VARCHAR(10000)", "VARCHAR(MAX)");
+  }
+}

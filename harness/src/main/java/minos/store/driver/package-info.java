@@ -1,0 +1,8 @@
+/**
+ * Clients that Minos brings for common protocols, so that a store description needs no client
+ * program.
+ */
+@NullMarked
+package minos.store.driver;
+
+import org.jspecify.annotations.NullMarked;

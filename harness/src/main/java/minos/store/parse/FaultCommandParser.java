@@ -1,0 +1,65 @@
+package minos.store.parse;
+
+import minos.store.description.FaultCommand;
+import minos.store.request.Placeholders;
+import minos.store.request.TextTemplate;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import minos.fault.CustomFaultType;
+import minos.yaml.MalformedYamlException;
+import minos.yaml.YamlFields;
+import minos.yaml.YamlNode;
+
+/**
+ * Parses the faults that a store description defines; each is a command, or a mapping with several
+ * keys.
+ */
+final class FaultCommandParser {
+  static final String KEY = "faults";
+
+  private static final String COMMAND = "command";
+
+  private final YamlFields root;
+  private final List<String> places;
+
+  FaultCommandParser(YamlFields root, Placeholders places) {
+    this.root = root;
+    this.places = places.ofServer();
+  }
+
+  /** The faults by name, in the order of the file. */
+  Map<String, FaultCommand> faults() throws MalformedYamlException {
+    Map<String, FaultCommand> faults = new LinkedHashMap<>();
+    Optional<YamlNode> node = root.node(KEY);
+    if (node.isEmpty()) {
+      return faults;
+    }
+    YamlFields part = YamlFields.of(root.file(), node.get(), "'faults'", root.unknown());
+    for (String name : part.mapping().keys().keySet()) {
+      Optional<String> invalid = CustomFaultType.whyInvalid(name);
+      if (invalid.isPresent()) {
+        throw part.error(name, invalid.get() + "; use another name for this fault");
+      }
+      faults.put(name, fault(part, name));
+    }
+    return faults;
+  }
+
+  private FaultCommand fault(YamlFields part, String name) throws MalformedYamlException {
+    if (part.node(name).orElseThrow() instanceof YamlNode.Scalar) {
+      TextTemplate command = Placeholders.template(part, name, places).orElseThrow();
+      return new FaultCommand(command, Optional.empty(), Optional.empty(), false);
+    }
+    YamlFields keys =
+        YamlFields.of(part.file(), part.node(name).orElseThrow(), "'" + name + "'", part.unknown());
+    keys.requireKnownKeys(List.of(COMMAND, "proof", "heal", "crashes"));
+    String unused = keys.required(COMMAND, "./ctl " + name + " {id}");
+    return new FaultCommand(
+        Placeholders.template(keys, COMMAND, places).orElseThrow(),
+        Placeholders.template(keys, "proof", places),
+        Placeholders.template(keys, "heal", places),
+        keys.flag("crashes"));
+  }
+}

@@ -1,0 +1,201 @@
+package minos.store.parse;
+
+import minos.store.request.AnswerPattern;
+import minos.store.request.Placeholders;
+import minos.store.request.RequestDescription;
+import minos.store.request.RequestTemplate;
+import minos.store.request.StoreOperation;
+import minos.store.request.TextTemplate;
+import com.fasterxml.jackson.core.JsonPointer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import minos.yaml.MalformedYamlException;
+import minos.yaml.YamlFields;
+import minos.yaml.YamlNode;
+
+/** Parses the requests in a store description, with the rules for interpreting their answers. */
+final class RequestDescriptionParser {
+  private RequestDescriptionParser() {}
+
+  /** Parses the request for an operation; empty if the file has none. */
+  static Optional<RequestDescription> operation(
+      YamlFields root, StoreOperation operation, Placeholders places)
+      throws MalformedYamlException {
+    List<String> known = places.ofServer();
+    known.addAll(operation.placeholders());
+    if (operation.changes()) {
+      known.add(Placeholders.REQUEST_ID);
+    }
+    return call(root, operation.word(), known, operation.changes(), operation.returnsValue());
+  }
+
+  /**
+   * Parses the request {@code ready}, which may also create the cluster of all members; empty if
+   * the file has none.
+   */
+  static Optional<RequestDescription> ready(YamlFields root, Placeholders places)
+      throws MalformedYamlException {
+    List<String> known = places.ofServer();
+    known.add(Placeholders.MEMBERS);
+    return call(root, "ready", known, false, true);
+  }
+
+  /**
+   * Parses a request for the state of a server, such as {@code leads}; empty if the file has none.
+   */
+  static Optional<RequestDescription> question(YamlFields root, String key, Placeholders places)
+      throws MalformedYamlException {
+    return call(root, key, places.ofServer(), false, true);
+  }
+
+  /**
+   * Parses a request that changes the cluster; empty if the file has none.
+   *
+   * @param more placeholders in addition to those of a server
+   */
+  static Optional<RequestDescription> change(
+      YamlFields part, String key, Placeholders places, List<String> more)
+      throws MalformedYamlException {
+    List<String> known = places.ofServer();
+    known.addAll(more);
+    return call(part, key, known, true, false);
+  }
+
+  private static Optional<RequestDescription> call(
+      YamlFields root, String key, List<String> known, boolean changes, boolean returnsValue)
+      throws MalformedYamlException {
+    Optional<YamlNode> node = root.node(key);
+    if (node.isEmpty()) {
+      return Optional.empty();
+    }
+    YamlFields part = YamlFields.of(root.file(), node.get(), "'" + key + "'", root.unknown());
+    part.requireKnownKeys(
+        List.of("http", "headers", "body", "command", "ok", "fail", "absent", "value"));
+    return Optional.of(
+        new RequestDescription(
+            request(part, known, changes),
+            changes,
+            returnsValue,
+            conditions(part, "ok"),
+            conditions(part, "fail"),
+            conditions(part, "absent"),
+            place(part)));
+  }
+
+  private static RequestTemplate request(YamlFields part, List<String> known, boolean changes)
+      throws MalformedYamlException {
+    Optional<String> command = part.text("command");
+    Optional<String> http = part.text("http");
+    if (command.isPresent() == http.isPresent()) {
+      throw new MalformedYamlException(
+          part.file(),
+          part.mapping().line(),
+          "needs either 'http: GET http://{address}:{client}/{key}' or 'command: ./client get"
+              + " {key}'");
+    }
+    if (command.isPresent()) {
+      return new RequestTemplate.Command(Placeholders.words(part, "command", command.get(), known));
+    }
+    String[] words = http.orElse("").split("\\s+", 2);
+    if (words.length < 2 || !words[0].matches("[A-Z]+") || !words[1].startsWith("http")) {
+      throw part.error("http", "is not a request such as 'PUT http://{address}:{client}/{key}'");
+    }
+    if (changes && words[0].equals("GET")) {
+      throw part.error(
+          "http",
+          "uses GET for a change, but HTTP clients may repeat a GET; use PUT or POST, or a"
+              + " command such as curl");
+    }
+    TextTemplate url = new TextTemplate(words[1]);
+    Placeholders.requireKnown(part, "http", url, known);
+    return new RequestTemplate.Http(
+        words[0], url, Placeholders.template(part, "body", known), headers(part));
+  }
+
+  private static Map<String, String> headers(YamlFields part) throws MalformedYamlException {
+    Map<String, String> headers = new LinkedHashMap<>();
+    for (String header : part.texts("headers")) {
+      String[] words = header.split(":\\s*", 2);
+      if (words.length < 2) {
+        throw part.error("headers", "has '" + header + "'; use the form 'Accept: text/plain'");
+      }
+      headers.put(words[0], Placeholders.withEnvironment(part, "headers", words[1]));
+    }
+    return headers;
+  }
+
+  private static List<AnswerPattern> conditions(YamlFields part, String key)
+      throws MalformedYamlException {
+    List<AnswerPattern> conditions = new ArrayList<>();
+    Optional<YamlNode> node = part.node(key);
+    if (node.isEmpty()) {
+      return conditions;
+    }
+    List<YamlNode> all =
+        node.get() instanceof YamlNode.Sequence sequence
+            ? sequence.elements()
+            : List.of(node.get());
+    for (YamlNode each : all) {
+      if (each instanceof YamlNode.Scalar scalar) {
+        conditions.add(
+            new AnswerPattern(
+                Optional.of(status(part, key, scalar.text())), Optional.empty(), Optional.empty()));
+        continue;
+      }
+      YamlFields fields = YamlFields.of(part.file(), each, "'" + key + "'", part.unknown());
+      fields.requireKnownKeys(List.of("status", "has", "lacks"));
+      Optional<String> status = fields.text("status");
+      conditions.add(
+          new AnswerPattern(
+              status.isPresent()
+                  ? Optional.of(status(fields, "status", status.get()))
+                  : Optional.empty(),
+              pattern(fields, "has"),
+              pattern(fields, "lacks")));
+    }
+    return conditions;
+  }
+
+  private static int status(YamlFields part, String key, String text)
+      throws MalformedYamlException {
+    if (!text.matches("\\d{1,3}")) {
+      throw part.error(
+          key,
+          "is '"
+              + text
+              + "'; use an HTTP status such as 404, an exit code, or {status: 200, has: 'some"
+              + " text'}");
+    }
+    return Integer.parseInt(text);
+  }
+
+  private static Optional<Pattern> pattern(YamlFields part, String key)
+      throws MalformedYamlException {
+    try {
+      return part.text(key).map(text -> Pattern.compile(text, Pattern.DOTALL));
+    } catch (PatternSyntaxException e) {
+      throw part.error(key, "is not a regular expression: " + e.getDescription());
+    }
+  }
+
+  private static Optional<RequestDescription.Place> place(YamlFields part)
+      throws MalformedYamlException {
+    Optional<String> text = part.text("value");
+    if (text.isEmpty()) {
+      return Optional.empty();
+    }
+    boolean base64 = text.get().endsWith(TextTemplate.BASE64);
+    try {
+      return Optional.of(
+          new RequestDescription.Place(
+              JsonPointer.compile(text.get().replace(TextTemplate.BASE64, "")), base64));
+    } catch (IllegalArgumentException e) {
+      throw part.error("value", "is not a JSON pointer such as /kvs/0/value");
+    }
+  }
+}

@@ -1,0 +1,108 @@
+package minos.store.parse;
+
+import minos.store.request.TextTemplate;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import minos.cluster.Secrets;
+import minos.store.compose.ComposeService;
+import minos.yaml.YamlNode;
+
+/**
+ * Finds the secrets of a store description: the values of {@code {env.NAME}}, and literal texts
+ * whose place shows that they are passwords or tokens.
+ */
+final class SecretFinder {
+  /**
+   * The end of a name such as {@code DB_PASSWORD} or {@code X-Api-Key}, but not {@code
+   * password-file}.
+   */
+  private static final String NAME =
+      "(?:password|passwd|passphrase|[_-]pass|[_-]pwd|requirepass|masterauth|secret|token|cookie|credentials?|authorization"
+          + "|(?:api|access|secret|private|auth)[_-]?key)";
+
+  /** A word of a command or URL, or a text in quotation marks. */
+  private static final String VALUE = "(?:\"([^\"\\n]+)\"|'([^'\\n]+)'|([^\\s\"'&;,}\\]]+))";
+
+  private static final Pattern KEY = Pattern.compile("(?i)(?:.*" + NAME + "|pass|pwd)");
+  private static final List<Pattern> IN_TEXT =
+      Stream.of(
+              "(?i)"
+                  + NAME
+                  + "[\"']?[ \\t]*[=:][ \\t]*(?:(?:bearer|basic|token)[ \\t]+)?"
+                  + VALUE, // password=x, Authorization: Bearer x
+              "(?i)(?<!\\S)--?[\\w.-]*?(?:" + NAME + "|pass)[ \\t]+(?!-)" + VALUE, // --password x
+              "://[^/\\s:@]*:([^/\\s@]+)@", // redis://user:x@host
+              "(?<!\\S)(?:-u ?|--user[ =])[\"']?([^\\s:]+:([^\\s\"']+))", // curl -u user:x, which
+              // is sent as one
+              "(?:redis|valkey)-cli\\b[^\\n|;&]*? -a " + VALUE,
+              "(?:mysql|mariadb)\\b[^\\n|;&]*? -p" + VALUE)
+          .map(Pattern::compile)
+          .toList();
+
+  /** Switches such as {@code ALLOW_EMPTY_PASSWORD: yes}, variables of a shell, and placeholders. */
+  private static final Pattern NO_SECRET =
+      Pattern.compile(
+          "(?i)\\d{1,3}|true|false|yes|no|on|off|none|null|bearer|basic|[$>|][-{(\\w]*[})]?|.*\\{[a-z][\\w.|-]*(\\}.*)?");
+
+  private final Set<String> found = new HashSet<>();
+
+  private SecretFinder() {}
+
+  /**
+   * @param text the whole file, whose comments are stored, too
+   */
+  static Secrets in(String text, YamlNode root, List<ComposeService> services) {
+    SecretFinder finder = new SecretFinder();
+    finder.search("", root);
+    text.lines()
+        .filter(line -> line.contains("#"))
+        .forEach(line -> finder.search("", line.substring(line.indexOf('#'))));
+    for (ComposeService service : services) {
+      service.environment().forEach(finder::search);
+      Stream.of(
+              service.command().orElse(List.of()),
+              service.entrypoint().orElse(List.of()),
+              service.healthCheck())
+          .forEach(words -> finder.search("", String.join(" ", words)));
+    }
+    return new Secrets(finder.found);
+  }
+
+  private void search(String key, YamlNode node) {
+    switch (node) {
+      case YamlNode.Scalar scalar -> search(key, scalar.text());
+      case YamlNode.Sequence sequence -> sequence.elements().forEach(each -> search("", each));
+      case YamlNode.Mapping mapping ->
+          mapping.keys().forEach((name, entry) -> search(name, entry.value()));
+    }
+  }
+
+  private void search(String key, String text) {
+    found.addAll(new TextTemplate(text).environment().values());
+    if (KEY.matcher(key).matches()) {
+      add(text);
+    }
+    IN_TEXT.stream()
+        .flatMap(pattern -> pattern.matcher(text).results())
+        .flatMap(match -> IntStream.rangeClosed(1, match.groupCount()).mapToObj(match::group))
+        .filter(Objects::nonNull)
+        .forEach(this::add);
+  }
+
+  private void add(String literal) {
+    if (!NO_SECRET.matcher(literal).matches()) {
+      found.add(literal);
+      found.add(literal.replaceFirst("^[A-Za-z_-]+=(?=[^=]{8})", "")); // the value of a cookie
+      if (literal.matches("([^%]|%\\p{XDigit}{2})*")) {
+        found.add(URLDecoder.decode(literal, StandardCharsets.UTF_8));
+      }
+    }
+  }
+}

@@ -1,0 +1,166 @@
+package minos.store.parse;
+
+import minos.store.request.Placeholders;
+import minos.store.description.ServerDescription;
+import minos.store.request.TextTemplate;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import minos.host.cluster.ServerPort;
+import minos.time.Durations;
+import minos.yaml.MalformedYamlException;
+import minos.yaml.YamlFields;
+import minos.yaml.YamlNode;
+
+/** Parses the part of a store description that defines how to start the servers. */
+final class ServerDescriptionParser {
+  static final List<String> KEYS =
+      List.of(
+          "command",
+          "arguments",
+          "ports",
+          "member",
+          "environment",
+          "logs",
+          "data",
+          "start",
+          "restart");
+
+  private static final Duration START_LIMIT = Duration.ofSeconds(20);
+  private static final int PORT_MAX = 65_535;
+
+  private final YamlFields root;
+  private final List<ServerPort> ports;
+  private final Placeholders places;
+
+  /**
+   * @param usual ports if the description lists none
+   */
+  ServerDescriptionParser(YamlFields root, List<ServerPort> usual) throws MalformedYamlException {
+    this.root = root;
+    this.ports = root.node("ports").isPresent() ? ports(root) : usual;
+    this.places = Placeholders.of(ports, root);
+  }
+
+  Placeholders placeholders() {
+    return places;
+  }
+
+  /**
+   * @param hasImage whether servers may do without a command
+   */
+  ServerDescription description(Path folder, boolean hasImage) throws MalformedYamlException {
+    Optional<TextTemplate> member = Placeholders.template(root, "member", places.ofServer());
+    List<String> known = places.ofCommand(member.isPresent());
+    String example = "./store --port {client} --data {data}";
+    String command = hasImage ? root.text("command").orElse("") : root.required("command", example);
+    return new ServerDescription(
+        folder,
+        Placeholders.words(root, "command", command, known),
+        Placeholders.words(root, "arguments", root.text("arguments").orElse(""), known),
+        ports,
+        member,
+        environment(known),
+        logs(),
+        data(),
+        startLimit(),
+        restarts());
+  }
+
+  /** Parses ports: a name, {@code {peer: optional}} or {@code {client: 6379}}. */
+  private static List<ServerPort> ports(YamlFields root) throws MalformedYamlException {
+    List<ServerPort> ports = new ArrayList<>();
+    Optional<YamlNode> node = root.node("ports");
+    if (node.isEmpty()) {
+      return ports;
+    }
+    List<YamlNode> elements =
+        node.get() instanceof YamlNode.Sequence sequence
+            ? sequence.elements()
+            : List.of(node.get());
+    for (YamlNode each : elements) {
+      if (each instanceof YamlNode.Mapping mapping) {
+        for (Map.Entry<String, YamlNode.Entry> port : mapping.keys().entrySet()) {
+          ports.add(port(root, port.getKey(), port.getValue().value()));
+        }
+      } else if (each instanceof YamlNode.Scalar scalar && !scalar.text().isEmpty()) {
+        ports.add(new ServerPort(scalar.text()));
+      } else {
+        throw root.error("ports", "is empty; list the ports of a server: 'ports: [client, peer]'");
+      }
+    }
+    return ports;
+  }
+
+  private static ServerPort port(YamlFields root, String name, YamlNode value)
+      throws MalformedYamlException {
+    String text = value instanceof YamlNode.Scalar scalar ? scalar.text() : "";
+    if (text.equals("optional")) {
+      return new ServerPort(name, true, OptionalInt.empty());
+    }
+    if (text.matches("\\d{1,5}") && Integer.parseInt(text) <= PORT_MAX) {
+      return new ServerPort(name, false, OptionalInt.of(Integer.parseInt(text)));
+    }
+    throw root.error(
+        "ports", "has '%s: %s'; use '%s: optional' or a port number".formatted(name, text, name));
+  }
+
+  private Map<String, TextTemplate> environment(List<String> known) throws MalformedYamlException {
+    Map<String, TextTemplate> variables = new LinkedHashMap<>();
+    for (YamlFields part : root.parts("environment")) {
+      for (String name : part.mapping().keys().keySet()) {
+        Optional<TextTemplate> value = Placeholders.template(part, name, known);
+        value.ifPresent(text -> variables.put(name, text));
+      }
+    }
+    return variables;
+  }
+
+  private List<TextTemplate> logs() throws MalformedYamlException {
+    List<TextTemplate> logs = root.texts("logs").stream().map(TextTemplate::new).toList();
+    for (TextTemplate path : logs) {
+      Placeholders.requireKnown(root, "logs", path, places.ofServer());
+    }
+    return logs;
+  }
+
+  private List<String> data() throws MalformedYamlException {
+    for (String folder : root.texts("data")) {
+      if (!folder.matches("(/[^/{}:\\x00]+)+/?")) {
+        throw root.error(
+            "data", "has '" + folder + "'; use a folder in the container, such as /var/lib/store");
+      }
+    }
+    return root.texts("data").stream()
+        .map(folder -> Path.of(folder).toString())
+        .distinct()
+        .toList();
+  }
+
+  private Duration startLimit() throws MalformedYamlException {
+    List<YamlFields> parts = root.parts("start");
+    return parts.isEmpty() ? START_LIMIT : duration(parts.getFirst(), "within", START_LIMIT);
+  }
+
+  static Duration duration(YamlFields part, String key, Duration usual)
+      throws MalformedYamlException {
+    try {
+      return part.text(key).map(Durations::parse).orElse(usual);
+    } catch (IllegalArgumentException e) {
+      throw part.error(key, "is not a duration such as 5s");
+    }
+  }
+
+  private boolean restarts() throws MalformedYamlException {
+    String restart = root.text("restart").orElse("never");
+    if (!List.of("always", "never").contains(restart)) {
+      throw root.error("restart", "is '" + restart + "'; use 'always' or 'never'");
+    }
+    return restart.equals("always");
+  }
+}

@@ -1,0 +1,70 @@
+package minos.store.parse;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import minos.cluster.ServerLogFormat;
+import minos.yaml.MalformedYamlException;
+import minos.yaml.YamlFields;
+
+/** Parses how the servers log their state: {@code events: {line: 'term=(?<term>\d+)'}}. */
+final class ServerLogFormatParser {
+  static final String KEY = "events";
+
+  private static final String LINE = "line";
+  private static final String JSON = "json";
+  private static final String LEADER = "leader";
+  private static final String EXAMPLE = "'became (?<role>leader) in term (?<term>\\d+)'";
+
+  private ServerLogFormatParser() {}
+
+  /** The format; empty if the file does not define it. */
+  static Optional<ServerLogFormat> format(YamlFields root) throws MalformedYamlException {
+    if (root.node(KEY).isEmpty()) {
+      return Optional.empty();
+    }
+    YamlFields part = root.parts(KEY).getFirst();
+    part.requireKnownKeys(List.of(LINE, JSON, LEADER));
+    List<Pattern> lines = new ArrayList<>();
+    for (String text : part.node(LINE).isPresent() ? part.texts(LINE) : List.<String>of()) {
+      Pattern line = pattern(part, LINE, text);
+      if (!ServerLogFormat.NAMES.containsAll(line.namedGroups().keySet())
+          || line.namedGroups().isEmpty()) {
+        throw part.error(
+            LINE,
+            "needs groups named %s, and no others, such as %s"
+                .formatted(String.join(", ", ServerLogFormat.NAMES), EXAMPLE));
+      }
+      lines.add(line);
+    }
+    Map<String, String> fields = new HashMap<>();
+    for (YamlFields json : part.node(JSON).isPresent() ? part.parts(JSON) : List.<YamlFields>of()) {
+      json.requireKnownKeys(ServerLogFormat.NAMES);
+      for (String name : ServerLogFormat.NAMES) {
+        json.text(name).ifPresent(field -> fields.put(name, field));
+      }
+    }
+    if (lines.isEmpty() && fields.isEmpty()) {
+      throw root.error(KEY, "needs 'line', such as " + EXAMPLE + ", or 'json'");
+    }
+    return Optional.of(
+        new ServerLogFormat(
+            List.copyOf(lines),
+            Map.copyOf(fields),
+            pattern(part, LEADER, part.text(LEADER).orElse("(?i)^(leader|master|primary)$"))));
+  }
+
+  private static Pattern pattern(YamlFields part, String key, String text)
+      throws MalformedYamlException {
+    try {
+      return Pattern.compile(text);
+    } catch (PatternSyntaxException e) {
+      throw part.error(
+          key, "is not a regular expression: " + e.getDescription() + " in '" + text + "'");
+    }
+  }
+}

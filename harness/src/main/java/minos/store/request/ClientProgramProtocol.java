@@ -1,0 +1,122 @@
+package minos.store.request;
+
+import static minos.json.JsonTrees.JSON;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import minos.history.Op;
+import org.jspecify.annotations.Nullable;
+
+/** The protocol between Minos and a client program: each line is a JSON object. */
+public final class ClientProgramProtocol {
+  private static final int QUOTED_MAX = 100;
+
+  /** Additional fields of a request, for workloads that need them. */
+  private static final List<String> EXTRA_FIELDS = List.of("object", "owner");
+
+  private ClientProgramProtocol() {}
+
+  /** The client program sent an invalid line. */
+  public static final class Malformed extends Exception {
+    public Malformed(String what) {
+      super(what);
+    }
+  }
+
+  /**
+   * The result of a request.
+   *
+   * @param value missing if the line has no value, which is not the same as null
+   */
+  public record Result(long id, Op.Type type, JsonNode value, String error) {
+    /** Rejects the result of a read without a value, because it would look like a missing key. */
+    public void requireFits(StoreOperation operation) throws Malformed {
+      if (type == Op.Type.OK && operation.returnsValue() && value.isMissingNode()) {
+        throw new Malformed(
+            "answered %s with ok and no \"value\"; write null if there is none"
+                .formatted(operation.word()));
+      }
+    }
+
+    /** Converts a value for the history; a number in quotation marks becomes a number. */
+    public @Nullable Object historyValue() {
+      return plain(value);
+    }
+  }
+
+  /** Encodes a request: {@code {"id":2,"f":"cas","key":3,"value":[7,8]}}. */
+  public static String request(long id, Op op) {
+    ObjectNode line = JSON.createObjectNode().put("id", id).put("f", StoreOperation.of(op).word());
+    for (String field : EXTRA_FIELDS) {
+      if (op.extra().containsKey(field)) {
+        line.set(field, JSON.valueToTree(op.extra().get(field)));
+      }
+    }
+    if (op.key() != null) {
+      line.set("key", JSON.valueToTree(op.key()));
+    }
+    if (op.value() != null) {
+      line.set("value", JSON.valueToTree(op.value()));
+    }
+    return line.toString();
+  }
+
+  /** Encodes a value as JSON. */
+  public static String text(@Nullable Object value) {
+    return JSON.valueToTree(value).toString();
+  }
+
+  public static Result result(String line) throws Malformed {
+    JsonNode result;
+    try {
+      result = JSON.readTree(line);
+    } catch (JsonProcessingException e) {
+      throw new Malformed("wrote '" + quoted(line) + "', which is not JSON; log to standard error");
+    }
+    if (!result.path("id").isIntegralNumber()) {
+      throw new Malformed("wrote '" + quoted(line) + "' without the id of a request");
+    }
+    return new Result(
+        result.get("id").longValue(),
+        type(result.path("type").asText(), line),
+        result.path("value"),
+        result.path("error").asText());
+  }
+
+  private static Op.Type type(String type, String line) throws Malformed {
+    return switch (type) {
+      case "ok" -> Op.Type.OK;
+      case "fail" -> Op.Type.FAIL;
+      case "info" -> Op.Type.INFO;
+      default ->
+          throw new Malformed(
+              "wrote '" + quoted(line) + "'; its \"type\" must be \"ok\", \"fail\" or \"info\"");
+    };
+  }
+
+  private static String quoted(String line) {
+    return line.length() > QUOTED_MAX ? line.substring(0, QUOTED_MAX) + "..." : line;
+  }
+
+  /** Converts the elements of an array to values for the history. */
+  static List<@Nullable Object> list(JsonNode array) {
+    List<@Nullable Object> elements = new ArrayList<>();
+    array.forEach(element -> elements.add(plain(element)));
+    return elements;
+  }
+
+  private static @Nullable Object plain(JsonNode value) {
+    if (value.isArray()) {
+      return list(value);
+    }
+    if (value.isTextual() && value.textValue().matches("-?\\d{1,18}")) {
+      return Long.valueOf(value.textValue());
+    }
+    return value.canConvertToExactIntegral() && value.canConvertToLong()
+        ? (Object) value.longValue()
+        : JSON.convertValue(value, Object.class);
+  }
+}

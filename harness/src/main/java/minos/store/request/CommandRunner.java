@@ -1,0 +1,81 @@
+package minos.store.request;
+
+import minos.local.LocalProgram;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import minos.process.OrphanProcessKiller;
+
+/**
+ * Runs the commands of a store description on this machine. Its methods block.
+ *
+ * @param folder working directory
+ */
+record CommandRunner(Path folder) {
+  /** How long to wait for the output of a command after the command has ended. */
+  private static final Duration OUTPUT_LIMIT = Duration.ofSeconds(2);
+
+  /** Runs a command in a folder; after the time limit, kills it with its child processes. */
+  RequestResult run(List<String> words, Duration limit) {
+    Process process;
+    try {
+      process = StoreCommandFactory.of(words, folder, OrphanProcessKiller.labels()).builder().start();
+    } catch (IOException e) {
+      return new RequestResult.NotSent(String.valueOf(e.getMessage()));
+    }
+    try {
+      process.getOutputStream().close();
+      CompletableFuture<String> text = reading(process.getInputStream());
+      CompletableFuture<String> errors = reading(process.getErrorStream());
+      if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+        return new RequestResult.NoAnswer(RequestSender.silence(limit));
+      }
+      long millis = OUTPUT_LIMIT.toMillis();
+      return answer(
+          process.exitValue(),
+          text.get(millis, TimeUnit.MILLISECONDS),
+          errors.get(millis, TimeUnit.MILLISECONDS));
+    } catch (TimeoutException e) {
+      return new RequestResult.NoAnswer(
+          "it has ended, but left a program that keeps its output open; redirect the output of that"
+              + " program");
+    } catch (IOException | ExecutionException e) {
+      return new RequestResult.NoAnswer(e.toString());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return new RequestResult.NoAnswer("interrupted");
+    } finally {
+      LocalProgram.kill(process);
+    }
+  }
+
+  private static RequestResult answer(int exit, String text, String errors) {
+    return text.length() > RequestSender.ANSWER_MAX
+        ? new RequestResult.NoAnswer(
+            "the output has more than %,d bytes".formatted(RequestSender.ANSWER_MAX))
+        : new RequestResult.Answer(exit, text, errors);
+  }
+
+  /** Reads the output of a command, but only a little more than an answer may have. */
+  private static CompletableFuture<String> reading(InputStream stream) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try (stream) {
+            return new String(
+                stream.readNBytes(RequestSender.ANSWER_MAX + 1), StandardCharsets.UTF_8);
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        },
+        task -> Thread.ofVirtual().start(task));
+  }
+}

@@ -1,0 +1,200 @@
+package minos.store.request;
+
+import static minos.json.JsonTrees.JSON;
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import minos.cluster.Client.Completion;
+import minos.history.Op;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes the request for one kind of operation, and how to interpret the answers. Pure.
+ *
+ * @param changes whether the operation may take effect once the request is sent
+ * @param returnsValue whether the answer contains the result
+ * @param ok answers that mean success (default: HTTP 2xx or exit code 0)
+ * @param fail answers that mean that the operation had no effect
+ * @param absent answers that mean that the key does not exist
+ * @param value where the answer has the value (default: all of it)
+ */
+public record RequestDescription(
+    RequestTemplate request,
+    boolean changes,
+    boolean returnsValue,
+    List<AnswerPattern> ok,
+    List<AnswerPattern> fail,
+    List<AnswerPattern> absent,
+    Optional<Place> value) {
+  private static final int HTTP_OK = 200;
+  private static final int HTTP_OK_END = 300;
+
+  /** The position of a value in a JSON answer. */
+  public record Place(JsonPointer pointer, boolean base64) {}
+
+  public boolean isOk(RequestResult said) {
+    if (!(said instanceof RequestResult.Answer answer) || anyFits(fail, answer)) {
+      return false;
+    }
+    return ok.isEmpty() ? isSuccess(answer.status()) : anyFits(ok, answer);
+  }
+
+  /** Whether the answer says that the operation succeeded, or that the key is absent. */
+  boolean isUnderstood(RequestResult.Answer answer) {
+    return isOk(answer) || anyFits(absent, answer);
+  }
+
+  private boolean isSuccess(int status) {
+    return switch (request) {
+      case RequestTemplate.Http http -> status >= HTTP_OK && status < HTTP_OK_END;
+      case RequestTemplate.Command command -> status == 0;
+    };
+  }
+
+  private static boolean anyFits(List<AnswerPattern> conditions, RequestResult.Answer answer) {
+    return conditions.stream().anyMatch(condition -> condition.fits(answer));
+  }
+
+  /**
+   * Returns the outcome of an operation. Without a clear answer, the outcome of a change is
+   * unknown.
+   */
+  public Completion completion(Op op, RequestResult said, String node) {
+    return switch (said) {
+      case RequestResult.NotSent(String why) -> ended(Op.Type.FAIL, op, why, node);
+      case RequestResult.NoAnswer(String why) -> doubtful(op, why, node);
+      case RequestResult.Answer answer -> understood(op, answer, node);
+    };
+  }
+
+  private Completion understood(Op op, RequestResult.Answer answer, String node) {
+    if (anyFits(absent, answer)) {
+      // Nothing to read or delete is a success; all other operations had nothing to change.
+      return returnsValue || StoreOperation.of(op) == StoreOperation.DELETE
+          ? new Completion(Op.Type.OK, null, Map.of("node", node))
+          : ended(Op.Type.FAIL, op, answer.toString(), node);
+    }
+    if (anyFits(fail, answer)) {
+      return ended(Op.Type.FAIL, op, answer.toString(), node);
+    }
+    if (!isOk(answer)) {
+      return doubtful(op, answer.toString(), node);
+    }
+    try {
+      return new Completion(
+          Op.Type.OK, returnsValue ? result(op, answer.text()) : op.value(), Map.of("node", node));
+    } catch (JsonProcessingException | IllegalArgumentException e) {
+      return doubtful(op, answer + ", " + missing(), node);
+    }
+  }
+
+  private String missing() {
+    return value
+        .map(place ->
+            "which has no value at %s: correct 'value', or describe answers for missing keys with 'absent'"
+                .formatted(place.pointer()))
+        .orElse("which has no value");
+  }
+
+  private @Nullable Object result(Op op, String text) throws JsonProcessingException {
+    return StoreOperation.returnsList(op) ? list(text) : read(text);
+  }
+
+  private Object list(String text) throws JsonProcessingException {
+    JsonNode whole = JSON.readTree(text);
+    JsonNode found = value.map(place -> whole.at(place.pointer())).orElse(whole);
+    if (!found.isArray()) {
+      throw new IllegalArgumentException("no list");
+    }
+    return ClientProgramProtocol.list(found);
+  }
+
+  /**
+   * Reads the value of an answer.
+   *
+   * <p>A missing field may be a mistake in the store description. If it counted as a missing key,
+   * every read of a correct store would be wrong.
+   *
+   * @throws IllegalArgumentException if the answer has no value
+   */
+  private @Nullable Object read(String text) throws JsonProcessingException {
+    String whole = unquoted(text.strip());
+    if (value.isEmpty() || number(whole) == null) {
+      return number(whole);
+    }
+    JsonNode found = JSON.readTree(text).at(value.get().pointer());
+    if (found.isMissingNode() || found.isContainerNode()) {
+      throw new IllegalArgumentException("no value at " + value.get().pointer());
+    }
+    return found.isNull()
+        ? null
+        : number(value.get().base64() ? decoded(found.asText()) : found.asText());
+  }
+
+  /** The term that the request {@code leads} shows; empty if the server does not lead. */
+  public OptionalLong term(RequestResult said) {
+    return isOk(said) ? OptionalLong.of(number(said)) : OptionalLong.empty();
+  }
+
+  /** Whether the outcome of an operation depends on more than the status of the answer. */
+  boolean needsText(RequestResult.Answer answer) {
+    return (returnsValue && isOk(answer) && !anyFits(absent, answer))
+        || Stream.of(ok, fail, absent)
+            .flatMap(List::stream)
+            .anyMatch(pattern -> pattern.has().isPresent() || pattern.lacks().isPresent());
+  }
+
+  /** Returns the number at {@code value} in the answer; 0 if there is none. */
+  private long number(RequestResult said) {
+    try {
+      return said instanceof RequestResult.Answer answer
+              && value.isPresent()
+              && read(answer.text()) instanceof Long number
+          ? number
+          : 0;
+    } catch (JsonProcessingException | IllegalArgumentException e) {
+      return 0;
+    }
+  }
+
+  private static String unquoted(String text) {
+    boolean quoted = text.length() > 1 && text.startsWith("\"") && text.endsWith("\"");
+    return quoted ? text.substring(1, text.length() - 1) : text;
+  }
+
+  private static String decoded(String base64) {
+    return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
+  }
+
+  /**
+   * Converts a text to a number if possible; returns any other text unchanged, and null if it is
+   * empty or {@code null}.
+   */
+  private static @Nullable Object number(String text) {
+    if (text.isEmpty() || text.equals("null")) {
+      return null;
+    }
+    try {
+      return Long.valueOf(text);
+    } catch (NumberFormatException e) {
+      return text;
+    }
+  }
+
+  private Completion doubtful(Op op, String why, String node) {
+    return ended(changes ? Op.Type.INFO : Op.Type.FAIL, op, why, node);
+  }
+
+  private static Completion ended(Op.Type type, Op op, String why, String node) {
+    return new Completion(type, op.value(), new TreeMap<>(Map.of("error", why, "node", node)));
+  }
+}

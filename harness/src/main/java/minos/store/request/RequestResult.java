@@ -1,0 +1,40 @@
+package minos.store.request;
+
+import java.net.URI;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The result of a single attempt to send a request. */
+public sealed interface RequestResult {
+  int QUOTED_MAX = 100;
+
+  /**
+   * @param status HTTP status, or exit code of a command
+   * @param text body of the response, or standard output
+   * @param errors standard error of a command
+   * @param unframedFrom where a response came from that stated no length, so that it may be cut off
+   */
+  record Answer(int status, String text, String errors, Optional<URI> unframedFrom)
+      implements RequestResult {
+    public Answer(int status, String text, String errors) {
+      this(status, text, errors, Optional.empty());
+    }
+
+    boolean holds(Pattern part) {
+      return part.matcher(text).find() || part.matcher(errors).find();
+    }
+
+    @Override
+    public String toString() {
+      String words = (text + " " + errors).strip().lines().findFirst().orElse("");
+      String quoted = words.length() > QUOTED_MAX ? words.substring(0, QUOTED_MAX) : words;
+      return "answered " + status + (quoted.isEmpty() ? "" : ": " + quoted);
+    }
+  }
+
+  /** The request was not sent, so it had no effect. */
+  record NotSent(String why) implements RequestResult {}
+
+  /** There was no answer, so the request may have taken effect. */
+  record NoAnswer(String why) implements RequestResult {}
+}

@@ -1,0 +1,74 @@
+package minos.store.request;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** A request with placeholders for the server, the key and the value. */
+public sealed interface RequestTemplate {
+  /** The texts of the request that identify the server. */
+  List<TextTemplate> destination();
+
+  /**
+   * Whether it contains an id by which the store recognizes a repeated request, so that it can be
+   * sent again without taking effect twice.
+   */
+  default boolean isRepeatable() {
+    return contains(Placeholders.REQUEST_ID);
+  }
+
+  default boolean contains(String placeholder) {
+    return texts().stream().anyMatch(text -> text.placeholders().contains(placeholder));
+  }
+
+  /** All texts of the request that may have placeholders. */
+  List<TextTemplate> texts();
+
+  /**
+   * @param headers by name
+   */
+  record Http(
+      String method, TextTemplate url, Optional<TextTemplate> body, Map<String, String> headers)
+      implements RequestTemplate {
+    @Override
+    public List<TextTemplate> destination() {
+      return List.of(url);
+    }
+
+    @Override
+    public List<TextTemplate> texts() {
+      return Stream.concat(
+              Stream.concat(Stream.of(url), body.stream()),
+              headers.values().stream().map(TextTemplate::new))
+          .toList();
+    }
+
+    /**
+     * Returns all headers of a request with this body, including the content type of JSON, which
+     * many servers need.
+     */
+    public Map<String, String> headersWith(String text) {
+      Map<String, String> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+      if (text.startsWith("{") || text.startsWith("[")) {
+        all.put("Content-Type", "application/json");
+      }
+      all.putAll(headers);
+      return all;
+    }
+  }
+
+  /** A request that is a command line of the store's own client. */
+  record Command(List<TextTemplate> words) implements RequestTemplate {
+    @Override
+    public List<TextTemplate> destination() {
+      return words;
+    }
+
+    @Override
+    public List<TextTemplate> texts() {
+      return words;
+    }
+  }
+}

@@ -1,0 +1,117 @@
+package minos.store.request;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A text with placeholders such as {@code {id}}, {@code {key|base64}} for base64, or {@code
+ * {env.NAME}} for a variable of the environment. JSON objects never look like one.
+ *
+ * @param isScript whether a shell reads the text, so that values need quotation marks
+ */
+public record TextTemplate(String text, boolean isScript) {
+  public static final String BASE64 = "|base64";
+
+  private static final String ENVIRONMENT = "env.";
+
+  /** After a dollar sign, {@code {env.HOME}} belongs to the program that gets the text. */
+  private static final Pattern PLACE =
+      Pattern.compile(
+          "\\{((?<!\\$\\{)env\\.[A-Za-z_]\\w*|[a-z][a-z0-9-]*(?:\\.link|\\.\\.\\.)?)(\\|base64)?\\}");
+
+  public TextTemplate(String text) {
+    this(text, false);
+  }
+
+  /** The same text as a script for {@code sh -c}. */
+  public TextTemplate asScript() {
+    return new TextTemplate(text, true);
+  }
+
+  /**
+   * The names of the placeholders for which {@link #fill} needs values, in the order of the text.
+   */
+  public Set<String> placeholders() {
+    return names()
+        .filter(name -> !isVariable(name))
+        .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+
+  /** The variables of the environment that the text names and that are set, with their values. */
+  public Map<String, String> environment() {
+    return variables()
+        .filter(name -> System.getenv(name) != null)
+        .collect(Collectors.toMap(name -> name, System::getenv));
+  }
+
+  /** The first variable of the environment that the text names, but that is not set. */
+  Optional<String> missingVariable() {
+    return variables().filter(name -> System.getenv(name) == null).findFirst();
+  }
+
+  private Stream<String> variables() {
+    return names()
+        .filter(TextTemplate::isVariable)
+        .map(name -> name.substring(ENVIRONMENT.length()))
+        .distinct();
+  }
+
+  private Stream<String> names() {
+    return PLACE.matcher(text).results().map(place -> place.group(1));
+  }
+
+  private static boolean isVariable(String name) {
+    return name.startsWith(ENVIRONMENT) && !name.equals("env.link") && !name.equals("env...");
+  }
+
+  /**
+   * @throws IllegalArgumentException if a value is missing, which the parser of the text rules out
+   */
+  public String fill(Map<String, String> values) {
+    return PLACE
+        .matcher(text)
+        .replaceAll(place -> Matcher.quoteReplacement(filling(place, values)));
+  }
+
+  /**
+   * Fills in only the variables of the environment, for texts in which other braces mean nothing.
+   */
+  String fillEnvironment() {
+    return PLACE
+        .matcher(text)
+        .replaceAll(place ->
+            Matcher.quoteReplacement(
+                isVariable(place.group(1)) ? filling(place, Map.of()) : place.group()));
+  }
+
+  private String filling(MatchResult place, Map<String, String> values) {
+    String name = place.group(1);
+    String value =
+        isVariable(name) ? System.getenv(name.substring(ENVIRONMENT.length())) : values.get(name);
+    if (value == null) {
+      throw new IllegalArgumentException("no value for " + place.group());
+    }
+    String encoded = place.group(2) == null ? value : base64(value);
+    // The user wrote these lists, and may want the shell to split them.
+    boolean isList =
+        name.startsWith(Placeholders.MEMBERS)
+            || name.startsWith(Placeholders.OTHERS)
+            || name.equals("member");
+    return isScript && !isList
+        ? ShellQuoting.quote(encoded, text.substring(0, place.start()))
+        : encoded;
+  }
+
+  private static String base64(String text) {
+    return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+  }
+}

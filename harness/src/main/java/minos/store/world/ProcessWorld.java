@@ -1,0 +1,75 @@
+package minos.store.world;
+
+import minos.process.relay.RelayedServers;
+import minos.store.description.ServerDescription;
+import minos.process.relay.ServerPlan;
+import minos.process.ProgramSystemUnderTest;
+import minos.process.OrphanProcessKiller;
+import java.util.concurrent.ConcurrentHashMap;
+import minos.store.description.StoreVersion;
+import minos.cluster.World;
+import minos.cluster.SystemUnderTest.Setup;
+import java.util.Optional;
+import minos.cluster.BrokenOff;
+import java.util.Set;
+import minos.cluster.Capability;
+import java.util.Map;
+import java.util.List;
+import minos.store.description.StoreDescription;
+import minos.cluster.ClusterFailed;
+import minos.time.Time;
+/** Runs the servers of a described store as processes on this machine, with a relay between them. */
+public final class ProcessWorld implements StoreWorld {
+  private static final Set<Capability> BY_LINKS =
+      Set.of(
+          Capability.PARTITION,
+          Capability.REJECT,
+          Capability.PACKETS_LOSS,
+          Capability.PACKETS_DELAY,
+          Capability.PACKETS_NETEM,
+          Capability.PACKETS_HALF_OPEN,
+          Capability.PACKETS_RATE);
+
+
+  @Override
+  public World world() { return World.PROCESS; }
+
+  @Override
+  public boolean runsSideBySide(StoreDescription store) { return store.server().ports().stream().allMatch(port -> port.number().isEmpty()); }
+
+  @Override
+  public Map<Capability, String> lacks(Optional<StoreDescription> store) {
+    Map<Capability, String> lacks = ProgramSystemUnderTest.lacksOfPrograms("exec");
+    lacks.remove(Capability.KILL_FOR_GOOD);
+    lacks.put(Capability.PACKETS_DUPLICATE, "TCP discards duplicates");
+    lacks.put(Capability.PARTITION_CLIENT, "clients connect to the servers directly, not through Minos");
+    store.filter(it -> !it.server().hasLinks()).map(it -> it.file() + " has no {PORT.link}, so Minos cannot relay messages between servers")
+        .or(RelayedServers::whyUnsupported).ifPresent(why -> BY_LINKS.forEach(network -> lacks.put(network, why)));
+    return lacks;
+  }
+
+  @Override
+  public List<String> removeLeftovers(List<BrokenOff> broken) { return OrphanProcessKiller.remove(); }
+
+  @Override
+  public Started start(StoreDescription store, Setup setup, Time time) throws ClusterFailed {
+    Map<String, StoreVersion> upgraded = new ConcurrentHashMap<>();
+    ServerDescription first = store.server();
+    ServerPlan plan = new ServerPlan(first.ports(),
+        (server, all) -> upgraded.getOrDefault(server.node(), store.versions().initial(server.number())).server().command(server, all),
+        first::logs, first.startLimit(), first.restarts());
+    RelayedServers servers = RelayedServers.start(setup, time, plan);
+    return new Started(servers, servers.locations(), servers.locations(), upgraded::put);
+  }
+
+  /** Released descriptions may be those of stores that elect a leader only for the first request. */
+  @Override
+  public boolean waitsForLeader() { return false; }
+
+  @Override
+  public ClusterFailed explain(ClusterFailed failure, StoreDescription store, Setup setup) {
+    List<String> program = setup.deployment().program();
+    String name = program.isEmpty() ? setup.deployment().system() : String.join(" ", program);
+    return new ClusterFailed("the servers of %s did not start: %s".formatted(name, failure.getMessage()), failure);
+  }
+}

@@ -1,0 +1,70 @@
+package minos.store.world;
+
+import java.util.ServiceLoader;
+import minos.cluster.World;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.SystemUnderTest.Setup;
+import java.util.Optional;
+import minos.cluster.BrokenOff;
+import minos.host.cluster.Servers;
+import minos.host.cluster.ServerLocation;
+import minos.cluster.Capability;
+import minos.store.description.StoreVersion;
+import java.util.Map;
+import java.util.List;
+import minos.store.description.StoreDescription;
+import minos.cluster.ClusterFailed;
+import minos.time.Time;
+/** A world in which the servers of a described store can run. Found by {@link ServiceLoader}. */
+public interface StoreWorld {
+  /**
+   * The servers that a world has started; they may not serve yet.
+   *
+   * @param fromHere where this machine reaches them
+   * @param inside where they reach one another
+   */
+  record Started(Servers servers, List<ServerLocation> fromHere, List<ServerLocation> inside, Upgrade upgrade) {}
+
+  /** Prepares a server, which must be down, for its start with another version. */
+  interface Upgrade {
+    void prepare(String node, StoreVersion version) throws FaultNotInjected;
+  }
+
+  static List<StoreWorld> all() {
+    return ServiceLoader.load(StoreWorld.class, StoreWorld.class.getClassLoader()).stream().map(ServiceLoader.Provider::get).toList();
+  }
+
+  static StoreWorld of(World world) {
+    return all().stream().filter(it -> it.world().equals(world)).findFirst().orElseThrow(() -> new IllegalArgumentException("a described store cannot run in " + world.label()));
+  }
+
+  World world();
+
+  /** See {@link WorldSupport#unavailable}. */
+  default Optional<String> unavailable() { return Optional.empty(); }
+
+  /** Whether two clusters of the store can run at the same time. */
+  default boolean runsSideBySide(StoreDescription store) { return true; }
+
+  /**
+   * The faults that cannot be injected here, with the reasons; those that the description itself defines are left out.
+   *
+   * @param store empty for what is known of any store
+   */
+  Map<Capability, String> lacks(Optional<StoreDescription> store);
+
+  /** See {@link WorldSupport#means}. */
+  default Map<Capability, String> means() { return Map.of(); }
+
+  /** See {@link WorldSupport#removeLeftovers}. */
+  List<String> removeLeftovers(List<BrokenOff> broken) throws ClusterFailed;
+
+  /** Starts the servers, or throws after removing all that it has made. */
+  Started start(StoreDescription store, Setup setup, Time time) throws ClusterFailed;
+
+  /** Whether a store with the request {@code leads} is ready only when it succeeds. */
+  default boolean waitsForLeader() { return true; }
+
+  /** Adds to the error of a start what in the description it is about. */
+  default ClusterFailed explain(ClusterFailed failure, StoreDescription store, Setup setup) { return failure; }
+}

@@ -1,0 +1,22 @@
+package minos.text;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+/** Reads scripts and other texts that come with Minos. */
+public final class BundledText {
+  private BundledText() {}
+
+  /** The text of a file in the package of a class. */
+  public static String of(Class<?> beside, String name) {
+    try (InputStream in = beside.getResourceAsStream(name)) {
+      if (in == null) {
+        throw new IllegalStateException(name + " is missing in this build; build Minos with Maven");
+      }
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(name + " cannot be read from this build", e);
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package minos.docker.engine;
+
+import minos.docker.node.Cgroup;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("Docker's settings mean what they mean to the docker command")
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class DockerSettingsTest {
+  /** Of "far". */
+  private static final String HASH =
+      "512eea46ceb3921dff4363c7069d89d4964d1d9fccaa0f411851a7aa60a5c868";
+
+  @TempDir private Path home;
+
+  @Test
+  void a_context_has_to_exist() throws IOException {
+    DockerSettings chosen = settings("DOCKER_CONTEXT", "far");
+    assertEquals(Optional.of("far"), chosen.missingContext());
+
+    Path folder = Files.createDirectories(home.resolve(".docker/contexts/meta/" + HASH));
+    Files.writeString(folder.resolve("meta.json"), "{}");
+
+    assertEquals(Optional.empty(), chosen.missingContext());
+    assertEquals(Optional.empty(), settings("DOCKER_CONTEXT", "default").missingContext());
+  }
+
+  @Test
+  void a_context_may_be_chosen_for_good() throws IOException {
+    Files.createDirectories(home.resolve(".docker"));
+    Files.writeString(home.resolve(".docker/config.json"), "{\"currentContext\": \"gone\"}");
+
+    assertEquals(Optional.of("gone"), settings("A", "b").missingContext());
+    assertEquals(
+        Optional.empty(), settings("DOCKER_HOST", "unix:///run/docker.sock").missingContext());
+  }
+
+  @Test
+  void an_endpoint_without_a_port_has_the_usual_one() {
+    URI far = URI.create("tcp://far");
+
+    assertEquals(URI.create("tcp://far:2375"), settings("A", "b").complete(far));
+    assertEquals(URI.create("tcp://far:2376"), settings("DOCKER_TLS_VERIFY", "1").complete(far));
+    for (String whole : new String[] {"tcp://far:80", "unix:///run/docker.sock"}) {
+      assertEquals(URI.create(whole), settings("A", "b").complete(URI.create(whole)));
+    }
+  }
+
+  @Test
+  void certificates_are_beside_the_other_settings() {
+    assertEquals(home.resolve(".docker").toString(), settings("A", "b").certificates());
+    assertEquals("/config", settings("DOCKER_CONFIG", "/config").certificates());
+    assertEquals("/certs", settings("DOCKER_CERT_PATH", "/certs").certificates());
+  }
+
+  @Test
+  void limits_can_be_changed_by_an_engine_that_knows_the_question() {
+    assertEquals(Optional.empty(), Cgroup.obstacle("No such container: minos-none"));
+    assertTrue(Cgroup.obstacle("Not Found").isPresent(), "Podman 4.3");
+  }
+
+  private DockerSettings settings(String name, String value) {
+    return new DockerSettings(Map.of("HOME", home.toString(), name, value));
+  }
+}

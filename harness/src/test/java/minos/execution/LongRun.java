@@ -1,0 +1,28 @@
+package minos.execution;
+
+import minos.results.RunOutcome;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/** Executes a run whose history is larger than the heap, in its own JVM with a small heap. */
+final class LongRun {
+  private LongRun() {}
+
+  /**
+   * @param arguments where results go, milliseconds, what the register is said to hold at first
+   */
+  public static void main(String[] arguments) throws Exception {
+    RunRequest request =
+        InitialValueRegister.request(
+            Path.of(arguments[0]),
+            Duration.ofMillis(Long.parseLong(arguments[1])),
+            0,
+            false,
+            Long.parseLong(arguments[2]));
+    RunOutcome outcome = new RunExecution(request, RunListener.NONE).execute();
+    System.out.printf(
+        "%s, %d ops held, %s%n",
+        outcome.verdict().validity(), outcome.history().ops().size(), outcome.verdict().reasons());
+    System.exit(0);
+  }
+}

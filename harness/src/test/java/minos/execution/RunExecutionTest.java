@@ -1,0 +1,212 @@
+package minos.execution;
+
+import minos.results.RunOutcome;
+import minos.results.RunFolder;
+import minos.results.RunVerdicts;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import minos.check.Checker;
+import minos.check.Limits;
+import minos.check.Validity;
+import minos.check.Verdict;
+import minos.check.linear.Linearizability;
+import minos.check.online.LinearizabilityMonitor.Progress;
+import minos.cluster.Cluster;
+import minos.cluster.ClusterFailed;
+import minos.cluster.Deployment;
+import minos.cluster.SystemUnderTest;
+import minos.cluster.World;
+import minos.fault.schedule.FaultTiming;
+import minos.generate.Generator;
+import minos.generate.Generator.Invocation;
+import minos.generate.Generators;
+import minos.generate.Seed;
+import minos.model.Register;
+import minos.run.ClientPlan;
+import minos.run.FaultPlan;
+import minos.run.RunStatus;
+import minos.run.Workload;
+import minos.sim.InMemoryRegisterSystem;
+import minos.time.Time;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("An executed run")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class RunExecutionTest {
+  private static final int FOR_EVER = Integer.MAX_VALUE;
+
+  @TempDir private Path results = Path.of(".");
+
+  @Test
+  void that_breaks_off_keeps_its_history_and_is_unknown() throws Exception {
+    RunOutcome outcome = new RunExecution(request(50), RunListener.NONE).execute();
+
+    assertEquals(Validity.UNKNOWN, outcome.verdict().validity());
+    assertEquals(List.of("The run was aborted: out of ideas."), outcome.verdict().reasons());
+    assertTrue(outcome.history().operations().size() >= 40, outcome.history()::toString);
+    assertTrue(outcome.folder().read("verdict.json").contains("The run was aborted"));
+    assertTrue(Files.readString(outcome.folder().log()).contains("out of ideas"));
+  }
+
+  @Test
+  void that_broke_off_says_why_before_what_follows_from_it() {
+    Verdict ofHistory = Verdict.unknown("linearizable", "Nothing was checked.");
+    Verdict ofRun = Verdict.unknown(RunVerdicts.RUN, "The run was aborted: no disk.");
+
+    assertEquals(
+        List.of("The run was aborted: no disk.", "Nothing was checked."),
+        RunVerdicts.combine(ofHistory, ofRun).reasons());
+  }
+
+  @Test
+  void says_where_the_log_is_that_tells_more_of_a_cluster_that_failed() {
+    ClusterFailed failure =
+        assertThrows(
+            ClusterFailed.class,
+            () -> new RunExecution(request(FOR_EVER, new Unbuilt()), RunListener.NONE).execute());
+
+    String message = String.valueOf(failure.getMessage());
+    String start = "no such package; details are in ";
+    assertTrue(message.startsWith(start), message);
+    assertTrue(Files.exists(Path.of(message.substring(start.length()))), message);
+  }
+
+  @Test
+  void that_goes_on_to_its_end_is_valid() throws Exception {
+    RunOutcome outcome = new RunExecution(request(FOR_EVER), RunListener.NONE).execute();
+
+    assertEquals(Validity.VALID, outcome.verdict().validity(), outcome.verdict()::toString);
+  }
+
+  @Test
+  void of_a_single_node_says_that_it_starts_one() throws Exception {
+    List<String> phases = new ArrayList<>();
+
+    RunOutcome unused = new RunExecution(request(50), new Phases(phases)).execute();
+
+    assertEquals("starting 1 node of memory", phases.getFirst());
+  }
+
+  @Test
+  void keeps_only_what_repeats_it_where_that_is_enough() throws Exception {
+    RunFolder folder = new RunExecution(request(FOR_EVER), RunListener.NONE).execute().folder();
+    Files.writeString(Files.createDirectories(folder.nodes().resolve("n1")).resolve("log"), "");
+
+    folder.keepSummary();
+
+    try (var files = Files.list(folder.path())) {
+      assertEquals(
+          List.of("faults.json", "run.json", "verdict.json"),
+          files.map(file -> file.getFileName().toString()).sorted().toList());
+    }
+  }
+
+  private RunRequest request(int operations) {
+    return request(operations, new InMemoryRegisterSystem());
+  }
+
+  private RunRequest request(int operations, SystemUnderTest system) {
+    minos.run.Test test =
+        new minos.run.Test(
+            new Deployment("memory", World.SIM, 1, List.of(), ""),
+            new ClientPlan("register", 3, 100, 1),
+            new FaultPlan(List.of(), Optional.empty(), FaultTiming.DEFAULT),
+            Duration.ofSeconds(1),
+            7);
+    return RunRequest.of(test, new Failing(operations), system, results);
+  }
+
+  /** A system whose image cannot be built. */
+  private record Unbuilt() implements SystemUnderTest {
+    @Override
+    public String name() {
+      return "unbuilt";
+    }
+
+    @Override
+    public String summary() {
+      return "never there";
+    }
+
+    @Override
+    public Set<World> worlds() {
+      return Set.of(World.SIM);
+    }
+
+    @Override
+    public Cluster start(Setup setup, Time time) throws ClusterFailed {
+      throw ClusterFailed.logged("no such package", new IllegalStateException());
+    }
+  }
+
+  /** Records the phases of a run. */
+  private record Phases(List<String> all) implements RunListener {
+    @Override
+    public void phase(String what) {
+      all.add(what);
+    }
+
+    @Override
+    public void status(RunStatus status) {}
+
+    @Override
+    public void checked(Progress progress) {}
+
+    @Override
+    public void notice(String what) {}
+
+    @Override
+    public void warning(String what) {}
+  }
+
+  /** A workload whose generator throws after some operations. */
+  private record Failing(int operations) implements Workload {
+    @Override
+    public String name() {
+      return "register";
+    }
+
+    @Override
+    public String summary() {
+      return "reads and writes";
+    }
+
+    @Override
+    public Generator generator(Options options) {
+      return Generators.draw(
+          new Seed(options.seed()),
+          (number, seed) -> {
+            if (number >= operations) {
+              throw new IllegalStateException("out of ideas");
+            }
+            return number % 2 == 0
+                ? new Invocation("write", 0L, number)
+                : new Invocation("read", 0L, null);
+          });
+    }
+
+    @Override
+    public Generator finalGenerator(Options options) {
+      return Generators.once(new Invocation("read", 0L, null));
+    }
+
+    @Override
+    public Checker checker(Options options) {
+      return new Linearizability(new Register());
+    }
+  }
+}

@@ -1,0 +1,15 @@
+package minos.fault;
+
+/** Makes faults from plain data, as faults.json holds it. */
+public final class StoredFaults {
+  private StoredFaults() {}
+
+  public static FaultValue value(Fault.Family family, Object stored) {
+    return stored instanceof FaultValue typed ? typed : stored.equals(List.of()) ? FaultValue.NOBODY : FaultValue.read(family, stored);
+  }
+
+  /** The record of a fault that nothing kept from testing the store. */
+  public static FaultRecord record(Fault fault, @Nullable Object value, long askedNanos, @Nullable Long appliedNanos, List<String> evidence, @Nullable Long healedNanos, List<String> healEvidence, List<String> errors, long operations, long ok, boolean leavesMajority) {
+    return new FaultRecord(fault, value == null ? null : value(fault.family(), value), askedNanos, appliedNanos, evidence, healedNanos, healEvidence, errors, operations, ok, leavesMajority, FaultExposure.FULL);
+  }
+}

@@ -1,0 +1,59 @@
+package minos.fault.inject;
+
+import minos.fault.Fault;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@DisplayName("The log of faults")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class FaultLogTest {
+  private static final List<String> NODES = List.of("n1", "n2", "n3");
+
+  private record Seen(long nanos, long begun, long ended, long ok) implements Nemesis.Witness {}
+
+  @ParameterizedTest(name = "{0} killed after {1} answers: {2}")
+  @CsvSource({"n1, 1, true", "n1+n2, 1, false", "n1, 0, false"})
+  void expects_answers_of_a_majority_only_where_there_were_some_before(
+      String killed, long answers, boolean expected) {
+    FaultLog log = new FaultLog();
+    FaultOutcome outcome =
+        new FaultOutcome(new FaultValue.Nodes(List.of(killed.split("\\+"))), List.of("GONE"), List.of());
+
+    int number = log.begin(Fault.byLabel("kill-one").orElseThrow(), 1);
+    log.applied(number, outcome, new Seen(2, 9, 9, answers), NODES);
+
+    assertEquals(expected, log.records().getFirst().leavesMajority());
+  }
+
+  @Test
+  void knows_what_is_open_beside_a_fault_that_did_not_work() {
+    FaultLog log = new FaultLog();
+    Seen now = new Seen(2, 9, 9, 9);
+    int failed = log.begin(Fault.byLabel("kill-leader").orElseThrow(), 1);
+    log.applied(
+        failed, new FaultOutcome(FaultValue.NOBODY, List.of(), List.of("n1 is RUNNING")), now, NODES);
+    int cut = log.begin(Fault.byLabel("partition-client-one").orElseThrow(), 2);
+    FaultValue value = FaultValue.read(Fault.Family.PARTITION, Map.of("n2", List.of("clients")));
+    log.applied(cut, new FaultOutcome(value, List.of("dropped"), List.of()), now, NODES);
+    int next = log.begin(Fault.byLabel("pause-n3").orElseThrow(), 3);
+
+    assertEquals(
+        List.of("partition-client-one"),
+        log.activeExcept(next).all().stream().map(Fault::label).toList());
+    assertEquals(
+        Set.of("n3"),
+        log.activeExcept(log.beginHealing(Fault.Family.KILL, OptionalLong.empty()))
+            .nodes(Fault.Family.PAUSE),
+        "who is about to be paused counts as paused");
+  }
+}

@@ -1,0 +1,112 @@
+package minos.fault.inject;
+
+import minos.fault.BuiltInFaultType;
+import minos.fault.Fault;
+import minos.fault.FaultSupport;
+import minos.fault.FaultType;
+import minos.fault.FileCorruption;
+import minos.fault.NamedFaults;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import minos.cluster.Capability;
+import minos.cluster.ClockSetting;
+import minos.generate.Generator;
+import minos.generate.Seed;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@DisplayName("What is done to nodes")
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class SingleNodeFaultInjectorTest {
+
+
+
+
+
+  @Test
+  void to_a_file_falls_where_something_was_written() {
+    assertEquals(3, FileCorruptor.written(new byte[] {1, 0, 2, 0, 0}));
+    assertEquals(0, FileCorruptor.written(new byte[4]));
+  }
+
+  @Test
+  void never_takes_what_a_majority_has_promised() {
+    for (String fault : List.of("disk-flip-log-majority", "wipe-all", "wipe-n1+n2+n3")) {
+      assertThrows(
+          IllegalArgumentException.class,
+          () -> NamedFaults.parse(fault, FaultSupport.all(5)),
+          fault);
+    }
+    assertEquals(1, NamedFaults.parse("wipe-n1+n2", FaultSupport.all(5)).size());
+    assertEquals(1, NamedFaults.parse("disk-slow-all", FaultSupport.all(5)).size());
+  }
+
+  @Test
+  void takes_it_from_the_same_minority_all_over_the_run() {
+    DataLossLimit promises = new DataLossLimit(5);
+
+    assertEquals(List.of("n4"), promises.allowLoss(List.of("n4")));
+    assertEquals(List.of("n2"), promises.allowLoss(List.of("n2", "n3")));
+    assertEquals(List.of("n4"), promises.allowLoss(List.of("n1", "n4")));
+    assertEquals(List.of("n2"), promises.allowLoss(List.of("n5")), "rather one again than nobody");
+  }
+
+  @Test
+  void takes_it_from_no_more_than_a_minority_of_the_voters_that_are_left() {
+    DataLossLimit promises = new DataLossLimit(5);
+    assertEquals(
+        List.of("n1", "n5"), promises.allowRemoval(List.of("n1", "n5")), "nothing is lost yet");
+    assertEquals(
+        List.of("n1"), promises.allowLoss(List.of("n3")), "who is away is missed by nobody");
+
+    promises.allRejoined();
+
+    assertEquals(List.of("n3"), promises.allowLoss(List.of("n3")));
+    assertEquals(List.of("n1"), promises.allowRemoval(List.of("n5")), "n1 and n3 were hurt");
+  }
+
+  @Test
+  void leaves_a_majority_where_it_ends_fewer_than_half() {
+    List<String> nodes = List.of("n1", "n2", "n3", "n4");
+    Fault stop = Fault.byLabel("stop-one").orElseThrow();
+
+    assertTrue(stop.leavesMajority(new FaultValue.Nodes(List.of("n1")), nodes));
+    assertFalse(stop.leavesMajority(new FaultValue.Nodes(List.of("n1", "n2")), nodes));
+  }
+
+  @Test
+  void is_refused_where_the_system_is_not_open_to_it() {
+    FaultSupport closed =
+        new FaultSupport(5, Map.of(Capability.CLOCK_RATE, "it tells its own time"));
+
+    IllegalArgumentException refused =
+        assertThrows(
+            IllegalArgumentException.class, () -> NamedFaults.parse("clock-fast-one", closed));
+
+    assertTrue(String.valueOf(refused.getMessage()).contains("it tells its own time"));
+    assertTrue(
+        NamedFaults.parse("clock", closed).getFirst().faults().stream()
+            .allMatch(fault -> fault.needs() == Capability.CLOCK_WALL));
+  }
+
+  @Test
+  void has_a_label_and_an_operation_of_its_own() {
+    Set<Generator.Invocation> operations = new HashSet<>();
+    for (Fault fault : Fault.all()) {
+      assertEquals(fault, Fault.byLabel(fault.label()).orElseThrow());
+      assertTrue(operations.add(fault.operation()), fault.label());
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package minos.run.loop;
+
+import minos.run.RunResult;
+import minos.run.trust.RunTrustCheck;
+import minos.run.SimulatedMapRun;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import minos.check.StoreFailure;
+import minos.check.Verdict;
+import minos.generate.Generator;
+import minos.run.MapSystem.Vice;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("After the final reads, one request of each other kind")
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class FinalRequestCheckTest {
+  private final SimulatedMapRun runs = new SimulatedMapRun();
+
+  private RunResult check(Vice atRest, boolean isStopped) {
+    runs.length = Duration.ofSeconds(3);
+    Runner runner = runs.runner();
+    RunResult result = runner.run();
+    runs.system.vice = atRest;
+    return new FinalRequestCheck(runs.system, runs.time, runs.plan(), () -> isStopped)
+        .complete(result, runner.unusedLoad());
+  }
+
+  @Test
+  void is_answered_by_a_healthy_store_and_leaves_no_trace_in_the_history() {
+    RunResult result = check(Vice.NONE, false);
+    int operations = runs.history.size();
+
+    assertEquals(Map.of(), result.recovery().unanswered());
+    assertEquals(operations, result.total().begun() * 2 + runs.nemesisOps().size());
+  }
+
+  /** With the index of an earlier write, a store may take it for that one, and not execute it. */
+  @Test
+  void is_no_repetition_of_an_earlier_one() {
+    RunResult unused = check(Vice.NONE, false);
+
+    long last = runs.system.indicesOfWrites.getLast();
+    assertTrue(runs.history.stream().allMatch(op -> op.index() < last), last + " was used before");
+  }
+
+  /** A table with a primary key refuses an element that it has. */
+  @Test
+  void has_a_value_that_the_run_has_not_used() {
+    RunResult unused = check(Vice.NONE, false);
+
+    Set<String> written =
+        runs.history.stream().map(op -> String.valueOf(op.value())).collect(Collectors.toSet());
+    assertFalse(written.containsAll(runs.system.map.values()), runs.system.map::toString);
+  }
+
+  @Test
+  void shows_a_store_that_reads_but_never_again_answers_a_write() {
+    long begun = runs.time.nanos();
+
+    RunResult result = check(Vice.NEVER_ANSWERS, false);
+    Verdict verdict = RunTrustCheck.of(result);
+
+    assertEquals(Map.of("write", "no answer"), result.recovery().unanswered());
+    assertEquals(Optional.of(StoreFailure.DID_NOT_RECOVER), StoreFailure.in(verdict));
+    assertEquals(
+        "No server answered write within 30.0 s after the load ended, although reads succeeded;"
+            + " last error: no answer.",
+        verdict.reasons().getFirst());
+    assertTrue(runs.time.nanos() - begun > 33e9, "it was not given up early");
+  }
+
+  @Test
+  void is_found_also_if_only_some_processes_send_it() {
+    runs.load = new WritesOfOddProcesses();
+
+    assertEquals(
+        Map.of("write", "no answer"), check(Vice.NEVER_ANSWERS, false).recovery().unanswered());
+  }
+
+  private record WritesOfOddProcesses() implements Generator {
+    @Override
+    public Next next(Context context) {
+      String f = context.process() % 2 == 0 ? "read" : "write";
+      return new Next.Invoke(new Invocation(f, "k1", 1L), this);
+    }
+  }
+
+  @Test
+  void counts_the_refusal_of_a_plain_write_as_no_answer() {
+    RunResult result = check(Vice.REFUSES_WRITES, false);
+
+    assertEquals(Map.of("write", "404"), result.recovery().unanswered());
+  }
+
+  @Test
+  void is_not_sent_in_a_run_that_the_user_has_stopped() {
+    assertEquals(Map.of(), check(Vice.NEVER_ANSWERS, true).recovery().unanswered());
+  }
+
+  @Test
+  void is_not_sent_if_it_never_succeeded_during_the_run() {
+    runs.system.vice = Vice.REFUSES_WRITES;
+
+    assertEquals(Map.of(), check(Vice.REFUSES_WRITES, false).recovery().unanswered());
+  }
+}

@@ -1,0 +1,390 @@
+package minos.run.trust;
+
+import minos.run.RunResult;
+import minos.run.loop.Runner;
+import minos.run.SimulatedMapRun;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import minos.check.Validity;
+import minos.check.Verdict;
+import minos.fault.FaultRecord;
+import minos.generate.Generator;
+import minos.generate.Generators;
+import minos.run.MapSystem.Vice;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@DisplayName("A run's own verdict")
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+class RunTrustCheckTest {
+  private final SimulatedMapRun runs = new SimulatedMapRun();
+
+  @ParameterizedTest(name = "seed {0}")
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+  void is_valid_when_all_faults_are_proven_and_healed_and_all_keys_were_read(long seed) {
+    runs.faults = "partition,kill,pause";
+    runs.seed = seed;
+
+    RunResult result = runs.run();
+
+    assertEquals(Verdict.valid("faults"), RunTrustCheck.of(result).parts().getFirst());
+    assertEquals(
+        Validity.VALID, RunTrustCheck.of(result).validity(), RunTrustCheck.of(result)::toString);
+    assertTrue(result.faults().size() >= 3, result.faults()::toString);
+    for (FaultRecord fault : result.faults()) {
+      assertTrue(fault.proven() && fault.healed(), fault::toString);
+      assertTrue(fault.operations() > 0, fault::toString);
+      assertNotNull(fault.value(), fault::toString);
+    }
+    assertTrue(runs.system.isWhole());
+  }
+
+  @Test
+  void is_unknown_when_a_node_refuses_to_be_killed() {
+    runs.faults = "kill-all";
+    runs.system.isUnkillable = true;
+
+    Verdict verdict = RunTrustCheck.of(runs.run());
+
+    assertEquals(Validity.UNKNOWN, verdict.validity());
+    assertEquals(
+        "Fault kill-all at 2.0 s may not have taken effect: n1 is RUNNING, not GONE;"
+            + " n2 is RUNNING, not GONE; n3 is RUNNING, not GONE; n4 is RUNNING, not GONE;"
+            + " n5 is RUNNING, not GONE.",
+        verdict.reasons().getFirst());
+  }
+
+  @Test
+  void is_unknown_when_one_operation_was_never_ok_and_says_why() {
+    runs.system.vice = Vice.REFUSES_WRITES;
+
+    Verdict verdict = RunTrustCheck.of(runs.run());
+
+    assertEquals(Validity.UNKNOWN, verdict.validity());
+    assertTrue(
+        verdict
+            .reasons()
+            .getFirst()
+            .matches("None of \\d+ write operations succeeded; first error: 404\\."),
+        verdict.reasons()::toString);
+  }
+
+  @Test
+  void is_unknown_when_a_node_died_of_itself() {
+    runs.system.deaths = List.of("n2 died at 3.1 s: disk on fire");
+
+    Verdict verdict = RunTrustCheck.of(runs.run());
+
+    assertEquals(Validity.UNKNOWN, verdict.validity());
+    assertEquals(
+        List.of("Node failed without an injected fault: n2 died at 3.1 s: disk on fire."),
+        verdict.reasons());
+  }
+
+  @Test
+  void is_unknown_when_a_cut_gives_no_evidence() {
+    runs.faults = "partition-one";
+    runs.system.isSilentOnCuts = true;
+
+    Verdict verdict = RunTrustCheck.of(runs.run());
+
+    assertEquals(Validity.UNKNOWN, verdict.validity());
+    assertEquals(
+        "Fault partition-one at 2.0 s may not have taken effect: no effect of the partition"
+            + " was observed.",
+        verdict.reasons().getFirst());
+  }
+
+  @Test
+  void is_unknown_when_a_fault_cannot_be_healed() {
+    runs.faults = "partition-halves";
+    runs.length = Duration.ofSeconds(6);
+    runs.system.isUnhealable = true;
+
+    Verdict verdict = RunTrustCheck.of(runs.run());
+
+    assertEquals(Validity.UNKNOWN, verdict.validity());
+    assertTrue(
+        verdict.reasons().getFirst().contains("may not have been healed: n1 keeps"),
+        verdict.reasons()::toString);
+    assertTrue(runs.system.healsAsked >= 3, "healing is tried again");
+  }
+
+  @Test
+  void is_unknown_when_a_stopped_process_does_not_go_on() {
+    runs.faults = "pause-one";
+    runs.system.isUnresumable = true;
+
+    Verdict verdict = RunTrustCheck.of(runs.run());
+
+    assertEquals(Validity.UNKNOWN, verdict.validity());
+  }
+
+  @Test
+  void is_unknown_when_a_fault_asked_for_was_never_begun() {
+    runs.faults = "pause";
+    Runner runner = runs.runner();
+    runner.stop();
+
+    Verdict verdict = RunTrustCheck.of(runner.run());
+
+    assertTrue(
+        verdict
+            .reasons()
+            .contains("Fault pause was requested but never started: the run was stopped."),
+        verdict.reasons()::toString);
+  }
+
+  @Test
+  void is_unknown_when_no_client_worked_during_a_fault() {
+    runs.faults = "pause-one";
+    runs.length = Duration.ofSeconds(60);
+    runs.load = Generators.sequence(Generators.limit(20, runs.load), pause(80));
+
+    Verdict verdict = RunTrustCheck.of(runs.run());
+
+    assertTrue(
+        verdict
+            .reasons()
+            .getFirst()
+            .endsWith("was not observed: no client had an open operation during it."),
+        verdict.reasons()::toString);
+  }
+
+  @Test
+  void believes_that_a_fault_was_met_when_another_of_its_kind_was() {
+    runs.faults = "pause-one";
+    RunResult result = runs.run();
+    FaultRecord met = result.faults().getFirst();
+
+    assertEquals(List.of(), reasons(result, met, unmet(met)));
+    assertTrue(
+        reasons(result, unmet(met))
+            .getFirst()
+            .endsWith("was not observed: no client had an open operation during it."));
+  }
+
+  @Test
+  void is_unknown_when_nothing_under_load_was_ok() {
+    runs.length = Duration.ofSeconds(3);
+    runs.system.vice = Vice.FAILS;
+    runs.time.after(4_000_000_000L, () -> runs.system.vice = Vice.NONE);
+
+    Verdict verdict = RunTrustCheck.of(runs.run());
+
+    assertEquals(Validity.UNKNOWN, verdict.validity());
+    assertEquals(1, verdict.reasons().size());
+    assertTrue(
+        verdict
+            .reasons()
+            .getFirst()
+            .endsWith(" operations succeeded under load; first error: disk on fire."),
+        verdict.reasons()::toString);
+  }
+
+  @Test
+  void is_unknown_when_hardly_anything_under_load_was_ok() {
+    runs.length = Duration.ofSeconds(3);
+    runs.time.after(50_000_000L, () -> runs.system.vice = Vice.FAILS);
+    runs.time.after(4_000_000_000L, () -> runs.system.vice = Vice.NONE);
+
+    List<String> reasons = RunTrustCheck.of(runs.run()).reasons();
+
+    assertTrue(
+        reasons
+            .getFirst()
+            .matches(
+                "Only \\d of \\d+ operations succeeded under load: at least 10 are needed for a"
+                    + " meaningful test."),
+        reasons::toString);
+  }
+
+  @Test
+  void is_unknown_when_a_majority_was_left_and_did_nothing() {
+    runs.faults = "kill-minority";
+    runs.length = Duration.ofSeconds(12);
+    runs.time.after(1_990_000_000L, () -> runs.system.vice = Vice.FAILS);
+    runs.time.after(9_000_000_000L, () -> runs.system.vice = Vice.NONE);
+
+    List<String> reasons = RunTrustCheck.of(runs.run()).reasons();
+
+    assertTrue(
+        reasons
+            .getFirst()
+            .matches(
+                "Fault kill-minority at 2.0 s left a majority intact for [3-6].\\d s, but none of"
+                    + " \\d+ operations succeeded in that time."),
+        reasons::toString);
+  }
+
+  @Test
+  void takes_no_fault_for_proven_that_nobody_saw_or_that_hit_nobody() {
+    runs.faults = "kill-one";
+    RunResult result = runs.run();
+    FaultRecord fault = result.faults().getFirst();
+
+    List<String> unseen = reasons(result, seen(fault, fault.value(), List.of()));
+    List<String> idle = reasons(result, seen(fault, List.of(), fault.evidence()));
+
+    assertTrue(unseen.getFirst().endsWith("may not have taken effect."), unseen::toString);
+    assertEquals(
+        List.of(
+            "Fault kill-one was requested but hit no node (%s): use a longer --time."
+                .formatted(String.join("; ", fault.evidence()))),
+        idle);
+    assertEquals(
+        List.of("Fault kill-one was requested but never started: use a longer --time."),
+        reasons(result));
+  }
+
+  private static FaultRecord unmet(FaultRecord fault) {
+    return fault.unobserved("no client had an open operation during it");
+  }
+
+  private static List<String> reasons(RunResult result, FaultRecord... only) {
+    RunResult other =
+        new RunResult(
+            result.counts(),
+            result.errors(),
+            result.latencies(),
+            result.kinds(),
+            result.faultScript(),
+            List.of(only),
+            result.deaths(),
+            result.overload(),
+            result.phases(),
+            result.recovery(),
+            result.takeoverNanos(),
+            result.stopped(),
+            result.coverage(),
+            result.hasLeaders());
+    return RunTrustCheck.of(other).reasons();
+  }
+
+  private static FaultRecord seen(
+      FaultRecord fault, @Nullable Object value, List<String> evidence) {
+    return StoredFaults.record(
+        fault.fault(),
+        value,
+        fault.askedNanos(),
+        fault.appliedNanos(),
+        evidence,
+        fault.healedNanos(),
+        fault.healEvidence(),
+        fault.errors(),
+        fault.operations(),
+        fault.ok(),
+        fault.leavesMajority());
+  }
+
+  @Test
+  void gives_a_slow_system_the_time_for_its_elections() {
+    runs.faults = "kill-minority";
+    runs.length = Duration.ofSeconds(12);
+    runs.system.takeover = Duration.ofSeconds(8);
+    runs.time.after(1_990_000_000L, () -> runs.system.vice = Vice.FAILS);
+    runs.time.after(9_000_000_000L, () -> runs.system.vice = Vice.NONE);
+
+    assertEquals(Validity.VALID, RunTrustCheck.of(runs.run()).validity());
+  }
+
+  @Test
+  void does_not_ask_for_progress_where_no_majority_was_left() {
+    runs.faults = "kill-majority";
+    runs.length = Duration.ofSeconds(12);
+    runs.time.after(1_990_000_000L, () -> runs.system.vice = Vice.FAILS);
+    runs.time.after(9_000_000_000L, () -> runs.system.vice = Vice.NONE);
+
+    assertEquals(Validity.VALID, RunTrustCheck.of(runs.run()).validity());
+  }
+
+  @Test
+  void is_unknown_when_no_client_began_anything() {
+    runs.load = Generators.nothing();
+    runs.finalReads = Generators.nothing();
+
+    Verdict verdict = RunTrustCheck.of(runs.run());
+
+    assertEquals(List.of("No client started an operation."), verdict.reasons());
+  }
+
+  @Test
+  void is_unknown_when_a_key_could_not_be_read_in_the_end() {
+    runs.length = Duration.ofSeconds(3);
+    runs.time.after(2_000_000_000L, () -> runs.system.vice = Vice.FAILS);
+
+    Verdict verdict = RunTrustCheck.of(runs.run());
+
+    assertEquals(Validity.UNKNOWN, verdict.validity());
+    assertTrue(
+        verdict
+            .reasons()
+            .getFirst()
+            .startsWith(
+                "Final reads did not succeed within 30.0 s after the load ended: read of k"),
+        verdict.reasons()::toString);
+  }
+
+  @Test
+  void says_why_a_key_could_not_be_read_in_the_end() {
+    runs.length = Duration.ofSeconds(3);
+    runs.time.after(2_000_000_000L, () -> runs.system.vice = Vice.FAILS);
+
+    String reason = RunTrustCheck.of(runs.run()).reasons().getFirst();
+
+    assertTrue(reason.endsWith("; last error: disk on fire."), reason);
+  }
+
+  @Test
+  void names_a_busy_machine_beside_what_it_may_explain_and_by_itself_doubts_nothing() {
+    runs.system.overload = Optional.of("load 40 on 2 processors");
+    runs.length = Duration.ofSeconds(3);
+    Verdict good = RunTrustCheck.of(runs.run());
+    runs.finalReads = Generators.nothing();
+    runs.faults = "partition";
+
+    assertEquals(Verdict.valid("run").reasons(), good.reasons());
+    assertEquals(
+        List.of(
+            "No final read was made after the faults were healed.",
+            "The machine was overloaded, which may explain this: load 40 on 2 processors."),
+        RunTrustCheck.of(runs.run()).reasons());
+  }
+
+  @Test
+  void is_unknown_when_nothing_was_read_after_faults() {
+    runs.faults = "partition";
+    runs.finalReads = Generators.nothing();
+
+    Verdict verdict = RunTrustCheck.of(runs.run());
+
+    assertEquals(
+        List.of("No final read was made after the faults were healed."), verdict.reasons());
+  }
+
+  @Test
+  void says_so_where_a_leader_was_to_be_hit_and_none_was_known() {
+    runs.faults = "kill-leader";
+    runs.system.leader = Optional.empty();
+
+    RunResult result = runs.run();
+
+    String note = result.faults().getFirst().evidence().getFirst();
+    assertTrue(note.matches("no leader was known; n\\d was chosen at random"), note);
+    assertEquals(Validity.VALID, RunTrustCheck.of(result).validity());
+  }
+
+  private static Generator pause(long seconds) {
+    return Generators.delay(seconds * 1_000_000_000L, Generators.nothing());
+  }
+}

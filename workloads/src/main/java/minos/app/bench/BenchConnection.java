@@ -1,0 +1,217 @@
+package minos.app.bench;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.util.Optional;
+import minos.client.ClientRequest;
+import minos.client.ClientResponse;
+import minos.kv.Command.Change;
+import minos.kv.Command.InSession;
+import minos.kv.Command.OpenSession;
+import minos.kv.Reply;
+import minos.kv.StateQuery;
+import minos.raft.NodeId;
+import minos.wire.Frame;
+import minos.wire.FrameCodec;
+
+/**
+ * A connection to the leader with its own session, which always keeps the same number of requests
+ * unanswered.
+ *
+ * <p>Each answer is followed by the next request at once. Not thread-safe.
+ */
+final class BenchConnection implements AutoCloseable {
+  private static final int BUFFER_BYTES = 1 << 20;
+
+  private final SocketChannel channel;
+  private final KeySequence keys;
+  private final ByteBuffer in = ByteBuffer.allocateDirect(BUFFER_BYTES);
+  private final ByteBuffer out = ByteBuffer.allocateDirect(BUFFER_BYTES);
+  private final long session;
+
+  /**
+   * The start time of the outstanding request in each slot; {@code sequences} has the sequence
+   * numbers.
+   */
+  private long[] began = {};
+
+  private long[] sequences = {};
+  private long lastSequence;
+  private long asked;
+  private int underWay;
+  private Optional<ClientResponse> refusal = Optional.empty();
+
+  private BenchConnection(SocketChannel channel, NodeId server, KeySequence keys)
+      throws IOException {
+    this.channel = channel;
+    this.keys = keys;
+    channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+    write(new Frame.Hello(Optional.empty(), Optional.of(server)));
+    write(new Frame.Ask(new ClientRequest.Propose(0, new OpenSession())));
+    flush();
+    ClientResponse response = firstAnswer();
+    if (!(response instanceof ClientResponse.Answered(long id, Reply reply)
+        && reply instanceof Reply.SessionOpened(long opened))) {
+      throw new IOException(server + " did not open a session: " + response);
+    }
+    this.session = opened;
+  }
+
+  /**
+   * Connects and opens a session.
+   *
+   * @param keys keys of the requests
+   * @throws IOException also if this server is not the leader
+   */
+  static BenchConnection open(NodeId server, InetSocketAddress address, KeySequence keys)
+      throws IOException {
+    SocketChannel channel = SocketChannel.open();
+    try {
+      channel.socket().connect(address, 1000);
+      return new BenchConnection(channel, server, keys);
+    } catch (IOException | RuntimeException e) {
+      channel.close();
+      throw e;
+    }
+  }
+
+  private ClientResponse firstAnswer() throws IOException {
+    while (true) {
+      if (channel.read(in) < 0) {
+        throw new EOFException("connection closed");
+      }
+      in.flip();
+      Optional<ClientResponse> response = next();
+      in.compact();
+      if (response.isPresent()) {
+        return response.get();
+      }
+    }
+  }
+
+  SocketChannel channel() {
+    return channel;
+  }
+
+  /** Sends the first request of each slot. */
+  void begin(int slots, BenchLoad.Kind kind, long now) throws IOException {
+    began = new long[slots];
+    sequences = new long[slots];
+    underWay = slots;
+    for (int slot = 0; slot < slots; slot++) {
+      ask(slot, kind, now);
+    }
+    flush();
+  }
+
+  private void ask(int slot, BenchLoad.Kind kind, long now) throws IOException {
+    long id = slot + sequences.length * ++asked;
+    began[slot] = now;
+    switch (kind) {
+      case PUT -> {
+        sequences[slot] = ++lastSequence;
+        Change put = new Change.Put(keys.next(), BenchLoad.VALUE);
+        write(
+            new Frame.Ask(
+                new ClientRequest.Propose(
+                    id, new InSession(session, lastSequence, acknowledged(), put))));
+      }
+      case GET -> write(new Frame.Ask(new ClientRequest.Read(id, new StateQuery.Get(keys.next()))));
+    }
+  }
+
+  /** The highest sequence number up to which all requests have been answered. */
+  private long acknowledged() {
+    long lowest = lastSequence;
+    for (long sequence : sequences) {
+      if (sequence > 0) {
+        lowest = Math.min(lowest, sequence);
+      }
+    }
+    return lowest - 1;
+  }
+
+  /**
+   * Reads the answers that have arrived, and sends the next requests.
+   *
+   * @param kind kind of the next requests; empty to send none
+   * @return number of failed requests
+   */
+  long advance(Optional<BenchLoad.Kind> kind, long now, LatencySamples samples) throws IOException {
+    if (channel.read(in) < 0) {
+      throw new EOFException("a server closed its connection");
+    }
+    long failed = 0;
+    in.flip();
+    for (Optional<ClientResponse> next = next(); next.isPresent(); next = next()) {
+      ClientResponse response = next.get();
+      int slot = (int) (response.id() % sequences.length);
+      sequences[slot] = 0;
+      samples.add(now - began[slot]);
+      if (!isSuccess(response)) {
+        failed++;
+        refusal = refusal.or(() -> Optional.of(response));
+      }
+      if (kind.isPresent()) {
+        ask(slot, kind.get(), now);
+      } else {
+        underWay--;
+      }
+    }
+    in.compact();
+    flush();
+    return failed;
+  }
+
+  /** The first error response, if there was one. */
+  Optional<ClientResponse> refusal() {
+    return refusal;
+  }
+
+  boolean isAtRest() {
+    return underWay == 0;
+  }
+
+  private static boolean isSuccess(ClientResponse response) {
+    return response instanceof ClientResponse.Answered(long id, Reply reply)
+        && (reply instanceof Reply.Done || reply instanceof Reply.Value);
+  }
+
+  private Optional<ClientResponse> next() throws IOException {
+    if (in.remaining() < Integer.BYTES
+        || in.remaining() < Integer.BYTES + in.getInt(in.position())) {
+      return Optional.empty();
+    }
+    byte[] frame = new byte[in.getInt()];
+    in.get(frame);
+    return FrameCodec.decode(frame) instanceof Frame.Answer(ClientResponse response)
+        ? Optional.of(response)
+        : next();
+  }
+
+  private void write(Frame frame) throws IOException {
+    byte[] bytes = FrameCodec.encode(frame);
+    if (out.remaining() < Integer.BYTES + bytes.length) {
+      flush();
+    }
+    out.putInt(bytes.length).put(bytes);
+  }
+
+  /** Sends everything, and waits if the server does not read. */
+  private void flush() throws IOException {
+    out.flip();
+    while (out.hasRemaining()) {
+      channel.write(out);
+    }
+    out.clear();
+  }
+
+  @Override
+  public void close() throws IOException {
+    channel.close();
+  }
+}

@@ -1,0 +1,35 @@
+package minos.app.bench;
+
+import java.time.Duration;
+
+/**
+ * The load of a measurement: the kind of requests, and how many are always unanswered.
+ *
+ * @param warmUp duration of the same load before the measurement
+ * @param time duration of the measurement
+ */
+record BenchLoad(Kind kind, int outstanding, Duration warmUp, Duration time) {
+  /** Loads with at least this many unanswered requests use several connections. */
+  private static final int MANY = 64;
+
+  private static final int CONNECTIONS = 4;
+
+  /** The kind of requests: writes, or linearizable reads, of 256-byte values. */
+  enum Kind {
+    PUT,
+    GET
+  }
+
+  static final String KEY = KeySequence.name(1);
+  static final String VALUE = "x".repeat(256);
+
+  /** The number of connections. */
+  int connections() {
+    return outstanding < MANY ? 1 : CONNECTIONS;
+  }
+
+  /** The number of unanswered requests on each connection. */
+  int perConnection() {
+    return Math.max(1, outstanding / connections());
+  }
+}

@@ -1,0 +1,130 @@
+package minos.app.bench;
+
+import minos.local.LocalProgram;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import minos.bytes.Encoder;
+
+/** Sends gRPC requests to etcd with the program {@code h2load}, which needs little CPU time. */
+final class H2loadClient {
+  private static final String SERVICE = "/etcdserverpb.KV/";
+
+  private final Path folder;
+  private long cpuNanos;
+
+  /**
+   * @param folder folder for request bodies and logs
+   */
+  H2loadClient(Path folder) {
+    this.folder = folder;
+  }
+
+  /** The CPU time of the last run, including warm-up. */
+  long cpuNanos() {
+    return cpuNanos;
+  }
+
+  /**
+   * Runs {@code h2load}.
+   *
+   * @param url URL of the leader
+   * @return the log, with one line for each request after the warm-up
+   */
+  Path run(String url, BenchLoad load) throws IOException {
+    Path log = folder.resolve("requests.log");
+    Path body = folder.resolve("request.bin");
+    Files.deleteIfExists(log);
+    Files.write(body, grpc(request(load.kind())));
+    await(
+        LocalProgram.of(command(url, load, body, log)).startInto(folder.resolve("h2load.log")),load.warmUp().plus(load.time()).plusSeconds(30));
+    if (!Files.exists(log)) {
+      throw new IOException("h2load wrote no log");
+    }
+    return log;
+  }
+
+  private static List<String> command(String url, BenchLoad load, Path body, Path log) {
+    String call =
+        switch (load.kind()) {
+          case PUT -> "Put";
+          case GET -> "Range";
+        };
+    return List.of(
+        "h2load",
+        "--duration=" + load.time().toSeconds(),
+        "--warm-up-time=" + load.warmUp().toSeconds(),
+        "--clients=" + load.connections(),
+        "--max-concurrent-streams=" + load.perConnection(),
+        "--threads=1",
+        "--data=" + body,
+        "--log-file=" + log,
+        "--header=content-type: application/grpc",
+        "--header=te: trailers",
+        url + SERVICE + call);
+  }
+
+  private void await(Process process, Duration limit) throws IOException {
+    cpuNanos = 0;
+    try {
+      for (long waited = 0; !process.waitFor(100, TimeUnit.MILLISECONDS); waited += 100) {
+        // Not available once the process has exited.
+        cpuNanos = process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
+        if (waited > limit.toMillis()) {
+          throw new IOException("h2load did not exit in time");
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted");
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+
+  /**
+   * Reads the log of {@code h2load}; its columns are start time, HTTP status, and duration in
+   * microseconds.
+   */
+  static BenchResult figure(Stream<String> log, BenchLoad load, long cpuNanos) {
+    LatencySamples samples = new LatencySamples();
+    long failed =
+        log.map(line -> line.split("\t", -1))
+            .filter(fields -> {
+              boolean success = fields[1].equals("200");
+              if (success) {
+                samples.add(Long.parseLong(fields[2]) * 1000);
+              }
+              return !success;
+            })
+            .count();
+    return BenchResult.of(samples, load.time().toNanos() / 1e9, cpuNanos, failed);
+  }
+
+  /**
+   * Encodes a PutRequest (field 1 is the key, field 2 the value) or RangeRequest (field 1 is the
+   * key) of etcdserverpb.
+   */
+  private static byte[] request(BenchLoad.Kind kind) {
+    Encoder request = new Encoder().octet(0x0a).text(BenchLoad.KEY);
+    return switch (kind) {
+      case PUT -> request.octet(0x12).text(BenchLoad.VALUE).toBytes();
+      case GET -> request.toBytes();
+    };
+  }
+
+  /** Adds the gRPC frame: a flag for no compression, and the length. */
+  private static byte[] grpc(byte[] message) {
+    return ByteBuffer.allocate(5 + message.length)
+        .put((byte) 0)
+        .putInt(message.length)
+        .put(message)
+        .array();
+  }
+}

@@ -1,0 +1,29 @@
+package minos.app.bench;
+
+/**
+ * Returns the keys of a fixed set one after another, and starts again after the last. Not
+ * thread-safe.
+ */
+final class KeySequence {
+  private final int count;
+  private int last;
+
+  KeySequence(int count) {
+    this.count = count;
+  }
+
+  /** Creates a sequence that always returns the same key. */
+  static KeySequence one() {
+    return new KeySequence(1);
+  }
+
+  String next() {
+    last = last % count + 1;
+    return name(last);
+  }
+
+  /** Returns the name of a key; all names have the same length. */
+  static String name(int number) {
+    return "key-" + Integer.toString(10_000_000 + number).substring(1);
+  }
+}

@@ -1,0 +1,188 @@
+package minos.app.bench;
+
+import minos.local.Folders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import minos.cli.BadArguments;
+import minos.cli.Console;
+import minos.cli.ExitCode;
+import minos.cluster.ClusterFailed;
+import minos.time.RealTime;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code minos bench raft}: measures the reference store on this machine. */
+@Command(
+    name = "raft",
+    description = {
+      "Measures the reference store: three server processes on this machine, with fsync, 256-byte"
+          + " values, linearizable reads, and a fixed number of outstanding requests. Each result"
+          + " is the median of all rounds. cpu includes servers and client. The first warm-up takes"
+          + " six times as long as one measurement.",
+      ""
+    },
+    mixinStandardHelpOptions = true,
+    footer = {
+      "  minos bench raft",
+      "  minos bench raft --etcd --rounds 3",
+      "  minos bench raft --outstanding 1 --failover 100",
+      "  minos bench raft --outstanding 64 --keys 1000000"
+    })
+final class RaftBenchCommand implements Callable<Integer> {
+  /** The server's default: followers start an election after one to two times this value. */
+  private static final long ELECTION_TIMEOUT_MILLIS = 300;
+
+  private static final int MAX_KEYS = 9_000_000;
+  private static final double NANOS_PER_MILLI = 1e6;
+
+  /**
+   * The length of the warm-up for puts, and also of that for reads, as a multiple of one
+   * measurement.
+   */
+  private static final int WARM_UP_FIGURES = 3;
+
+  private static final Duration CORE_TIME = Duration.ofSeconds(2);
+
+  private final Console console;
+  private final RealTime clock = new RealTime();
+
+  @Option(
+      names = "--seconds",
+      paramLabel = "N",
+      defaultValue = "5",
+      description = "Duration of each measurement, and of its warm-up (default: ${DEFAULT-VALUE}).")
+  private int seconds;
+
+  @Option(
+      names = "--outstanding",
+      paramLabel = "N",
+      split = ",",
+      defaultValue = "1,64,256",
+      description = "Numbers of outstanding requests (default: ${DEFAULT-VALUE}).")
+  private List<Integer> outstanding = List.of();
+
+  @Option(
+      names = "--rounds",
+      paramLabel = "N",
+      defaultValue = "1",
+      description = "Number of measurements for each result (default: ${DEFAULT-VALUE}).")
+  private int rounds;
+
+  @Option(names = "--etcd", description = "Also measure etcd; needs etcd and h2load on the PATH.")
+  private boolean etcd;
+
+  @Option(
+      names = "--keys",
+      paramLabel = "N",
+      defaultValue = "0",
+      description = "Number of keys to write, to measure snapshots, restart time and memory.")
+  private int keys;
+
+  @Option(
+      names = "--failover",
+      paramLabel = "N",
+      defaultValue = "0",
+      description = "Number of kills of the leader, to measure the time to the next write.")
+  private int failover;
+
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      description = "Data folder of the servers (default: a temporary folder).")
+  private Path data = Path.of(System.getProperty("java.io.tmpdir"));
+
+  RaftBenchCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws BadArguments, ClusterFailed, IOException {
+    validate();
+    Path folder = Files.createTempDirectory(data, "minos-bench-");
+    try {
+      double ignored = new RaftCoreBenchmark().run(CORE_TIME, clock::nanos); // warm-up
+      double steps = new RaftCoreBenchmark().run(CORE_TIME, clock::nanos);
+      console.say(
+          String.format(
+              Locale.ROOT, "protocol core alone: %,.0f steps per second in one thread", steps));
+      measure(folder);
+      return ExitCode.VALID;
+    } catch (IOException e) {
+      throw new ClusterFailed("bench raft: " + e.getMessage(), e);
+    } finally {
+      Folders.delete(folder);
+    }
+  }
+
+  private void validate() throws BadArguments {
+    for (int level : outstanding) {
+      if (level < 1 || level > 2048) {
+        throw new BadArguments("--outstanding " + level + ": must be 1 to 2048");
+      }
+    }
+    if (seconds < 1 || rounds < 1 || failover < 0 || keys < 0 || keys > MAX_KEYS) {
+      throw new BadArguments(
+          "--seconds and --rounds must be at least 1, --failover at least 0, --keys 0 to "
+              + MAX_KEYS);
+    }
+    if (!Files.isDirectory(data)) {
+      throw new BadArguments("--data " + data + ": no such folder");
+    }
+    List<String> missing = EtcdBenchCluster.missing();
+    if (etcd && !missing.isEmpty()) {
+      throw new BadArguments(
+          "--etcd: missing on the PATH: "
+              + String.join(", ", missing)
+              + " (Debian: apt-get install etcd-server nghttp2-client)");
+    }
+  }
+
+  private void measure(Path folder) throws IOException {
+    console.say("data in " + folder + " (" + Files.getFileStore(folder).type() + ")");
+    try (RaftServers servers = new RaftServers(folder);
+        EtcdBenchCluster other = new EtcdBenchCluster(folder, clock::nanos)) {
+      List<BenchCluster> systems = new ArrayList<>();
+      servers.startAll();
+      systems.add(new RaftBenchCluster(servers, clock::nanos));
+      if (etcd) {
+        other.startAll();
+        systems.add(other);
+      }
+      Duration time = Duration.ofSeconds(seconds);
+      SystemComparisonBenchmark bench = new SystemComparisonBenchmark(systems, console::say);
+      bench.warmUp(time.multipliedBy(WARM_UP_FIGURES));
+      bench.run(outstanding, time, time, rounds);
+      if (keys > 0) {
+        new ManyKeysBenchmark(servers, clock::nanos, console::say).run(keys);
+      }
+      if (failover > 0) {
+        reportFailover(new FailoverBenchmark(servers, clock::nanos).run(failover));
+      }
+    }
+  }
+
+  private void reportFailover(LatencySamples samples) {
+    double median = samples.percentile(50) / NANOS_PER_MILLI;
+    double p99 = samples.percentile(99) / NANOS_PER_MILLI;
+    console.say(
+        String.format(
+            Locale.ROOT,
+            "failover, %d kills: median %.0f ms, p99 %.0f ms (%.1f and %.1f election timeouts of %d"
+                + " ms)",
+            samples.size(),
+            median,
+            p99,
+            median / ELECTION_TIMEOUT_MILLIS,
+            p99 / ELECTION_TIMEOUT_MILLIS,
+            ELECTION_TIMEOUT_MILLIS));
+  }
+
+}

@@ -1,0 +1,78 @@
+package minos.app.bench;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Runs the same loads on all systems, one after another, and prints the medians of several rounds.
+ */
+final class SystemComparisonBenchmark {
+  private static final int WARM_UP_OUTSTANDING = 64;
+
+  private final List<BenchCluster> systems;
+  private final Consumer<String> say;
+
+  /**
+   * @param systems the reference store first
+   */
+  SystemComparisonBenchmark(List<BenchCluster> systems, Consumer<String> say) {
+    this.systems = systems;
+    this.say = say;
+  }
+
+  /** Runs puts and reads before the first measurement, so that the JVMs compile their code. */
+  void warmUp(Duration time) throws IOException {
+    for (BenchLoad.Kind kind : BenchLoad.Kind.values()) {
+      for (BenchCluster system : systems) {
+        BenchResult ignored =
+            system.measure(new BenchLoad(kind, WARM_UP_OUTSTANDING, Duration.ZERO, time));
+      }
+    }
+  }
+
+  void run(List<Integer> outstanding, Duration warmUp, Duration time, int rounds)
+      throws IOException {
+    for (BenchLoad.Kind kind : BenchLoad.Kind.values()) {
+      for (int level : outstanding) {
+        report(new BenchLoad(kind, level, warmUp, time), rounds);
+      }
+    }
+  }
+
+  private void report(BenchLoad load, int rounds) throws IOException {
+    Map<BenchCluster, List<BenchResult>> figures = new LinkedHashMap<>();
+    for (int round = 0; round < rounds; round++) {
+      for (BenchCluster system : systems) {
+        figures.computeIfAbsent(system, key -> new ArrayList<>()).add(system.measure(load));
+      }
+    }
+    List<BenchResult> medians = figures.values().stream().map(BenchResult::median).toList();
+    for (int i = 0; i < systems.size(); i++) {
+      say.accept(
+          String.format(
+              Locale.ROOT,
+              "%s %4d outstanding  %-6s %s",
+              load.kind().name().toLowerCase(Locale.ROOT),
+              load.outstanding(),
+              systems.get(i).name(),
+              medians.get(i)));
+    }
+    if (medians.size() > 1) {
+      BenchResult ours = medians.getFirst();
+      BenchResult theirs = medians.get(1);
+      say.accept(
+          String.format(
+              Locale.ROOT,
+              "%29s %.2f times the throughput at %.2f times the p99 latency",
+              "",
+              ours.opsPerSecond() / theirs.opsPerSecond(),
+              ours.p99() / theirs.p99()));
+    }
+  }
+}

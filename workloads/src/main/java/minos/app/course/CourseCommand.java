@@ -1,0 +1,157 @@
+package minos.app.course;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.LongStream;
+import minos.cli.BadArguments;
+import minos.cli.Console;
+import minos.cli.ConsoleTestRun;
+import minos.cli.ExitCode;
+import minos.cli.options.ResultsOption;
+import minos.cli.StatusLine;
+import minos.cluster.ClusterFailed;
+import minos.app.course.CourseTestRunner.Asked;
+import minos.local.CommandSplitter;
+import minos.results.FileAccessException;
+import minos.execution.RunListener;
+import minos.time.RealTime;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code minos course}: runs the tests of the course CS3700 and prints its scores. */
+@Command(
+    name = "course",
+    header = "Run the tests of the course CS3700 and print its scores.",
+    description = {
+      "",
+      "Runs all 17 tests, selected ones, or configuration files. Beside the course's scores "
+          + "it prints whether the history is linearizable.",
+      ""
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeList = {
+      "0:all tests passed",
+      "1:a history is not linearizable",
+      "2:a test has an unknown verdict, or misses a requirement of the course",
+      "254:bad arguments",
+      "255:Minos itself failed"
+    },
+    footer = {
+      "  minos course --program ./3700kvstore                  all 17, about 9 minutes",
+      "  minos course --program ./3700kvstore crash-3          one test",
+      "  minos course --program ./3700kvstore configs/*.json   your configuration files",
+      "  minos course --program ./3700kvstore --seeds 10 --parallel 4"
+    })
+final class CourseCommand implements Callable<Integer> {
+  private static final int PARALLEL_MAX = 64;
+
+  private final Console console;
+
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "TEST|FILE",
+      description = "Names of tests, or configuration files (default: all 17 tests).")
+  private List<String> tests = new ArrayList<>();
+
+  @Option(
+      names = "--program",
+      paramLabel = "COMMAND",
+      required = true,
+      description =
+          "Command that starts a replica. Minos appends its port, its id and the other ids.")
+  private String program = "";
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "Random seed (default: the one in each configuration).")
+  private @Nullable Long seed;
+
+  @Option(
+      names = "--seeds",
+      paramLabel = "N",
+      defaultValue = "1",
+      description = "Number of consecutive seeds for each test (default: ${DEFAULT-VALUE}).")
+  private int seeds = 1;
+
+  @Option(
+      names = "--parallel",
+      paramLabel = "N",
+      defaultValue = "1",
+      description =
+          "Tests to run at the same time, which may increase latencies (default:"
+              + " ${DEFAULT-VALUE}).")
+  private int parallel = 1;
+
+  @Mixin private ResultsOption results = new ResultsOption();
+
+  CourseCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws BadArguments, FileAccessException, ClusterFailed {
+    if (seeds < 1 || parallel < 1 || parallel > PARALLEL_MAX) {
+      throw new BadArguments(
+          "--seeds must be at least 1, --parallel 1 to "
+              + PARALLEL_MAX
+              + ", not "
+              + seeds
+              + ", "
+              + parallel);
+    }
+    List<String> words = words();
+    List<Asked> all = asked(CourseTestLoader.of(tests));
+    results.prepare(console);
+    console.say(
+        "course CS3700: %s, %d at a time".formatted(CourseReport.count(all.size()), parallel));
+    StatusLine status = new StatusLine(console, new RealTime()::nanos);
+    RunListener listener = parallel == 1 ? status : status.warningsOnly();
+    CourseTestRunner runs = new CourseTestRunner(words, results.folder(), listener);
+    ConsoleTestRun.onInterrupt(status, "no further test begins", runs::stop, runs::abandon);
+    CourseReport report = new CourseReport(console);
+    report.heading();
+    List<FileAccessException> failures = new ArrayList<>();
+    runs.run(
+        all,
+        parallel,
+        done -> {
+          status.clear();
+          try {
+            report.print(done);
+          } catch (FileAccessException e) {
+            failures.add(e);
+          }
+        });
+    if (!failures.isEmpty()) {
+      throw failures.getFirst();
+    }
+    report.printTotals(all.size());
+    return ExitCode.of(report.worst(all.size()));
+  }
+
+  private List<String> words() throws BadArguments {
+    if (program.isBlank()) {
+      throw new BadArguments(
+          "--program is empty; give the command of a replica, such as ./3700kvstore");
+    }
+    try {
+      return CommandSplitter.of(program);
+    } catch (IllegalArgumentException e) {
+      throw new BadArguments("--program " + program + ": " + e.getMessage());
+    }
+  }
+
+  private List<Asked> asked(List<CourseTestConfiguration> courses) {
+    return courses.stream()
+        .flatMap(course -> {
+          long first = seed == null ? course.seed() : seed;
+          return LongStream.range(first, first + seeds).mapToObj(each -> new Asked(course, each));
+        })
+        .toList();
+  }
+}

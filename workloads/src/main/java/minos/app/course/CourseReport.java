@@ -1,0 +1,115 @@
+package minos.app.course;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import minos.check.Validity;
+import minos.cli.Console;
+import minos.app.course.CourseTestRunner.Done;
+import minos.report.Paint;
+import minos.report.RunReport;
+import minos.report.RunReportWriter;
+import minos.report.TerminalReport;
+import minos.report.VerdictLine;
+import minos.results.FileAccessException;
+import minos.text.TextTable;
+
+/** Prints a line for each test, a report of each failure, and the totals. */
+final class CourseReport {
+  private static final TextTable TABLE = new TextTable(14, -6, 16, -11, -11, -11, -14);
+
+  private final Console console;
+  private final Map<Validity, Integer> counts = new EnumMap<>(Validity.class);
+  private final Map<Grade, Integer> tiers = new EnumMap<>(Grade.class);
+
+  CourseReport(Console console) {
+    this.console = console;
+  }
+
+  void heading() {
+    List<Object> titles = new ArrayList<>(List.of("test", "seed", "verdict"));
+    Stream.of(CourseMetric.values()).map(CourseMetric::title).forEach(titles::add);
+    row(titles);
+  }
+
+  static String count(int tests) {
+    return tests == 1 ? "1 test" : tests + " tests";
+  }
+
+  /** Name of the test, or of the file without its folder. */
+  private static String name(CourseTestConfiguration course) {
+    return course.name().substring(course.name().lastIndexOf('/') + 1);
+  }
+
+  void print(Done done) throws FileAccessException {
+    if (done.scored().isEmpty()) {
+      counts.merge(Validity.UNKNOWN, 1, Integer::sum);
+      row(List.of(name(done.asked().course()), done.asked().seed(), "UNKNOWN", "", "", "", ""));
+      console.say("  why     " + done.failure());
+      return;
+    }
+    ScoredRun run = done.scored().get();
+    counts.merge(run.validity(), 1, Integer::sum);
+    run.tiers().values().forEach(tier -> tiers.merge(tier, 1, Integer::sum));
+    List<Object> cells =
+        new ArrayList<>(
+            List.of(name(run.course()), run.seed(), VerdictLine.verdict(run.validity())));
+    Stream.of(CourseMetric.values()).map(measure -> cell(run, measure)).forEach(cells::add);
+    row(cells);
+    run.shortfalls().forEach(line -> console.say("  why     " + line));
+    RunReport report = RunReportWriter.write(run.outcome());
+    if (run.outcome().verdict().validity() != Validity.VALID) {
+      Paint paint = console.paint();
+      console.print(TerminalReport.of(report, paint, console.columns()));
+    }
+  }
+
+  private static String cell(ScoredRun run, CourseMetric measure) {
+    double value = run.scores().of(measure);
+    String shown =
+        measure == CourseMetric.MEDIAN_LATENCY
+            ? Double.isInfinite(value) ? "none" : String.format(Locale.ROOT, "%.2f ms", 1e3 * value)
+            : String.format(Locale.ROOT, "%,.0f", value);
+    Grade tier = run.tiers().get(measure);
+    return tier == null ? shown : shown + " (" + tier.number() + ")";
+  }
+
+  private void row(List<Object> cells) {
+    console.say(TABLE.line(cells.toArray()));
+  }
+
+  /**
+   * Prints the totals.
+   *
+   * @param asked number of planned tests
+   */
+  void printTotals(int asked) {
+    String graded =
+        Stream.of(Grade.values())
+            .map(tier ->
+                "%s (%d) %d".formatted(tier.words(), tier.number(), tiers.getOrDefault(tier, 0)))
+            .collect(Collectors.joining(", "));
+    console.say("scores: " + graded);
+    int finished = counts.values().stream().mapToInt(Integer::intValue).sum();
+    console.say(
+        "%s: %d passed, %d not linearizable, %d unknown"
+            .formatted(
+                finished == asked
+                    ? count(asked)
+                    : "stopped after " + finished + " of " + count(asked),
+                counts.getOrDefault(Validity.VALID, 0),
+                counts.getOrDefault(Validity.INVALID, 0),
+                counts.getOrDefault(Validity.UNKNOWN, 0)));
+  }
+
+  /** The worst verdict of all planned tests; a test that did not run counts as unknown. */
+  Validity worst(int asked) {
+    int finished = counts.values().stream().mapToInt(Integer::intValue).sum();
+    Validity seen = counts.keySet().stream().reduce(Validity.VALID, Validity::and);
+    return finished == asked ? seen : seen.and(Validity.UNKNOWN);
+  }
+}

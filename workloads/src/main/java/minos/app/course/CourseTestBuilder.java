@@ -1,0 +1,157 @@
+package minos.app.course;
+
+import minos.fault.FaultValue;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import minos.cluster.Deployment;
+import minos.cluster.World;
+import minos.app.course.CourseTestConfiguration.Event;
+import minos.app.course.CourseTestConfiguration.Kind;
+import minos.fault.Fault;
+import minos.fault.schedule.FaultScript;
+import minos.fault.schedule.FaultScript.Entry;
+import minos.fault.schedule.FaultTiming;
+import minos.generate.Seed;
+import minos.history.Op;
+import minos.run.ClientPlan;
+import minos.run.FaultPlan;
+import minos.run.OpScript;
+import minos.run.Test;
+import minos.systems.cs3700.Cs3700;
+
+/**
+ * Creates a Minos test, with its operations and faults, from a test configuration of the course.
+ *
+ * <p>Unlike in the course, clients share a few keys and write unique values, so that
+ * counterexamples have few operations.
+ */
+final class CourseTestBuilder {
+  private static final int CLIENTS = 8;
+  private static final int KEYS_MAX = 20;
+  private static final int REQUESTS_PER_KEY = 10;
+  private static final double NANOS = 1e9;
+  private static final double PERMILLE = 1000;
+
+  private CourseTestBuilder() {}
+
+  /**
+   * @param program command line of a replica
+   */
+  static Test test(CourseTestConfiguration course, long seed, List<String> program) {
+    Optional<FaultScript> script = faults(course);
+    int keys = Math.clamp(course.requests() / REQUESTS_PER_KEY, 1, KEYS_MAX);
+    return new Test(
+        new Deployment("cs3700", World.PROCESS, course.replicas(), List.of(), "")
+            .running(program)
+            .numberedFrom(Cs3700.FIRST_NODE),
+        new ClientPlan("read-write", CLIENTS, 0, keys)
+            .doing(requests(course, keys, new Seed(seed).child("requests"))),
+        new FaultPlan(
+            script.map(FaultScript::labels).orElse(List.of()), script, FaultTiming.DEFAULT),
+        Duration.ofNanos(end(course) + nanos(1)),
+        seed);
+  }
+
+  /**
+   * Creates the requests; as in the course, no key is read before it is written, since some
+   * replicas redirect such reads.
+   */
+  private static OpScript requests(CourseTestConfiguration course, int keys, Seed seed) {
+    double each = course.lifetime() / course.requests();
+    List<Op> load = new ArrayList<>();
+    Set<Long> written = new HashSet<>();
+    Seed chance = seed;
+    for (int request = 0; request < course.requests(); request++) {
+      long key = chance.child("key").below(keys);
+      boolean reads = !written.add(key) && chance.child("mix").uniform() < course.mix();
+      load.add(
+          new Op(
+              request,
+              nanos(course.startWait() + request * each),
+              request % CLIENTS,
+              Op.Type.INVOKE,
+              reads ? "read" : "write",
+              key,
+              reads ? null : (Long) (request + 1L),
+              Map.of()));
+      chance = chance.next();
+    }
+    // Keeps the test running until its end; like the final reads, it does not count.
+    load.add(read(course.requests(), end(course), 0));
+    List<Op> finals = LongStream.range(0, keys).mapToObj(key -> read(0, 0, key)).toList();
+    return new OpScript(load, finals);
+  }
+
+  private static Op read(int index, long nanos, long key) {
+    return new Op(index, nanos, 0, Op.Type.INVOKE, "read", key, null, Map.of());
+  }
+
+  /** The time at which the test ends, in nanoseconds since its start; later events do not count. */
+  static long end(CourseTestConfiguration course) {
+    return nanos(course.startWait() + course.lifetime() + course.endWait());
+  }
+
+  private static Optional<FaultScript> faults(CourseTestConfiguration course) {
+    List<Entry> entries = new ArrayList<>();
+    if (course.drops() > 0) {
+      Map<String, Long> amounts = new TreeMap<>();
+      Deployment.nodeNames(Cs3700.FIRST_NODE, course.replicas())
+          .forEach(node -> amounts.put(node, Math.round(PERMILLE * course.drops())));
+      Fault loss = new Fault.Resolved(named("packets-loss-all"), new FaultValue.Amounts(amounts));
+      entries.add(new Entry(loss, 0, OptionalLong.empty()));
+    }
+    List<Event> events = course.events();
+    for (int at = 0; at < events.size(); at++) {
+      Event event = events.get(at);
+      if (event.kind() != Kind.PART_END) {
+        entries.add(
+            new Entry(fault(event.kind()), time(course, event), end(course, event.kind(), at)));
+      }
+    }
+    return entries.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new FaultScript(course.name(), entries));
+  }
+
+  private static Fault fault(Kind kind) {
+    return switch (kind) {
+      case KILL_LEADER -> named("kill-for-good-leader");
+      case KILL_NON_LEADER -> named("kill-for-good-follower");
+      case PART_EASY -> named("partition-followers");
+      case PART_HARD -> named("partition-leader");
+      case PART_END -> throw new IllegalArgumentException("part_end is not a fault");
+    };
+  }
+
+  /** End of a fault. The next partition replaces the current one, as in the course. */
+  private static OptionalLong end(CourseTestConfiguration course, Kind kind, int at) {
+    List<Event> events = course.events();
+    return kind.isKill()
+        ? OptionalLong.empty()
+        : events.subList(at + 1, events.size()).stream()
+            .filter(later -> !later.kind().isKill())
+            .mapToLong(later -> time(course, later))
+            .findFirst();
+  }
+
+  /** Time since the start of the test. */
+  private static long time(CourseTestConfiguration course, Event event) {
+    return nanos(course.startWait() + event.time());
+  }
+
+  private static Fault named(String label) {
+    return Fault.byLabel(label).orElseThrow();
+  }
+
+  private static long nanos(double seconds) {
+    return Math.round(NANOS * seconds);
+  }
+}

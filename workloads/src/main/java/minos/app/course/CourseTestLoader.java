@@ -1,0 +1,92 @@
+package minos.app.course;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import minos.cli.BadArguments;
+import minos.text.ClosestMatch;
+
+/** Loads the 17 tests of the course, and configuration files of users. */
+final class CourseTestLoader {
+  static final List<String> NAMES =
+      List.of(
+          "simple-1",
+          "simple-2",
+          "unreliable-1",
+          "unreliable-2",
+          "unreliable-3",
+          "crash-1",
+          "crash-2",
+          "crash-3",
+          "crash-4",
+          "partition-1",
+          "partition-2",
+          "partition-3",
+          "partition-4",
+          "advanced-1",
+          "advanced-2",
+          "advanced-3",
+          "advanced-4");
+  private static final String SUFFIX = ".json";
+
+  private CourseTestLoader() {}
+
+  /**
+   * @param asked names of tests, or files (default: all tests)
+   * @throws BadArguments with all mistakes in all files, one line each
+   */
+  static List<CourseTestConfiguration> of(List<String> asked) throws BadArguments {
+    List<CourseTestConfiguration> all = new ArrayList<>();
+    List<String> mistakes = new ArrayList<>();
+    for (String one : asked.isEmpty() ? NAMES : asked) {
+      try {
+        CourseTestConfigurationFile.Read read = CourseTestConfigurationFile.read(one, text(one));
+        read.configuration().ifPresent(all::add);
+        mistakes.addAll(read.mistakes());
+      } catch (BadArguments e) {
+        mistakes.add(String.valueOf(e.getMessage()));
+      }
+    }
+    if (!mistakes.isEmpty()) {
+      throw new BadArguments(mistakes.stream().collect(Collectors.joining("\n")));
+    }
+    return all;
+  }
+
+  private static String text(String asked) throws BadArguments {
+    Optional<String> own = shipped(asked);
+    if (own.isPresent()) {
+      return own.get();
+    }
+    Path file = Path.of(asked);
+    if (!asked.endsWith(SUFFIX) && !Files.exists(file)) {
+      throw new BadArguments(ClosestMatch.unknownMessage("test of the course", asked, NAMES));
+    }
+    try {
+      return Files.readString(file);
+    } catch (IOException e) {
+      throw new BadArguments(asked + ": cannot read this file: " + e);
+    }
+  }
+
+  /** Loads the configuration of a test that comes with Minos. */
+  static Optional<String> shipped(String name) {
+    if (!NAMES.contains(name)) {
+      return Optional.empty();
+    }
+    try (InputStream in = CourseTestLoader.class.getResourceAsStream(name + SUFFIX)) {
+      if (in == null) {
+        throw new IllegalStateException("test " + name + " is missing in this build");
+      }
+      return Optional.of(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package minos.app.flaws;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import minos.raft.flaw.Flaw.Card;
+import minos.raft.flaw.ViolatedProperty;
+import minos.report.WordWrap;
+
+/** Prints the catalogue of flaws as text or JSON. */
+final class FlawText {
+  private static final JsonMapper MAPPER =
+      JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
+  private static final String CARD_INDENT = " ".repeat(8);
+  private static final int LABEL = 12;
+
+  private FlawText() {}
+
+  /** Formats three lines for each flaw, grouped by the property that it breaks. */
+  static List<String> catalogue(List<Card> cards, int columns) {
+    List<String> lines = new ArrayList<>();
+    for (ViolatedProperty property : ViolatedProperty.values()) {
+      List<Card> breaking = cards.stream().filter(card -> card.breaks() == property).toList();
+      if (!breaking.isEmpty()) {
+        lines.add(name(property) + ": " + meaning(property));
+        breaking.forEach(card -> lines.addAll(brief(card, columns)));
+        lines.add("");
+      }
+    }
+    lines.add(cards.size() + " flaws. Details: minos flaws ID. Plant one: minos run --flaw ID");
+    return lines;
+  }
+
+  private static List<String> brief(Card card, int columns) {
+    List<String> lines = new ArrayList<>();
+    lines.addAll(WordWrap.hanging("  " + pad(card.id(), 6), card.title(), columns));
+    lines.addAll(WordWrap.hanging(CARD_INDENT + "shows:  ", card.schedule(), columns));
+    lines.addAll(WordWrap.hanging(CARD_INDENT + "source: ", card.citation(), columns));
+    return lines;
+  }
+
+  /** Formats all details of a flaw, with a command that shows its effect. */
+  static List<String> full(Card card, int columns) {
+    List<String> lines = new ArrayList<>();
+    lines.addAll(WordWrap.hanging(card.id() + "  ", card.title(), columns));
+    lines.addAll(
+        WordWrap.hanging(
+            label("breaks"), name(card.breaks()) + " (" + meaning(card.breaks()) + ")", columns));
+    lines.addAll(WordWrap.hanging(label("seen in"), card.citation(), columns));
+    lines.addAll(WordWrap.hanging(label("shows when"), card.schedule(), columns));
+    lines.add(label("see it") + ReproductionCommandFinder.command(card.id()));
+    lines.add(label("") + "(" + ReproductionCommandFinder.remark(card.id()) + ")");
+    lines.add("");
+    return lines;
+  }
+
+  static String json(List<Card> cards) {
+    ArrayNode array = MAPPER.createArrayNode();
+    for (Card card : cards) {
+      array
+          .addObject()
+          .put("id", card.id())
+          .put("title", card.title())
+          .put("breaks", card.breaks().name().toLowerCase(Locale.ROOT))
+          .put("citation", card.citation())
+          .put("schedule", card.schedule());
+    }
+    try {
+      return MAPPER.writeValueAsString(array);
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("internal error: cannot write the flaws as JSON", e);
+    }
+  }
+
+  private static String label(String text) {
+    return "  " + pad(text, LABEL);
+  }
+
+  private static String pad(String text, int width) {
+    return text + " ".repeat(Math.max(1, width - text.length()));
+  }
+
+  private static String name(ViolatedProperty property) {
+    return property.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+
+  private static String meaning(ViolatedProperty property) {
+    return switch (property) {
+      case ELECTION_SAFETY -> "at most one leader per term";
+      case LEADER_APPEND_ONLY -> "a leader never overwrites or deletes its own entries";
+      case LOG_MATCHING -> "if two logs agree on an entry, they agree on all entries before it";
+      case LEADER_COMPLETENESS -> "the log of every later leader has all committed entries";
+      case STATE_MACHINE_SAFETY -> "no two servers apply different commands at one index";
+      case DURABILITY -> "acknowledged writes survive crashes and restarts";
+      case LINEARIZABILITY -> "every read sees all writes acknowledged before it began";
+      case EXACTLY_ONCE -> "a retried command takes effect once";
+      case LIVENESS -> "clients are served again once a majority is connected";
+    };
+  }
+}

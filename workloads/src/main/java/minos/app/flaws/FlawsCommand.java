@@ -1,0 +1,80 @@
+package minos.app.flaws;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import minos.cli.BadArguments;
+import minos.cli.Console;
+import minos.cli.ExitCode;
+import minos.raft.flaw.Flaw.Card;
+import minos.raft.flaw.Flaws;
+import minos.text.ClosestMatch;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code minos flaws}: lists the flaws of the reference store. */
+@Command(
+    name = "flaws",
+    header = "List the known Raft bugs that run --flaw can plant.",
+    description = {
+      "",
+      "For each bug: the property it breaks, a real occurrence, and the events that expose it.",
+      ""
+    },
+    mixinStandardHelpOptions = true,
+    footer = {"  minos flaws", "  minos flaws RD01", "  minos flaws --json"})
+final class FlawsCommand implements Callable<Integer> {
+  private final Console console;
+
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "ID",
+      description = "Flaws to show in detail (default: a summary of all).")
+  private List<String> ids = new ArrayList<>();
+
+  @Option(names = "--json", description = "Print a JSON array with one object per flaw.")
+  private boolean json;
+
+  FlawsCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws BadArguments {
+    List<Card> cards = chosen();
+    if (json) {
+      console.say(FlawText.json(cards));
+    } else if (ids.isEmpty()) {
+      FlawText.catalogue(cards, console.columns()).forEach(console::say);
+    } else {
+      cards.forEach(card -> FlawText.full(card, console.columns()).forEach(console::say));
+    }
+    return ExitCode.VALID;
+  }
+
+  private List<Card> chosen() throws BadArguments {
+    List<Card> all =
+        Flaws.all().stream()
+            .map(flaw -> flaw.card())
+            .sorted(Comparator.comparing(Card::id))
+            .toList();
+    if (ids.isEmpty()) {
+      return all;
+    }
+    List<Card> chosen = new ArrayList<>();
+    for (String id : ids) {
+      chosen.add(
+          all.stream()
+              .filter(card -> card.id().equals(id.toUpperCase(Locale.ROOT)))
+              .findFirst()
+              .orElseThrow(() ->
+                  new BadArguments(
+                      ClosestMatch.unknownMessage(
+                          "flaw", id, all.stream().map(Card::id).toList()))));
+    }
+    return chosen;
+  }
+}

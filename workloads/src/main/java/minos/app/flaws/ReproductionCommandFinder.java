@@ -1,0 +1,49 @@
+package minos.app.flaws;
+
+import java.util.Set;
+import minos.raft.flaw.FlawVisibility;
+import minos.raft.flaw.Flaws;
+import minos.text.MinosCommandName;
+
+/**
+ * Finds the command that shows the effect of a flaw: {@code minos run} if that finds it quickly,
+ * otherwise {@code minos hunt} or a test.
+ */
+final class ReproductionCommandFinder {
+  /** Flaws that {@code minos run} finds within four seeds of 60 s each. */
+  private static final Set<String> BY_RUN =
+      Set.of(
+          "CL01", "CL03", "CL06", "CL08", "CL09", "CM07", "EL18", "RD01", "RD02", "RD12", "RP01",
+          "SM01", "SN01");
+
+  private ReproductionCommandFinder() {}
+
+  /** The number of flaws that {@code minos run} finds quickly. */
+  static int runs() {
+    return BY_RUN.size();
+  }
+
+  /** The command that shows a flaw. */
+  static String command(String flaw) {
+    if (BY_RUN.contains(flaw)) {
+      return MinosCommandName.get() + " run --in sim --flaw " + flaw + " --time 60s --runs 20";
+    }
+    return isScene(flaw)
+        ? "mvn -pl node-image test -Dtest=SceneTest"
+        : MinosCommandName.get() + " hunt --flaw " + flaw;
+  }
+
+  private static boolean isScene(String flaw) {
+    return Flaws.named(flaw).orElseThrow().card().shows().contains(FlawVisibility.SCENE);
+  }
+
+  /** Returns a note on what to expect from the command that shows a flaw. */
+  static String remark(String flaw) {
+    if (BY_RUN.contains(flaw)) {
+      return "fails for some of these seeds";
+    }
+    return isScene(flaw)
+        ? "no run exposes it, only this test does"
+        : "prints the first run that exposes it";
+  }
+}

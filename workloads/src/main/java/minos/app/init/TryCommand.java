@@ -1,0 +1,127 @@
+package minos.app.init;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import minos.cli.BadArguments;
+import minos.cli.Console;
+import minos.cli.ExitCode;
+import minos.cluster.ClusterFailed;
+import minos.cluster.World;
+import minos.store.StoreTrial;
+import minos.text.MinosCommandName;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * {@code minos try}: performs each operation of a described store once, and shows each request with
+ * its answer.
+ */
+@Command(
+    name = "try",
+    header = "Try each operation of a store description once.",
+    description = {
+      "",
+      "Starts a server, carries out each operation, and shows the request, the answer, and how "
+          + "Minos interprets the answer. The exit code is 2 if an interpreted answer is not "
+          + "that of an empty store.",
+      ""
+    },
+    mixinStandardHelpOptions = true,
+    footer = "  minos try docs/programs/store.yaml")
+final class TryCommand implements Callable<Integer> {
+  private final Console console;
+
+  @Parameters(
+      paramLabel = "FILE",
+      arity = "0..1",
+      defaultValue = InitCommand.FILE,
+      description =
+          "Store description (YAML), as for run --program (default: ${DEFAULT-VALUE} in this"
+              + " folder).")
+  private Path file = Path.of(InitCommand.FILE);
+
+  @Option(
+      names = "--in",
+      paramLabel = "docker|process",
+      description =
+          "Where the servers run: in containers, or as processes on this machine (default: as"
+              + " minos run).")
+  private @Nullable World world;
+
+  @Option(
+      names = "--nodes",
+      paramLabel = "N",
+      defaultValue = "1",
+      description = "Number of servers (default: ${DEFAULT-VALUE}). Requests go to the first one.")
+  private int nodes;
+
+  TryCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws BadArguments, ClusterFailed {
+    StoreTrial trial;
+    World chosen;
+    try {
+      trial = StoreTrial.of(file);
+      chosen = trial.world(Optional.ofNullable(world));
+      trial.requireNodes(nodes);
+    } catch (IllegalArgumentException e) {
+      throw new BadArguments(String.valueOf(e.getMessage()));
+    }
+    console.say("starting " + trial.name() + " ...");
+    boolean asExpected = trial.run(chosen, nodes, new Printer());
+    console.say("");
+    if (!asExpected) {
+      console.say("Some answers were not understood as expected: correct " + file + ".");
+      return ExitCode.UNKNOWN;
+    }
+    console.say(
+        "Every operation was understood. Workloads: " + String.join(", ", trial.workloads()));
+    console.say("Test it: " + MinosCommandName.get() + " run --system exec --program " + file);
+    return ExitCode.VALID;
+  }
+
+  private final class Printer implements StoreTrial.Listener {
+    private String step = "";
+
+    /** Prints a step when it begins; called again while the step lasts. */
+    @Override
+    public void at(String next, String share) {
+      if (!next.equals(step)) {
+        step = next;
+        console.say("  " + next);
+      }
+    }
+
+    @Override
+    public void started(String node, String command, String address) {
+      console.say(node + "  " + command.strip());
+      if (!address.isEmpty()) {
+        console.say("    listens at " + address);
+      }
+    }
+
+    @Override
+    public void tried(StoreTrial.Step step) {
+      console.say("");
+      console.say(step.operation());
+      console.say("  sent        " + step.request());
+      console.say("  received    " + (step.answer().isEmpty() ? "nothing" : step.answer()));
+      console.say("  understood  " + step.understood());
+      if (!step.objection().isEmpty()) {
+        console.say("  WRONG       " + step.objection());
+      }
+    }
+
+    @Override
+    public void logged(String node, String output) {
+      console.say("");
+      console.say(node + ": " + output);
+    }
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * Commands for users who describe their own store: {@code minos init} and {@code minos try}. First:
+ * {@link minos.app.init.TryCommand}. Imports the command line and {@code minos.systems.exec}.
+ */
+@NullMarked
+package minos.app.init;
+
+import org.jspecify.annotations.NullMarked;

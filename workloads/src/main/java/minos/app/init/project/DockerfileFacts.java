@@ -1,0 +1,69 @@
+package minos.app.init.project;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The facts about the server that the last stage of a Dockerfile shows.
+ *
+ * @param ports numbers of its TCP ports, each with its line
+ * @param hasVolume whether it keeps data in a volume
+ * @param startsServer whether it has a command
+ */
+record DockerfileFacts(List<ProjectFileMatch> ports, boolean hasVolume, boolean startsServer) {
+  static final String NAME = "Dockerfile";
+
+  private static final Pattern INSTRUCTION = Pattern.compile("\\s*([A-Za-z]+)\\s+(.*)");
+  private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w+)(?::-([^}]*))?\\}?");
+
+  static DockerfileFacts of(String text) {
+    List<ProjectFileMatch> ports = new ArrayList<>();
+    boolean hasVolume = false;
+    boolean startsServer = false;
+    List<String> lines = text.lines().toList();
+    for (int at = 0; at < lines.size(); at++) {
+      Matcher line = INSTRUCTION.matcher(lines.get(at));
+      if (!line.matches()) {
+        continue;
+      }
+      String place = NAME + ":" + (at + 1);
+      switch (line.group(1).toUpperCase(Locale.ROOT)) {
+        case "FROM" -> {
+          ports.clear();
+          hasVolume = false;
+          startsServer = false;
+        }
+        case "EXPOSE" ->
+            numbers(line.group(2), text).forEach(it -> ports.add(new ProjectFileMatch(it, place)));
+        case "VOLUME" -> hasVolume = true;
+        case "CMD", "ENTRYPOINT" -> startsServer = true;
+        default -> {}
+      }
+    }
+    return new DockerfileFacts(List.copyOf(ports), hasVolume, startsServer);
+  }
+
+  /** Returns the numbers of the TCP ports in a text such as {@code 8080/tcp ${PORT}}. */
+  private static List<String> numbers(String words, String text) {
+    return List.of(words.split("\\s+")).stream()
+        .filter(word -> !word.endsWith("/udp"))
+        .map(word -> filled(word.replace("/tcp", ""), text))
+        .filter(word -> word.matches("\\d{1,5}"))
+        .toList();
+  }
+
+  /** Returns the word or, if it is a variable, the value that ENV or ARG gives to it. */
+  private static String filled(String word, String text) {
+    Matcher variable = VARIABLE.matcher(word);
+    if (!variable.matches()) {
+      return word;
+    }
+    Matcher value =
+        Pattern.compile("(?m)^\\s*(?:ENV|ARG)\\s.*?\\b" + variable.group(1) + "[= ]\"?(\\d+)")
+            .matcher(text);
+    return value.find() ? value.group(1) : String.valueOf(variable.group(2));
+  }
+}

@@ -1,0 +1,41 @@
+package minos.app.init.project;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The facts about a store that the files of its project show.
+ *
+ * @param name of its folder
+ * @param compose its compose file, if that starts a cluster or there is no Dockerfile
+ * @param image its Dockerfile
+ * @param start how to start a server without a container
+ */
+public record StoreProject(
+    String name,
+    Optional<ComposeNodes> compose,
+    Optional<DockerfileFacts> image,
+    Optional<StartCommand> start,
+    SourceFindings source) {
+
+  public static StoreProject of(Path folder) throws IOException {
+    ProjectFiles files = new ProjectFiles(folder.toAbsolutePath().normalize());
+    Optional<DockerfileFacts> image = files.text(DockerfileFacts.NAME).map(DockerfileFacts::of);
+    return new StoreProject(
+        String.valueOf(files.folder().getFileName()),
+        ComposeNodes.in(files.folder()).filter(it -> it.isCluster() || image.isEmpty()),
+        image,
+        new StartCommandFinder(files).find(),
+        SourceScanner.scan(files));
+  }
+
+  /** The command that builds the server, if it runs without a container. */
+  public Optional<String> build() {
+    return start.map(StartCommand::build).filter(it -> !it.isEmpty() && !hasContainers());
+  }
+
+  private boolean hasContainers() {
+    return image.isPresent() || compose.isPresent();
+  }
+}

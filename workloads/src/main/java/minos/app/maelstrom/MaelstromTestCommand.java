@@ -1,0 +1,256 @@
+package minos.app.maelstrom;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import minos.cli.BadArguments;
+import minos.cli.Console;
+import minos.text.MinosCommandName;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/**
+ * {@code minos maelstrom test}: converts Maelstrom's options to a command of Minos, prints that
+ * command and runs it.
+ */
+@Command(
+    name = "test",
+    header = "Test a program with Maelstrom's options.",
+    description = {
+      "",
+      "Prints the 'minos run' command that does the same, and runs it. Defaults are those of"
+          + " Maelstrom.",
+      ""
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeList = {
+      "0:valid, and every fault took effect and was healed",
+      "1:a requirement of the workload is violated",
+      "2:unknown: something could not be checked or verified",
+      "254:bad arguments",
+      "255:Minos itself failed"
+    },
+    footer = {
+      "  minos maelstrom test -w echo --bin ./echo.py --node-count 1 --time-limit 10",
+      "  minos maelstrom test -w broadcast --bin ./node --node-count 25 \\",
+      "      --time-limit 20 --rate 100 --latency 100",
+      "  minos maelstrom test -w txn-rw-register --bin ./node --node-count 2 \\",
+      "      --concurrency 2n --rate 1000 --consistency-models read-committed \\",
+      "      --availability total --nemesis partition"
+    })
+final class MaelstromTestCommand implements Callable<Integer> {
+  private final Console console;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Option(
+      names = {"-w", "--workload"},
+      paramLabel = "NAME",
+      defaultValue = "lin-kv",
+      description = "Workload (default: ${DEFAULT-VALUE}).")
+  private String workload = "";
+
+  @Option(
+      names = "--bin",
+      paramLabel = "FILE",
+      required = true,
+      description = "Program that runs a node.")
+  private String bin = "";
+
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "ARG",
+      description = "Arguments of the program, after --.")
+  private List<String> arguments = new ArrayList<>();
+
+  @Option(names = "--node-count", paramLabel = "N", description = "Number of nodes (default: 5).")
+  private @Nullable Integer nodeCount;
+
+  @Option(
+      names = "--time-limit",
+      paramLabel = "SECONDS",
+      defaultValue = "60",
+      description = "How long clients send requests (default: ${DEFAULT-VALUE}).")
+  private double timeLimit;
+
+  @Option(
+      names = "--rate",
+      paramLabel = "N",
+      defaultValue = "5",
+      description = "Requests per second, over all clients (default: ${DEFAULT-VALUE}).")
+  private double rate;
+
+  @Option(
+      names = "--concurrency",
+      paramLabel = "N|Nn",
+      defaultValue = "1n",
+      description =
+          "Number of clients: 10, or 2n for two for each node (default: ${DEFAULT-VALUE}).")
+  private String concurrency = "";
+
+  @Option(
+      names = "--latency",
+      paramLabel = "MILLIS",
+      defaultValue = "0",
+      description = "Mean latency between nodes (default: ${DEFAULT-VALUE}).")
+  private double latency;
+
+  @Option(
+      names = "--latency-dist",
+      paramLabel = "TYPE",
+      defaultValue = "constant",
+      description = "constant, uniform or exponential (default: ${DEFAULT-VALUE}).")
+  private String latencyDistribution = "";
+
+  @Option(
+      names = "--nemesis",
+      paramLabel = "FAULTS",
+      defaultValue = "none",
+      description = "partition, or any fault of minos list (default: ${DEFAULT-VALUE}).")
+  private String nemesis = "";
+
+  @Option(
+      names = "--nemesis-interval",
+      paramLabel = "SECONDS",
+      description = "Average time from one fault to the next (default: 8, less in short tests).")
+  private @Nullable Double nemesisInterval;
+
+  @Option(
+      names = "--key-count",
+      paramLabel = "N",
+      description = "Number of keys in use at the same time (default: 5).")
+  private @Nullable Integer keyCount;
+
+  @Option(
+      names = "--test-count",
+      paramLabel = "N",
+      defaultValue = "1",
+      description = "Number of tests (default: ${DEFAULT-VALUE}).")
+  private int testCount;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "Random seed of the first test (default: new each run).")
+  private @Nullable Long seed;
+
+  @Option(
+      names = "--results",
+      paramLabel = "DIR",
+      description = "Folder of recorded runs (default: that of minos run).")
+  private @Nullable String results;
+
+  @Mixin private MaelstromWorkloadOptions workloadOptions = new MaelstromWorkloadOptions();
+
+  @Mixin private IgnoredMaelstromOptions unused = new IgnoredMaelstromOptions();
+
+  MaelstromTestCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws BadArguments {
+    List<String> notes = new ArrayList<>();
+    List<String> words = words(notes);
+    notes.addAll(unused.notes());
+    notes.forEach(note -> console.complain("note: " + note));
+    console.say(MinosCommandName.get() + " " + ProgramCommandLine.line(words));
+    return spec.root().commandLine().execute(words.toArray(String[]::new));
+  }
+
+  private List<String> words(List<String> notes) throws BadArguments {
+    requireTypedDashes();
+    int nodes = nodes();
+    List<String> words = new ArrayList<>(List.of("run", "--system", "maelstrom"));
+    add(words, "--workload", workload);
+    add(words, "--program", ProgramCommandLine.of(bin, arguments));
+    add(words, "--nodes", Integer.toString(nodes));
+    add(words, "--time", millis("--time-limit", 1000 * timeLimit));
+    BadArguments.unless(rate > 0, "--rate " + rate + ": must be greater than 0");
+    add(words, "--rate", Double.toString(rate).replaceFirst("\\.0$", ""));
+    add(words, "--concurrency", Integer.toString(clients(nodes)));
+    add(words, "--latency", latencyWord());
+    add(words, "--faults", nemesis);
+    if (nemesisInterval != null && !nemesis.equals("none")) {
+      add(words, "--fault-interval", millis("--nemesis-interval", 1000 * nemesisInterval));
+    }
+    if (keyCount != null) {
+      add(words, "--keys", keyCount.toString());
+    }
+    String settings = workloadOptions.settings(workload, notes);
+    if (!settings.isEmpty()) {
+      add(words, "--set", settings);
+    }
+    if (testCount != 1) {
+      add(words, "--runs", Integer.toString(testCount));
+    }
+    if (seed != null) {
+      add(words, "--seed", seed.toString());
+    }
+    if (results != null) {
+      add(words, "--results", results);
+    }
+    return words;
+  }
+
+  /**
+   * Refuses an option copied from a web page that replaced its hyphens by dashes. It would be
+   * passed to the program, and the test would run without it.
+   */
+  private void requireTypedDashes() throws BadArguments {
+    for (String argument : arguments) {
+      BadArguments.unless(
+          !argument.matches("-?[\u2012-\u2015\u2212].*"),
+          "%s: begins with a dash instead of hyphens, as copied from a web page; type --%s"
+              .formatted(argument, argument.replaceFirst("^[-\u2012-\u2015\u2212]+", "")));
+    }
+  }
+
+  private static void add(List<String> words, String option, String value) {
+    words.add(option);
+    words.add(value);
+  }
+
+  /**
+   * Returns the value of {@code --latency}, also for 0: the default network of {@code minos run}
+   * reorders messages, which that of Maelstrom does not.
+   */
+  private String latencyWord() throws BadArguments {
+    if (latency == 0) {
+      return "0s";
+    }
+    String mean = millis("--latency", latency);
+    return latencyDistribution.equals("constant") ? mean : latencyDistribution + ":" + mean;
+  }
+
+  private int nodes() {
+    return nodeCount == null ? unused.nodes().orElse(5) : nodeCount;
+  }
+
+  /**
+   * Returns the number of clients; {@code --concurrency} sets it in total, or for each node if it
+   * ends with {@code n}.
+   */
+  private int clients(int nodes) throws BadArguments {
+    BadArguments.unless(
+        concurrency.matches("[1-9][0-9]{0,4}n?"),
+        "--concurrency "
+            + concurrency
+            + ": must be a number of clients such as 10, or 2n for two"
+            + " for each node");
+    int number = Integer.parseInt(concurrency.replace("n", ""));
+    return concurrency.endsWith("n") ? number * nodes : number;
+  }
+
+  private static String millis(String option, double millis) throws BadArguments {
+    BadArguments.unless(
+        millis >= 1 && Double.isFinite(millis), option + ": must be greater than 0");
+    return String.format(Locale.ROOT, "%dms", Math.round(millis)).replaceFirst("000ms$", "s");
+  }
+}

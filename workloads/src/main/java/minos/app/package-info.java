@@ -1,0 +1,5 @@
+/** The commands that only the application has, each in a package below this one. Workloads, systems and the gallery do not import them. */
+@NullMarked
+package minos.app;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,238 @@
+package minos.app.shell;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import minos.cli.BadArguments;
+import minos.cli.Console;
+import minos.cli.ExitCode;
+import minos.cluster.ClusterFailed;
+import minos.node.config.LogAndSecurityOptions;
+import minos.node.net.HostPort;
+import minos.secure.Credentials;
+import minos.app.shell.cluster.ClusterStatus;
+import minos.app.shell.cluster.ConnectedCluster;
+import minos.app.shell.cluster.EmbeddedCluster;
+import minos.app.shell.cluster.ShellCluster;
+import minos.app.shell.verb.ShellSession;
+import minos.app.shell.verb.VerbResult;
+import minos.time.Polling;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code minos shell}: runs commands on a cluster of the reference store. */
+@Command(
+    name = "shell",
+    header = "Run commands on a cluster of the reference store.",
+    description = {
+      "",
+      "Starts a cluster, or connects to a running one. Reads commands from the terminal, a "
+          + "pipe or a file. The command help lists them.",
+      ""
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = "%nExit codes for commands from a pipe or a file:%n",
+    exitCodeList = {
+      "0:every command succeeded",
+      "2:the outcome of a command is unknown, and no command failed",
+      "254:bad arguments",
+      "255:a command failed, or Minos itself failed"
+    },
+    footer = {
+      "  minos shell",
+      "  minos shell --connect 127.0.0.1:7101,127.0.0.1:7102,127.0.0.1:7103",
+      "  printf 'put x 1\\nkill\\nget x\\n' | minos shell --nodes 3"
+    })
+final class ShellCommand implements Callable<Integer> {
+  private static final int NODES_MAX = 99;
+
+  private final Console console;
+  private final InputStream input;
+
+  @Option(
+      names = "--nodes",
+      paramLabel = "N",
+      defaultValue = "5",
+      description = "Number of servers to start (default: ${DEFAULT-VALUE}).")
+  private int nodes;
+
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      description =
+          "Data folder of the servers; existing data is used (default: a temporary folder).")
+  private @Nullable Path data;
+
+  @Option(
+      names = "--connect",
+      paramLabel = "HOST:PORT",
+      split = ",",
+      description = "Connect to the cluster of these servers instead of starting one.")
+  private List<String> connect = new ArrayList<>();
+
+  @Option(
+      names = "--tls-cert",
+      paramLabel = "FILE",
+      description = "Client certificate (PEM), for servers that use TLS.")
+  private @Nullable Path certificate;
+
+  @Option(
+      names = "--tls-key",
+      paramLabel = "FILE",
+      description = "Private key of the certificate (PEM, PKCS#8).")
+  private @Nullable Path key;
+
+  @Option(
+      names = "--tls-ca",
+      paramLabel = "FILE",
+      description = "Certificate authority of the servers (PEM).")
+  private @Nullable Path authority;
+
+  @Option(
+      names = "--client-token-file",
+      paramLabel = "FILE",
+      description = "File with the token that the servers require.")
+  private @Nullable Path token;
+
+  ShellCommand(Console console) {
+    this(console, System.in);
+  }
+
+  /**
+   * @param input source of the commands, unless there is a terminal
+   */
+  ShellCommand(Console console, InputStream input) {
+    this.console = console;
+    this.input = input;
+  }
+
+  @Override
+  public Integer call() throws BadArguments, ClusterFailed, IOException {
+    if (nodes < 1 || nodes > NODES_MAX) {
+      throw new BadArguments("--nodes " + nodes + ": must be 1 to " + NODES_MAX);
+    }
+    if (!connect.isEmpty() && data != null) {
+      throw new BadArguments("--connect and --data cannot be combined");
+    }
+    boolean secured = token != null || certificate != null || key != null || authority != null;
+    if (connect.isEmpty() && secured) {
+      throw new BadArguments("--tls-... and --client-token-file need --connect");
+    }
+    boolean typed = console.live() && Boolean.getBoolean("minos.keyboard");
+    try (ShellCluster cluster = cluster()) {
+      Thread end = new Thread(() -> end(cluster), "end-of-shell");
+      Runtime.getRuntime().addShutdownHook(end);
+      try {
+        return typed ? prompt(cluster) : read(cluster);
+      } finally {
+        Runtime.getRuntime().removeShutdownHook(end);
+      }
+    }
+  }
+
+  private ShellCluster cluster() throws BadArguments, ClusterFailed {
+    if (!connect.isEmpty()) {
+      List<HostPort> servers = new ArrayList<>();
+      for (String server : connect) {
+        try {
+          servers.add(HostPort.parse(server));
+        } catch (IllegalArgumentException e) {
+          throw new BadArguments("--connect: " + e.getMessage());
+        }
+      }
+      return ConnectedCluster.to(servers, credentials());
+    }
+    return EmbeddedCluster.start(nodes, Optional.ofNullable(data), console::complain);
+  }
+
+  private Credentials credentials() throws BadArguments {
+    Optional<LogAndSecurityOptions.TlsFiles> tls = Optional.empty();
+    if (certificate != null && key != null && authority != null) {
+      tls = Optional.of(new LogAndSecurityOptions.TlsFiles(certificate, key, authority));
+    } else if (certificate != null || key != null || authority != null) {
+      throw new BadArguments("--tls-cert, --tls-key and --tls-ca must be given together");
+    }
+    try {
+      return new LogAndSecurityOptions(Optional.empty(), tls, Optional.ofNullable(token), List.of())
+          .credentials();
+    } catch (IOException e) {
+      throw new BadArguments(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Stops the servers if Minos is terminated from outside. */
+  private static void end(ShellCluster cluster) {
+    try {
+      cluster.close();
+    } catch (ClusterFailed e) {
+      // Minos is exiting: nothing can report it.
+    }
+  }
+
+  private int prompt(ShellCluster cluster) throws IOException {
+    try (Prompt prompt = Prompt.open(cluster)) {
+      try (ShellSession session = new ShellSession(cluster, prompt::say, true)) {
+        prompt.say(greeting(cluster));
+        prompt.run(session);
+      }
+    }
+    return ExitCode.VALID;
+  }
+
+  private int read(ShellCluster cluster) throws IOException {
+    String ignored = greeting(cluster); // waits for a leader
+    Consumer<String> out = console::say;
+    try (ShellSession session = new ShellSession(cluster, out, false)) {
+      ShellInterpreter interpreter = new ShellInterpreter(session, out);
+      BufferedReader lines =
+          new BufferedReader(new InputStreamReader(input, StandardCharsets.UTF_8));
+      int worst = ExitCode.VALID;
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        out.accept(Prompt.TEXT + line);
+        VerbResult result = interpreter.run(line);
+        if (result instanceof VerbResult.Quit) {
+          break;
+        }
+        worst = Math.max(worst, code(result));
+      }
+      return worst;
+    }
+  }
+
+  private static int code(VerbResult result) {
+    return switch (result) {
+      case VerbResult.Ok ok -> ExitCode.VALID;
+      case VerbResult.Quit bye -> ExitCode.VALID;
+      case VerbResult.Unknown unknown -> ExitCode.UNKNOWN;
+      case VerbResult.Failed failed -> ExitCode.FAILED;
+    };
+  }
+
+  private static String greeting(ShellCluster cluster) {
+    boolean led =
+        Polling.until(Duration.ofSeconds(10), () -> ClusterStatus.of(cluster).leader().isPresent());
+    String who =
+        switch (cluster) {
+          case EmbeddedCluster own -> own.addresses().size() + " servers in this process";
+          case ConnectedCluster other -> other.addresses().size() + " servers";
+        };
+    String leader =
+        led
+            ? ClusterStatus.of(cluster)
+                .leader()
+                .map(status -> status.self() + " is leader")
+                .orElse("")
+            : "no leader";
+    return who + ", " + leader + "; type help for the commands, quit to end";
+  }
+}

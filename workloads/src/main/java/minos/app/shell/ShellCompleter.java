@@ -1,0 +1,47 @@
+package minos.app.shell;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeSet;
+import minos.raft.NodeId;
+import minos.app.shell.cluster.ShellCluster;
+import minos.app.shell.verb.ShellSession;
+import minos.app.shell.verb.ShellWords;
+import minos.app.shell.verb.Verbs;
+import org.jline.reader.Candidate;
+import org.jline.reader.Completer;
+import org.jline.reader.LineReader;
+import org.jline.reader.ParsedLine;
+
+/**
+ * Completes what the user types in the shell: commands, nodes, and names of objects that were used
+ * before.
+ */
+record ShellCompleter(ShellSession session, ShellCluster cluster) implements Completer {
+  @Override
+  public void complete(LineReader reader, ParsedLine line, List<Candidate> candidates) {
+    of(line.words().subList(0, line.wordIndex()))
+        .forEach(word -> candidates.add(new Candidate(ShellWords.quotedIfNeeded(word))));
+  }
+
+  /** Returns the possible next words. */
+  Collection<String> of(List<String> before) {
+    if (before.isEmpty()) {
+      return Verbs.byNames().keySet();
+    }
+    return Verbs.named(before.getFirst())
+        .flatMap(verb -> verb.parameter(before.size()))
+        .map(this::candidates)
+        .orElse(List.of());
+  }
+
+  private Collection<String> candidates(String parameter) {
+    return switch (parameter) {
+      case "NODE" ->
+          new TreeSet<>(cluster.addresses().keySet().stream().map(NodeId::name).toList());
+      case "COMMAND" -> Verbs.byNames().keySet();
+      case "KEY", "COUNTER", "SET", "LIST", "LOCK", "LABEL", "QID" -> session.names();
+      default -> parameter.contains("|") ? List.of(parameter.split("\\|", -1)) : List.of();
+    };
+  }
+}

@@ -1,0 +1,78 @@
+package minos.app.shell;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Consumer;
+import minos.cluster.ClusterFailed;
+import minos.app.shell.verb.ShellSession;
+import minos.app.shell.verb.ShellWords;
+import minos.app.shell.verb.Verb;
+import minos.app.shell.verb.VerbResult;
+import minos.app.shell.verb.Verbs;
+import minos.text.ClosestMatch;
+import minos.time.Durations;
+
+/** Runs lines one after another, and prints the result and the duration of each. */
+final class ShellInterpreter {
+  private final ShellSession session;
+  private final Consumer<String> out;
+
+  ShellInterpreter(ShellSession session, Consumer<String> out) {
+    this.session = session;
+    this.out = out;
+  }
+
+  /** Runs one line and prints the result. Ignores blank lines and comments. */
+  VerbResult run(String line) {
+    if (line.isBlank() || line.strip().startsWith("#")) {
+      return VerbResult.ok("");
+    }
+    long began = session.nanos();
+    VerbResult result;
+    try {
+      result = attempt(ShellWords.split(line));
+    } catch (IllegalArgumentException e) {
+      result = new VerbResult.Failed(String.valueOf(e.getMessage()));
+    } catch (ClusterFailed | IOException e) {
+      result = new VerbResult.Failed(String.valueOf(e.getMessage()));
+    } catch (IllegalStateException e) {
+      if (!Thread.interrupted()) {
+        throw e;
+      }
+      result = new VerbResult.Unknown("interrupted");
+    }
+    say(result, Durations.readable(session.nanos() - began));
+    return result;
+  }
+
+  private VerbResult attempt(List<String> words) throws ClusterFailed, IOException {
+    String name = words.getFirst();
+    Verb verb =
+        Verbs.named(name)
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "unknown command "
+                        + ShellWords.quoted(name)
+                        + ClosestMatch.of(name, Verbs.byNames().keySet())
+                            .map(match -> "; did you mean " + match + "?")
+                            .orElse("; type help for a list")));
+    List<String> arguments = words.subList(1, words.size());
+    if (!verb.takes(arguments.size())) {
+      throw new IllegalArgumentException("usage: " + verb.usage());
+    }
+    return verb.action().run(session, arguments);
+  }
+
+  private void say(VerbResult result, String took) {
+    switch (result) {
+      case VerbResult.Ok(String answer, List<String> table) -> {
+        table.forEach(out);
+        out.accept("ok" + (answer.isEmpty() ? "" : " " + answer) + " (" + took + ")");
+      }
+      case VerbResult.Failed(String why) -> out.accept("failed: " + why + " (" + took + ")");
+      case VerbResult.Unknown(String why) ->
+          out.accept("UNKNOWN, it may still take effect: " + why + " (" + took + ")");
+      case VerbResult.Quit() -> {}
+    }
+  }
+}

@@ -1,0 +1,108 @@
+package minos.app.shell.cluster;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import minos.client.ServerAdminRequest;
+import minos.client.ServerAdminResponse;
+import minos.client.socket.ServerAdminClient;
+import minos.cluster.ClusterFailed;
+import minos.node.net.HostPort;
+import minos.raft.Membership;
+import minos.raft.NodeId;
+import minos.secure.Credentials;
+
+/** A cluster that was already running when the shell connected to it. Not thread-safe. */
+public final class ConnectedCluster implements ShellCluster {
+  private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+  private final Map<NodeId, InetSocketAddress> addresses;
+  private final Credentials credentials;
+
+  private ConnectedCluster(Map<NodeId, InetSocketAddress> addresses, Credentials credentials) {
+    this.addresses = addresses;
+    this.credentials = credentials;
+  }
+
+  /**
+   * Connects to a cluster. It learns the addresses of other servers from the given ones; these may
+   * not be reachable from here.
+   *
+   * @param given at least one address
+   * @throws ClusterFailed if no server answers
+   */
+  public static ConnectedCluster to(List<HostPort> given, Credentials credentials)
+      throws ClusterFailed {
+    Map<NodeId, InetSocketAddress> found = new TreeMap<>();
+    Map<NodeId, String> learned = new TreeMap<>();
+    List<String> silent = new ArrayList<>();
+    for (HostPort address : given) {
+      try {
+        ServerAdminResponse answer =
+            new ServerAdminClient(credentials, PATIENCE)
+                .ask(address.resolve(), new ServerAdminRequest.Status());
+        if (answer instanceof ServerAdminResponse.ServerStatus status) {
+          found.put(status.self(), address.resolve());
+          learned.putAll(status.servers());
+        } else {
+          silent.add(address + ": " + answer);
+        }
+      } catch (IOException e) {
+        silent.add(address + ": " + e.getMessage());
+      }
+    }
+    if (found.isEmpty()) {
+      throw new ClusterFailed("--connect: no server answers at " + String.join(", ", silent));
+    }
+    learned.forEach((node, address) -> found.computeIfAbsent(node, n -> resolved(address)));
+    return new ConnectedCluster(found, credentials);
+  }
+
+  /**
+   * Resolves a server's address that the cluster reported; returns a placeholder if the address is
+   * invalid.
+   */
+  private static InetSocketAddress resolved(String address) {
+    try {
+      return HostPort.parse(address).resolve();
+    } catch (IllegalArgumentException e) {
+      return InetSocketAddress.createUnresolved("address-unknown", 0);
+    }
+  }
+
+  @Override
+  public Map<NodeId, InetSocketAddress> addresses() {
+    return Collections.unmodifiableMap(addresses);
+  }
+
+  @Override
+  public Credentials credentials() {
+    return credentials;
+  }
+
+  /** Adds the address of a server, which need not be a member yet. */
+  public void learn(NodeId node, HostPort address) {
+    addresses.put(node, address.resolve());
+  }
+
+  /** Removes the address of a server that is not a member. */
+  public void forget(NodeId node) {
+    addresses.remove(node);
+  }
+
+  @Override
+  public void follow(Membership now) {
+    addresses.keySet().retainAll(now.members().keySet());
+    now.members()
+        .forEach((node, member) ->
+            addresses.computeIfAbsent(node, unknown -> resolved(member.address())));
+  }
+
+  @Override
+  public void close() {}
+}

@@ -1,0 +1,235 @@
+package minos.app.shell.cluster;
+
+import minos.local.Folders;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import minos.cluster.ClusterFailed;
+import minos.node.ConsoleLog;
+import minos.node.KvServer;
+import minos.node.config.ServerOptions;
+import minos.node.net.HostPort;
+import minos.raft.Membership;
+import minos.raft.NodeId;
+import minos.raft.RaftRules;
+import minos.secure.Credentials;
+
+/**
+ * A cluster of the reference store inside this process, which uses real sockets on loopback and
+ * real disks.
+ *
+ * <p>Each server writes a log file beside its data. Thread-safe.
+ */
+public final class EmbeddedCluster implements ShellCluster {
+  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,32}");
+
+  private final Path folder;
+  private final boolean temporary;
+  private final ServerList roster;
+  private final Consumer<String> notice;
+  private final Map<NodeId, Running> running = new TreeMap<>();
+
+  private record Running(KvServer server, PrintStream log) {}
+
+  private EmbeddedCluster(
+      Path folder, boolean temporary, ServerList roster, Consumer<String> notice) {
+    this.folder = folder;
+    this.temporary = temporary;
+    this.roster = roster;
+    this.notice = notice;
+  }
+
+  /**
+   * Starts servers n1, n2 and so on.
+   *
+   * @param data data folder, whose existing data is used (default: a temporary folder)
+   * @param notice receives a message when a server stops by itself
+   * @throws ClusterFailed if a server does not start; no server is left running
+   */
+  public static EmbeddedCluster start(int nodes, Optional<Path> data, Consumer<String> notice)
+      throws ClusterFailed {
+    try {
+      Path folder = data.isPresent() ? data.get() : Files.createTempDirectory("minos-shell-");
+      Files.createDirectories(folder);
+      EmbeddedCluster cluster =
+          new EmbeddedCluster(folder, data.isEmpty(), ServerList.open(folder, nodes), notice);
+      try {
+        for (NodeId node : cluster.addresses().keySet()) {
+          cluster.start(node);
+        }
+      } catch (ClusterFailed e) {
+        cluster.close();
+        throw e;
+      }
+      return cluster;
+    } catch (IOException e) {
+      throw new ClusterFailed("cannot start " + nodes + " servers: " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public synchronized Map<NodeId, InetSocketAddress> addresses() {
+    return Collections.unmodifiableMap(roster.present());
+  }
+
+  @Override
+  public Credentials credentials() {
+    return Credentials.NONE;
+  }
+
+  /** The names of the running servers. */
+  public synchronized Set<NodeId> running() {
+    return new TreeSet<>(running.keySet());
+  }
+
+  /**
+   * Starts a stopped server with the data on its disk.
+   *
+   * @throws ClusterFailed with a one-line message
+   */
+  public synchronized void start(NodeId node) throws ClusterFailed {
+    PrintStream log = null;
+    try {
+      log =
+          new PrintStream(
+              new FileOutputStream(folder.resolve(node + ".log").toFile(), true),
+              true,
+              StandardCharsets.UTF_8);
+      KvServer server =
+          KvServer.start(
+              ServerOptions.parse(arguments(node)),
+              RaftRules.OF_THE_PAPER,
+              new ConsoleLog(node, log),
+              why -> gaveUp(node, why));
+      running.put(node, new Running(server, log));
+    } catch (IOException | IllegalArgumentException e) {
+      if (log != null) {
+        log.close();
+      }
+      throw new ClusterFailed("cannot start " + node + ": " + e.getMessage(), e);
+    }
+  }
+
+  private List<String> arguments(NodeId node) {
+    return List.of(
+        "--id",
+        node.name(),
+        "--peers",
+        roster.peersOf(node),
+        "--cluster",
+        roster.joins(node) ? "join" : "new",
+        "--data",
+        folder.resolve(node.name()).toString());
+  }
+
+  /**
+   * Starts a server that is not a member yet. Does nothing if it is one.
+   *
+   * @return the address of the server
+   * @throws ClusterFailed with a one-line message; nothing is started then
+   */
+  public synchronized HostPort join(NodeId node) throws ClusterFailed {
+    if (!NAME.matcher(node.name()).matches()) {
+      throw new ClusterFailed(
+          "invalid name '" + node + "'; use letters, digits, - and _, such as n6");
+    }
+    if (!addresses().containsKey(node)) {
+      try {
+        roster.add(node);
+        start(node);
+      } catch (IOException e) {
+        throw new ClusterFailed("cannot start " + node + ": " + e.getMessage(), e);
+      } catch (ClusterFailed e) {
+        leave(node);
+        throw e;
+      }
+    }
+    return roster.address(node);
+  }
+
+  /**
+   * Stops a server that is not a member, and removes it from the list. Its data stays.
+   *
+   * @throws ClusterFailed with a one-line message
+   */
+  public synchronized void leave(NodeId node) throws ClusterFailed {
+    kill(node);
+    try {
+      roster.drop(node);
+    } catch (IOException e) {
+      throw new ClusterFailed("cannot remove " + node + ": " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public synchronized void follow(Membership now) throws ClusterFailed {
+    for (NodeId node : addresses().keySet()) {
+      if (!now.members().containsKey(node)) {
+        leave(node);
+      }
+    }
+  }
+
+  /**
+   * Stops a server like {@code kill -9}.
+   *
+   * @throws ClusterFailed if its threads or sockets do not close
+   */
+  public synchronized void kill(NodeId node) throws ClusterFailed {
+    Running killed = running.remove(node);
+    if (killed != null) {
+      try (PrintStream log = killed.log()) {
+        killed.server().kill();
+        log.println("killed");
+      } catch (IOException e) {
+        throw new ClusterFailed("cannot kill " + node + ": " + e.getMessage(), e);
+      }
+    }
+  }
+
+  /**
+   * Reports that a server has failed, and stops it on another thread, since the server's own thread
+   * calls this method.
+   */
+  private void gaveUp(NodeId node, Throwable why) {
+    notice.accept(node + " stopped: " + why + "; see " + folder.resolve(node + ".log"));
+    Thread.ofVirtual()
+        .start(() -> {
+          try {
+            kill(node);
+          } catch (ClusterFailed e) {
+            notice.accept(String.valueOf(e.getMessage()));
+          }
+        });
+  }
+
+  @Override
+  public synchronized void close() throws ClusterFailed {
+    Map<NodeId, Running> all = new HashMap<>(running);
+    running.clear();
+    try {
+      for (Running one : all.values()) {
+        one.server().close();
+        one.log().close();
+      }
+      if (temporary) { Folders.delete(folder); }} catch (IOException e) {
+      throw new ClusterFailed("cannot stop the cluster in " + folder + ": " + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,176 @@
+package minos.app.shell.verb;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import minos.client.ServerAdminRequest;
+import minos.client.ServerAdminResponse;
+import minos.client.ServerAdminResponse.ServerStatus;
+import minos.client.socket.DecodedLogEntry;
+import minos.cluster.ClusterFailed;
+import minos.raft.Entry;
+import minos.raft.NodeId;
+import minos.app.shell.cluster.ClusterStatus;
+import minos.app.shell.cluster.ConnectedCluster;
+import minos.app.shell.cluster.EmbeddedCluster;
+import minos.text.ClosestMatch;
+
+/** Commands that inspect, stop, start and disconnect servers. */
+final class ClusterVerbs {
+  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final int LOG_LINES = 20;
+
+  private ClusterVerbs() {}
+
+  static List<Verb> all() {
+    return List.of(
+        Verb.of(
+            "status",
+            "show the leader and the progress of each server",
+            (session, a) -> status(session)),
+        Verb.of("log [COUNT]", "show the last entries of the leader's log", ClusterVerbs::log),
+        Verb.of("returnlog [COUNT]", "same as log", ClusterVerbs::log),
+        Verb.of(
+            "kill [NODE]",
+            "kill a server (default: the leader) and wait for a new leader",
+            ClusterVerbs::kill),
+        Verb.of("start NODE", "start a killed server", ClusterVerbs::start),
+        Verb.of("restart NODE", "kill a server and start it again", ClusterVerbs::restart),
+        Verb.of(
+            "detach NODE",
+            "disconnect a server from all others, like a partition",
+            ClusterVerbs::detach),
+        Verb.of("attach NODE", "reconnect a detached server", ClusterVerbs::attach));
+  }
+
+  private static VerbResult status(ShellSession session) {
+    ClusterStatus survey = ClusterStatus.of(session.cluster());
+    String summary =
+        survey
+            .leader()
+            .map(leader -> leader.self() + " leads term " + leader.term())
+            .orElse("no leader");
+    return new VerbResult.Ok(summary, StatusText.table(survey));
+  }
+
+  private static VerbResult log(ShellSession session, List<String> arguments)
+      throws ClusterFailed, IOException {
+    int count = arguments.isEmpty() ? LOG_LINES : ShellWords.count(arguments.getFirst());
+    ServerStatus leader = LeaderWait.leader(session);
+    List<String> lines = new ArrayList<>();
+    lines.add(LogEntryText.head());
+    long requested = Math.max(1, leader.lastIndex() - count + 1);
+    long next = Math.max(leader.firstIndex(), requested);
+    while (next <= leader.lastIndex()) {
+      ServerAdminRequest wanted =
+          new ServerAdminRequest.Entries(next, (int) (leader.lastIndex() - next + 1));
+      if (!(ask(session, leader.self(), wanted)
+              instanceof ServerAdminResponse.LogEntries(long commit, List<Entry> entries))
+          || entries.isEmpty()
+          || entries.getFirst().index() != next) {
+        throw new ClusterFailed("the log of " + leader.self() + " has just changed; try again");
+      }
+      for (Entry entry : entries) {
+        String mark = entry.index() > commit ? "  not committed yet" : "";
+        lines.add(LogEntryText.line(DecodedLogEntry.of(entry)) + mark);
+      }
+      next = entries.getLast().index() + 1;
+    }
+    String before =
+        requested < leader.firstIndex()
+            ? "; entries before " + leader.firstIndex() + " are only in the snapshot"
+            : "";
+    return new VerbResult.Ok("log of " + leader.self() + before, lines);
+  }
+
+  private static VerbResult kill(ShellSession session, List<String> arguments)
+      throws ClusterFailed {
+    EmbeddedCluster cluster = embedded(session, "kill");
+    NodeId node =
+        arguments.isEmpty()
+            ? LeaderWait.leader(session).self()
+            : known(session, arguments.getFirst());
+    if (!cluster.running().contains(node)) {
+      throw new ClusterFailed(node + " is not running");
+    }
+    cluster.kill(node);
+    return LeaderWait.untilReplaced(session, node, "is killed");
+  }
+
+  private static VerbResult start(ShellSession session, List<String> arguments)
+      throws ClusterFailed {
+    EmbeddedCluster cluster = embedded(session, "start");
+    NodeId node = known(session, arguments.getFirst());
+    if (cluster.running().contains(node)) {
+      throw new ClusterFailed(node + " is already running");
+    }
+    cluster.start(node);
+    return LeaderWait.untilFollowed(session, node, "is started");
+  }
+
+  private static VerbResult restart(ShellSession session, List<String> arguments)
+      throws ClusterFailed {
+    EmbeddedCluster cluster = embedded(session, "restart");
+    NodeId node = known(session, arguments.getFirst());
+    cluster.kill(node);
+    cluster.start(node);
+    return LeaderWait.untilFollowed(session, node, "is restarted");
+  }
+
+  private static VerbResult detach(ShellSession session, List<String> arguments)
+      throws ClusterFailed, IOException {
+    NodeId node = known(session, arguments.getFirst());
+    done(ask(session, node, new ServerAdminRequest.Detach()));
+    return LeaderWait.untilReplaced(session, node, "is disconnected");
+  }
+
+  private static VerbResult attach(ShellSession session, List<String> arguments)
+      throws ClusterFailed, IOException {
+    NodeId node = known(session, arguments.getFirst());
+    done(ask(session, node, new ServerAdminRequest.Attach()));
+    return LeaderWait.untilFollowed(session, node, "is reconnected");
+  }
+
+  private static EmbeddedCluster embedded(ShellSession session, String verb) throws ClusterFailed {
+    return switch (session.cluster()) {
+      case EmbeddedCluster cluster -> cluster;
+      case ConnectedCluster cluster ->
+          throw new ClusterFailed(verb + " works only on a cluster that this shell started");
+    };
+  }
+
+  /**
+   * @throws ClusterFailed if the cluster has no server of this name
+   */
+  static NodeId known(ShellSession session, String name) throws ClusterFailed {
+    NodeId node = new NodeId(name);
+    if (!session.cluster().addresses().containsKey(node)) {
+      throw new ClusterFailed(
+          ClosestMatch.unknownMessage(
+              "node",
+              name,
+              session.cluster().addresses().keySet().stream().map(NodeId::name).toList()));
+    }
+    return node;
+  }
+
+  private static ServerAdminResponse ask(
+      ShellSession session, NodeId node, ServerAdminRequest request) throws IOException {
+    try {
+      return session
+          .cluster()
+          .admin(PATIENCE)
+          .ask(Objects.requireNonNull(session.cluster().addresses().get(node)), request);
+    } catch (IOException e) {
+      throw new IOException(node + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static void done(ServerAdminResponse response) throws ClusterFailed {
+    if (!(response instanceof ServerAdminResponse.Done)) {
+      throw new ClusterFailed("refused: " + response);
+    }
+  }
+}

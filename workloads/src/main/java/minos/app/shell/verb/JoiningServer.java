@@ -1,0 +1,76 @@
+package minos.app.shell.verb;
+
+import java.util.Optional;
+import minos.client.CallOutcome;
+import minos.client.ClusterView;
+import minos.client.socket.SocketClient;
+import minos.cluster.ClusterFailed;
+import minos.node.net.HostPort;
+import minos.raft.Member;
+import minos.raft.NodeId;
+import minos.app.shell.cluster.ConnectedCluster;
+import minos.app.shell.cluster.EmbeddedCluster;
+import minos.app.shell.cluster.ShellCluster;
+
+/**
+ * A server that the user wants to add to the cluster.
+ *
+ * @param address its address, if the user gave one
+ */
+record JoiningServer(NodeId node, Optional<HostPort> address) {
+  /**
+   * @param word {@code NODE} or {@code NODE=HOST:PORT}
+   * @throws IllegalArgumentException with a one-line message
+   */
+  static JoiningServer parse(String word) {
+    int equals = word.indexOf('=');
+    return equals < 0
+        ? new JoiningServer(new NodeId(word), Optional.empty())
+        : new JoiningServer(
+            new NodeId(word.substring(0, equals)),
+            Optional.of(HostPort.parse(word.substring(equals + 1))));
+  }
+
+  /**
+   * Returns the address of the server; starts the server first, if this shell started the cluster.
+   *
+   * @throws ClusterFailed if the server cannot be started
+   * @throws IllegalArgumentException if the address is missing, or not allowed
+   */
+  String joinAddress(ShellSession session) throws ClusterFailed {
+    return switch (session.cluster()) {
+      case EmbeddedCluster cluster -> {
+        if (address.isPresent()) {
+          throw new IllegalArgumentException(
+              "this shell starts " + node + " itself; remove =" + address.get());
+        }
+        yield cluster.join(node).toString();
+      }
+      case ConnectedCluster cluster -> {
+        address.ifPresent(given -> cluster.learn(node, given));
+        yield address
+            .map(HostPort::toString)
+            .or(() -> knownAddress(session))
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "the address of " + node + " is missing; use " + node + "=HOST:PORT"));
+      }
+    };
+  }
+
+  /** The address of a server that is already a member, such as a learner. */
+  private Optional<String> knownAddress(ShellSession session) {
+    return session.administer(SocketClient::members)
+            instanceof CallOutcome.Administered(ClusterView now)
+        ? Optional.ofNullable(now.membership().members().get(node)).map(Member::address)
+        : Optional.empty();
+  }
+
+  /** Stops or removes the server, because the cluster has rejected it. */
+  static void undoJoin(ShellCluster from, NodeId node) throws ClusterFailed {
+    switch (from) {
+      case EmbeddedCluster cluster -> cluster.leave(node);
+      case ConnectedCluster cluster -> cluster.forget(node);
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package minos.app.shell.verb;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import minos.client.socket.DecodedLogEntry;
+import minos.kv.Command;
+import minos.kv.Command.Change;
+import minos.kv.ListTransaction;
+import minos.kv.StoredCounter;
+import minos.kv.StoredList;
+import minos.kv.StoredLock;
+import minos.kv.StoredQueue;
+import minos.kv.StoredSet;
+import minos.raft.Membership;
+
+/** Formats log entries; commands look as a user of the shell would type them. */
+final class LogEntryText {
+  private LogEntryText() {}
+
+  /** Formats one entry: index, term and command in columns. */
+  static String line(DecodedLogEntry entry) {
+    return "%7d  %4d  %s".formatted(entry.lsn(), entry.term(), content(entry));
+  }
+
+  /** Formats the headings of the columns. */
+  static String head() {
+    return "%7s  %4s  %s".formatted("index", "term", "command");
+  }
+
+  private static String content(DecodedLogEntry entry) {
+    return switch (entry.kind()) {
+      case NO_OP -> "no-op at the start of a term";
+      case MEMBERSHIP -> "members: " + entry.membership().map(Membership::toString).orElse("");
+      case COMMAND -> entry.command().map(LogEntryText::command).orElse("");
+    };
+  }
+
+  private static String command(Command command) {
+    return switch (command) {
+      case Command.OpenSession() -> "open a session";
+      case Command.InSession(long session, long sequence, long acknowledged, Change change) ->
+          typed(change) + "  (session " + session + ", " + sequence + ")";
+    };
+  }
+
+  private static String typed(Change change) {
+    return switch (change) {
+      case Change.Put(String key, String value) -> words("put", key, value);
+      case Change.CompareAndSet(String key, String expected, String value) ->
+          words("cas", key, expected, value);
+      case Change.Delete(String key) -> words("delete", key);
+      case StoredCounter.Add(String name, long amount) -> words("add", name, "" + amount);
+      case StoredSet.Add(String name, String element) -> words("sadd", name, element);
+      case StoredSet.Remove(String name, String element) -> words("srem", name, element);
+      case StoredList.Append(String name, String element) -> words("append", name, element);
+      case StoredQueue.Create(String label) -> words("create_queue", label);
+      case StoredQueue.Push(long id, String item) -> words("push", "" + id, item);
+      case StoredQueue.Pop(long id) -> words("pop", "" + id);
+      case StoredLock.Acquire(String name, String owner) -> words("lock", name, owner);
+      case StoredLock.Release(String name, String owner) -> words("unlock", name, owner);
+      case ListTransaction(List<ListTransaction.Step> steps) ->
+          steps.stream().map(LogEntryText::typed).collect(Collectors.joining(" ", "txn ", ""));
+    };
+  }
+
+  private static String typed(ListTransaction.Step step) {
+    return switch (step) {
+      case ListTransaction.Append(String name, String element) -> words("append", name, element);
+      case ListTransaction.Read(String name) -> words("read", name);
+    };
+  }
+
+  private static String words(String verb, String... arguments) {
+    return List.of(arguments).stream()
+        .map(ShellWords::quotedIfNeeded)
+        .collect(Collectors.joining(" ", verb + " ", ""));
+  }
+}

@@ -1,0 +1,199 @@
+package minos.app.shell.verb;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import minos.client.CallOutcome;
+import minos.client.ClusterView;
+import minos.client.socket.SocketClient;
+import minos.cluster.ClusterFailed;
+import minos.raft.Membership;
+import minos.raft.MembershipChange;
+import minos.raft.NodeId;
+import minos.app.shell.cluster.ClusterStatus;
+import minos.app.shell.cluster.ConnectedCluster;
+import minos.app.shell.cluster.EmbeddedCluster;
+import minos.text.TextTable;
+
+/** Commands that change the members and the leader. */
+final class MemberVerbs {
+  private static final String ADD = "members add NODE[=HOST:PORT] [learner]";
+  private static final String REMOVE = "members remove NODE";
+  private static final String REPLACE = "members replace OLD NEW...";
+
+  private static final MembershipChange NO_CHANGE =
+      new MembershipChange(new TreeMap<>(), new TreeMap<>(), new TreeSet<>());
+
+  private MemberVerbs() {}
+
+  static List<Verb> all() {
+    return List.of(
+        Verb.of(
+            "transfer [NODE]",
+            "transfer leadership (default: to the most up-to-date server)",
+            MemberVerbs::transfer),
+        Verb.of(
+            "members [add|remove|replace] [NODE...]",
+            "show the members, or change them: " + String.join(", ", ADD, REMOVE, REPLACE),
+            MemberVerbs::members));
+  }
+
+  private static VerbResult transfer(ShellSession session, List<String> arguments) {
+    Optional<NodeId> target = arguments.stream().findFirst().map(NodeId::new);
+    CallOutcome outcome = session.administer((client, done) -> client.transfer(target, done));
+    return outcome instanceof CallOutcome.Administered(ClusterView view)
+        ? VerbResult.ok(leader(view))
+        : ReplyText.result(outcome);
+  }
+
+  private static VerbResult members(ShellSession session, List<String> arguments)
+      throws ClusterFailed {
+    if (arguments.isEmpty()) {
+      return look(session);
+    }
+    List<String> nodes = arguments.subList(1, arguments.size());
+    return switch (arguments.getFirst().toLowerCase(Locale.ROOT)) {
+      case "add" -> {
+        boolean learner = nodes.size() == 2 && nodes.get(1).equals("learner");
+        need(nodes.size() == 1 || learner, ADD);
+        yield change(
+            session,
+            NO_CHANGE,
+            joining(nodes.subList(0, 1)),
+            learner ? MembershipChange::addLearner : MembershipChange::add);
+      }
+      case "remove" -> {
+        need(nodes.size() == 1, REMOVE);
+        yield change(session, leaving(session, nodes), List.of(), MembershipChange::add);
+      }
+      case "replace" -> {
+        need(nodes.size() >= 2, REPLACE);
+        yield change(
+            session,
+            leaving(session, nodes),
+            joining(nodes.subList(1, nodes.size())),
+            MembershipChange::add);
+      }
+      default ->
+          throw new IllegalArgumentException(
+              "members supports add, remove and replace, not "
+                  + ShellWords.quoted(arguments.getFirst()));
+    };
+  }
+
+  /** The change that removes a server. Rejects unknown names, which the cluster would ignore. */
+  private static MembershipChange leaving(ShellSession session, List<String> nodes)
+      throws ClusterFailed {
+    return MembershipChange.remove(ClusterVerbs.known(session, nodes.getFirst()));
+  }
+
+  private static List<JoiningServer> joining(List<String> words) {
+    return words.stream().map(JoiningServer::parse).toList();
+  }
+
+  private static void need(boolean right, String usage) {
+    if (!right) {
+      throw new IllegalArgumentException("usage: " + usage);
+    }
+  }
+
+  private static VerbResult look(ShellSession session) throws ClusterFailed {
+    CallOutcome outcome = session.administer(SocketClient::members);
+    if (!(outcome instanceof CallOutcome.Administered(ClusterView view))) {
+      return ReplyText.result(outcome);
+    }
+    switch (session.cluster()) {
+      case ConnectedCluster cluster -> session.follow(view.membership()); // others may change it
+      case EmbeddedCluster cluster -> {}
+    }
+    return new VerbResult.Ok(
+        leader(view) + (view.membership().isJoint() ? "; a membership change is in progress" : ""),
+        table(view.membership()));
+  }
+
+  /** Starts new servers before the change, and stops them again if it is rejected. */
+  private static VerbResult change(
+      ShellSession session,
+      MembershipChange leaving,
+      List<JoiningServer> coming,
+      BiFunction<NodeId, String, MembershipChange> joining)
+      throws ClusterFailed {
+    Set<NodeId> before = Set.copyOf(session.cluster().addresses().keySet());
+    List<NodeId> started = new ArrayList<>();
+    MembershipChange change = leaving;
+    boolean taken = false;
+    try {
+      for (JoiningServer one : coming) {
+        String address = one.joinAddress(session);
+        if (!before.contains(one.node())) {
+          started.add(one.node());
+        }
+        change = change.and(joining.apply(one.node(), address));
+      }
+      CallOutcome outcome = ask(session, change);
+      taken = !(outcome instanceof CallOutcome.Rejected);
+      return afterChange(session, before, outcome);
+    } finally {
+      if (!taken) {
+        for (NodeId server : started) {
+          JoiningServer.undoJoin(session.cluster(), server);
+        }
+      }
+    }
+  }
+
+  private static CallOutcome ask(ShellSession session, MembershipChange change) {
+    return session.administer((client, done) -> client.change(change, done));
+  }
+
+  private static VerbResult afterChange(
+      ShellSession session, Set<NodeId> before, CallOutcome outcome) throws ClusterFailed {
+    if (!(outcome instanceof CallOutcome.Administered(ClusterView view))) {
+      return ReplyText.result(outcome);
+    }
+    session.follow(view.membership());
+    Set<NodeId> gone = new TreeSet<>(before);
+    gone.removeAll(session.cluster().addresses().keySet());
+    String ended =
+        switch (session.cluster()) {
+          case EmbeddedCluster cluster ->
+              gone.stream().map(node -> "; " + node + " is stopped").collect(Collectors.joining());
+          case ConnectedCluster cluster -> "";
+        };
+    return VerbResult.ok(view.membership() + "; " + leader(view) + ended);
+  }
+
+  /** Describes the leader. One that was removed still answers, but does not count. */
+  private static String leader(ClusterView view) {
+    return view.leader()
+        .filter(node -> view.membership().members().containsKey(node))
+        .map(leader -> leader + " leads term " + view.term())
+        .orElse("no leader yet");
+  }
+
+  private static List<String> table(Membership membership) {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("node", "part", "address"));
+    membership.members().entrySet().stream()
+        .sorted(Map.Entry.comparingByKey(ClusterStatus.BY_NUMBER))
+        .forEach(one -> {
+          NodeId node = one.getKey();
+          rows.add(List.of(node.name(), part(membership, node), one.getValue().address()));
+        });
+    return TextTable.lines(rows);
+  }
+
+  private static String part(Membership membership, NodeId node) {
+    if (membership.voters().contains(node)) {
+      return membership.isJoint() && !membership.outgoing().contains(node) ? "joining" : "voter";
+    }
+    return membership.learners().contains(node) ? "learner" : "leaving";
+  }
+}

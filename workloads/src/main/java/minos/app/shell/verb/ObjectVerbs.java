@@ -1,0 +1,155 @@
+package minos.app.shell.verb;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import minos.kv.Command.Change;
+import minos.kv.ListTransaction;
+import minos.kv.StateQuery;
+import minos.kv.StoredCounter;
+import minos.kv.StoredList;
+import minos.kv.StoredLock;
+import minos.kv.StoredQueue;
+import minos.kv.StoredSet;
+
+/** Commands on registers, counters, sets, lists, queues and locks. */
+final class ObjectVerbs {
+  private static final String OWNER = "shell";
+
+  private ObjectVerbs() {}
+
+  static List<Verb> all() {
+    List<Verb> verbs = new ArrayList<>();
+    verbs.addAll(registers());
+    verbs.addAll(countersAndSets());
+    verbs.addAll(listsAndTransactions());
+    verbs.addAll(queues());
+    verbs.addAll(locks());
+    return verbs;
+  }
+
+  private static List<Verb> registers() {
+    return List.of(
+        change("put KEY VALUE", "set a register", a -> new Change.Put(a.get(0), a.get(1))),
+        query("get KEY", "read a register", a -> new StateQuery.Get(a.get(0))),
+        change(
+            "cas KEY EXPECTED VALUE",
+            "set a register if it has the expected value",
+            a -> new Change.CompareAndSet(a.get(0), a.get(1), a.get(2))),
+        change("delete KEY", "delete a register", a -> new Change.Delete(a.get(0))));
+  }
+
+  private static List<Verb> countersAndSets() {
+    return List.of(
+        change(
+            "add COUNTER AMOUNT",
+            "add to a counter (initially 0) and show the sum",
+            a -> new StoredCounter.Add(a.get(0), ShellWords.number(a.get(1)))),
+        query("sum COUNTER", "read a counter", a -> new StoredCounter.Read(a.get(0))),
+        change(
+            "sadd SET ELEMENT",
+            "add an element to a set",
+            a -> new StoredSet.Add(a.get(0), a.get(1))),
+        change(
+            "srem SET ELEMENT",
+            "remove an element from a set",
+            a -> new StoredSet.Remove(a.get(0), a.get(1))),
+        query(
+            "scontains SET ELEMENT",
+            "check if an element is in a set",
+            a -> new StoredSet.Contains(a.get(0), a.get(1))),
+        query("smembers SET", "read all elements of a set", a -> new StoredSet.Read(a.get(0))));
+  }
+
+  private static List<Verb> listsAndTransactions() {
+    return List.of(
+        change(
+            "append LIST ELEMENT",
+            "append an element to a list and show the length",
+            a -> new StoredList.Append(a.get(0), a.get(1))),
+        query("list LIST", "read all elements of a list", a -> new StoredList.Read(a.get(0))),
+        change(
+            "txn STEP...",
+            "run steps on several lists as one transaction: append LIST ELEMENT, or read LIST",
+            ObjectVerbs::transaction));
+  }
+
+  private static List<Verb> queues() {
+    return List.of(
+        change(
+            "create_queue LABEL",
+            "create a queue if it does not exist, and show its id (QID)",
+            a -> new StoredQueue.Create(a.get(0))),
+        query("get_qid LABEL", "show the id of a queue", a -> new StoredQueue.IdOf(a.get(0))),
+        change(
+            "push QID ITEM",
+            "append an item to a queue",
+            a -> new StoredQueue.Push(ShellWords.number(a.get(0)), a.get(1))),
+        change(
+            "pop QID",
+            "remove the oldest item of a queue",
+            a -> new StoredQueue.Pop(ShellWords.number(a.get(0)))),
+        query(
+            "top QID",
+            "show the oldest item of a queue",
+            a -> new StoredQueue.Top(ShellWords.number(a.get(0)))),
+        query(
+            "qsize QID",
+            "show the number of items in a queue",
+            a -> new StoredQueue.Size(ShellWords.number(a.get(0)))));
+  }
+
+  private static List<Verb> locks() {
+    return List.of(
+        change(
+            "lock LOCK [OWNER]",
+            "acquire a lock if it is free (default owner: " + OWNER + ")",
+            a -> new StoredLock.Acquire(a.get(0), a.size() > 1 ? a.get(1) : OWNER)),
+        change(
+            "unlock LOCK [OWNER]",
+            "release a lock if this owner holds it",
+            a -> new StoredLock.Release(a.get(0), a.size() > 1 ? a.get(1) : OWNER)),
+        query("holder LOCK", "show the owner of a lock", a -> new StoredLock.Read(a.get(0))));
+  }
+
+  private static ListTransaction transaction(List<String> words) {
+    List<ListTransaction.Step> steps = new ArrayList<>();
+    int at = 0;
+    while (at < words.size()) {
+      if (words.get(at).equals("append") && at + 2 < words.size()) {
+        steps.add(new ListTransaction.Append(words.get(at + 1), words.get(at + 2)));
+        at += 3;
+      } else if (words.get(at).equals("read") && at + 1 < words.size()) {
+        steps.add(new ListTransaction.Read(words.get(at + 1)));
+        at += 2;
+      } else {
+        throw new IllegalArgumentException(
+            "a step must be append LIST ELEMENT or read LIST, not: "
+                + String.join(" ", words.subList(at, words.size())));
+      }
+    }
+    return new ListTransaction(steps);
+  }
+
+  private static Verb change(String usage, String help, Function<List<String>, Change> change) {
+    return Verb.of(
+        usage,
+        help,
+        (session, arguments) -> {
+          Change wanted = change.apply(arguments);
+          session.remember(arguments.getFirst());
+          return ReplyText.result(session.change(wanted));
+        });
+  }
+
+  private static Verb query(String usage, String help, Function<List<String>, StateQuery> query) {
+    return Verb.of(
+        usage,
+        help,
+        (session, arguments) -> {
+          StateQuery wanted = query.apply(arguments);
+          session.remember(arguments.getFirst());
+          return ReplyText.result(session.ask(wanted));
+        });
+  }
+}

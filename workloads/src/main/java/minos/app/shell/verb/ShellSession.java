@@ -1,0 +1,139 @@
+package minos.app.shell.verb;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import minos.client.CallOutcome;
+import minos.client.socket.SocketClient;
+import minos.cluster.ClusterFailed;
+import minos.kv.Command;
+import minos.kv.StateQuery;
+import minos.raft.Membership;
+import minos.raft.NodeId;
+import minos.app.shell.cluster.ShellCluster;
+import minos.time.RealTime;
+
+/**
+ * The state of one shell: the client for the cluster, and the names of objects that were used so
+ * far.
+ */
+public final class ShellSession implements AutoCloseable {
+  private static final Duration LIMIT = Duration.ofSeconds(10);
+  private static final int NAMES_MAX = 1000;
+
+  private final RealTime clock = new RealTime();
+  private final ShellCluster cluster;
+  private final Consumer<String> out;
+  private final boolean interactive;
+  private SocketClient client;
+  private Map<NodeId, InetSocketAddress> asked;
+  private final Set<String> names = new TreeSet<>();
+
+  /**
+   * @param out receives whole lines, from any thread
+   * @param interactive whether a user can interrupt commands that never end
+   */
+  public ShellSession(ShellCluster cluster, Consumer<String> out, boolean interactive) {
+    this.cluster = cluster;
+    this.out = out;
+    this.interactive = interactive;
+    this.asked = new LinkedHashMap<>(cluster.addresses());
+    this.client = client(asked);
+  }
+
+  private SocketClient client(Map<NodeId, InetSocketAddress> addresses) {
+    Map<NodeId, Supplier<InetSocketAddress>> servers = new LinkedHashMap<>();
+    addresses.forEach((node, address) -> servers.put(node, () -> address));
+    return new SocketClient(
+        servers, cluster.credentials(), LIMIT, System.identityHashCode(this), clock::nanos);
+  }
+
+  /** The time of a monotonic clock. */
+  public long nanos() {
+    return clock.nanos();
+  }
+
+  ShellCluster cluster() {
+    return cluster;
+  }
+
+  boolean isInteractive() {
+    return interactive;
+  }
+
+  /** Prints a line while a command is running. */
+  void say(String line) {
+    out.accept(line);
+  }
+
+  /** The names of all objects that were used so far, for completion. */
+  public synchronized Set<String> names() {
+    return new TreeSet<>(names);
+  }
+
+  synchronized void remember(String name) {
+    if (names.size() < NAMES_MAX) {
+      names.add(name);
+    }
+  }
+
+  CallOutcome change(Command.Change change) {
+    CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
+    client.change(change, outcome::complete);
+    return await(outcome, new CallOutcome.Indeterminate("interrupted"));
+  }
+
+  CallOutcome ask(StateQuery query) {
+    CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
+    client.ask(query, outcome::complete);
+    return await(outcome, new CallOutcome.Rejected("interrupted"));
+  }
+
+  /**
+   * Sends an operator's request, for example to change the membership, and waits for the outcome.
+   */
+  CallOutcome administer(BiConsumer<SocketClient, Consumer<CallOutcome>> request) {
+    CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
+    request.accept(client, outcome::complete);
+    return await(outcome, new CallOutcome.Indeterminate("interrupted"));
+  }
+
+  /**
+   * Adopts a new membership of the cluster, and connects again if it changed.
+   *
+   * @throws ClusterFailed if a removed server cannot be stopped
+   */
+  void follow(Membership now) throws ClusterFailed {
+    cluster.follow(now);
+    Map<NodeId, InetSocketAddress> known = cluster.addresses();
+    if (!known.equals(asked)) {
+      client.close();
+      asked = new LinkedHashMap<>(known);
+      client = client(asked);
+    }
+  }
+
+  private static CallOutcome await(
+      CompletableFuture<CallOutcome> outcome, CallOutcome interrupted) {
+    try {
+      return outcome.get();
+    } catch (InterruptedException e) {
+      return interrupted; // by Ctrl-C
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("internal error: a call ended without an outcome", e);
+    }
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

@@ -1,0 +1,63 @@
+package minos.app.shell.verb;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import minos.cluster.ClusterFailed;
+
+/**
+ * A command of the shell.
+ *
+ * @param parameters as the help shows them: {@code NAME} is required, {@code [NAME]} is optional,
+ *     {@code NAME...} and {@code [NAME...]} take all remaining words, and {@code a|b} is one of
+ *     these words
+ * @param help one line
+ */
+public record Verb(String name, List<String> parameters, String help, Action action) {
+  /** The code that executes a command. */
+  public interface Action {
+    /**
+     * @param arguments their number fits the parameters
+     * @throws ClusterFailed with a one-line message, if the command had no effect
+     * @throws IOException if a server does not answer
+     * @throws IllegalArgumentException with a one-line message, if an argument is invalid
+     */
+    VerbResult run(ShellSession session, List<String> arguments) throws ClusterFailed, IOException;
+  }
+
+  /**
+   * @param usage name and parameters
+   */
+  static Verb of(String usage, String help, Action action) {
+    List<String> words = List.of(usage.split(" "));
+    return new Verb(words.getFirst(), words.subList(1, words.size()), help, action);
+  }
+
+  /** The name and the parameters, as the help shows them. */
+  public String usage() {
+    return parameters.isEmpty() ? name : name + " " + String.join(" ", parameters);
+  }
+
+  /** Whether the command accepts this number of arguments. */
+  public boolean takes(int arguments) {
+    long needed = parameters.stream().filter(parameter -> !parameter.startsWith("[")).count();
+    return arguments >= needed && (isOpen() || arguments <= parameters.size());
+  }
+
+  /**
+   * The name of the parameter at a position, without brackets and dots; empty if there is none.
+   *
+   * @param position starts at 1
+   */
+  public Optional<String> parameter(int position) {
+    boolean there = position <= parameters.size() || isOpen();
+    return there
+        ? Optional.of(
+            parameters.get(Math.min(position, parameters.size()) - 1).replaceAll("[\\[\\].]", ""))
+        : Optional.empty();
+  }
+
+  private boolean isOpen() {
+    return !parameters.isEmpty() && parameters.getLast().matches(".*\\.\\.\\.]?");
+  }
+}

@@ -1,0 +1,72 @@
+package minos.app.shell.verb;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** All commands of the shell. */
+public final class Verbs {
+  private static final List<Verb> OBJECTS = ObjectVerbs.all();
+  private static final List<Verb> SERVERS = servers();
+  private static final List<Verb> SHELL =
+      List.of(
+          Verb.of("help [COMMAND]", "show this list, or help for one command", Verbs::help),
+          Verb.of("quit", "end the shell and stop the cluster that it started", Verbs::quit),
+          Verb.of("exit", "same as quit", Verbs::quit));
+  private static final Map<String, Verb> BY_NAME = byName();
+
+  private Verbs() {}
+
+  /** All commands by name, in lowercase. */
+  public static Map<String, Verb> byNames() {
+    return BY_NAME;
+  }
+
+  /**
+   * @param name upper or lower case
+   */
+  public static Optional<Verb> named(String name) {
+    return Optional.ofNullable(BY_NAME.get(name.toLowerCase(Locale.ROOT)));
+  }
+
+  private static List<Verb> servers() {
+    List<Verb> verbs = new ArrayList<>(ClusterVerbs.all());
+    verbs.addAll(MemberVerbs.all());
+    verbs.add(WatchVerb.verb());
+    return List.copyOf(verbs);
+  }
+
+  private static Map<String, Verb> byName() {
+    Map<String, Verb> verbs = new TreeMap<>();
+    for (List<Verb> group : List.of(OBJECTS, SERVERS, SHELL)) {
+      group.forEach(verb -> verbs.put(verb.name(), verb));
+    }
+    return verbs;
+  }
+
+  private static VerbResult help(ShellSession session, List<String> arguments) {
+    if (!arguments.isEmpty()) {
+      return named(arguments.getFirst())
+          .<VerbResult>map(verb -> new VerbResult.Ok("", List.of(verb.usage(), "  " + verb.help())))
+          .orElseGet(() ->
+              new VerbResult.Failed("unknown command " + ShellWords.quoted(arguments.getFirst())));
+    }
+    List<String> lines = new ArrayList<>();
+    describe("objects", OBJECTS, lines);
+    describe("servers", SERVERS, lines);
+    describe("shell", SHELL, lines);
+    return new VerbResult.Ok("", lines);
+  }
+
+  private static void describe(String heading, List<Verb> verbs, List<String> lines) {
+    lines.add(heading);
+    verbs.forEach(verb -> lines.add("  %-24s %s".formatted(verb.usage(), verb.help())));
+  }
+
+  private static VerbResult quit(ShellSession session, List<String> arguments) {
+    return new VerbResult.Quit();
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * {@code minos maelstrom}: takes the command lines of Maelstrom, and runs them as {@code minos run
- * --system maelstrom}.
- */
-@NullMarked
-package minos.maelstrom;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,200 @@
+package minos.systems.cs3700;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import minos.cluster.Client;
+import minos.process.message.MessageNetwork;
+import minos.process.message.MessageProtocol;
+
+/**
+ * The protocol of the course CS3700 (Northeastern University): each message is a datagram with a
+ * JSON object.
+ *
+ * <p>Each has the fields {@code src}, {@code dst}, {@code leader} and {@code type}. An id has four
+ * hexadecimal digits; FFFF means all replicas, or an unknown leader. A replica first sends {@code
+ * hello}. Clients send {@code get} and {@code put} with a unique {@code MID} and receive {@code
+ * ok}, {@code fail} or {@code redirect}. Replicas define the messages between themselves.
+ */
+final class Cs3700Protocol implements MessageProtocol {
+  static final String BROADCAST = "FFFF";
+  static final String NO_LEADER = BROADCAST;
+  private static final String ID = "[0-9A-Fa-f]{4}";
+  private static final int CLIENTS_FROM = 0x1000;
+  private static final int CLIENTS = 0xE000;
+
+  private final List<String> nodes;
+  private final Map<String, String> names = new HashMap<>();
+
+  /**
+   * The id of the leader that each node named last; the node that sent the latest message comes
+   * last.
+   */
+  private final Map<String, String> leaders = new LinkedHashMap<>();
+
+  private long messages;
+
+  /** Whether a replica has sent a message with another id than its own. */
+  private boolean hasForeignIds;
+
+  Cs3700Protocol(List<String> nodes) {
+    this.nodes = nodes;
+    nodes.forEach(node -> names.put(id(node), node));
+  }
+
+  @Override
+  public TransportKind transport() {
+    return TransportKind.DATAGRAMS;
+  }
+
+  /** The id of a node: {@code 0000} for {@code n0}. */
+  String id(String node) {
+    return "%04X".formatted(Integer.parseInt(node.substring(1)));
+  }
+
+  /** The replica with this id; empty if there is none. */
+  Optional<String> node(String id) {
+    return Optional.ofNullable(names.get(id)).filter(nodes::contains);
+  }
+
+  /**
+   * Returns the replica to which a client sends its next request: the leader. While the replicas
+   * name none, that is the one which the client's last response named, as in the course. Otherwise
+   * a short election would look like a failed request, although the old leader is often elected
+   * again. If that has exited, too, each client has a replica of its own.
+   *
+   * @param lastLeader id of the leader according to the last response to this client
+   * @param running whether a replica is still running
+   */
+  String target(int process, String lastLeader, Predicate<String> running) {
+    return Stream.of(leader(), lastLeader)
+        .flatMap(id -> node(id).stream())
+        .filter(running)
+        .findFirst()
+        .orElseGet(() -> {
+          List<String> living = nodes.stream().filter(running).toList();
+          List<String> some = living.isEmpty() ? nodes : living;
+          return some.get(process % some.size());
+        });
+  }
+
+  @Override
+  public List<String> command(List<String> words, String node, OptionalInt port) {
+    List<String> command = new ArrayList<>(words);
+    command.add(String.valueOf(port.orElseThrow()));
+    command.add(id(node));
+    nodes.stream().filter(other -> !other.equals(node)).map(this::id).forEach(command::add);
+    return command;
+  }
+
+  @Override
+  public Optional<ObjectNode> firstMessage(String node) {
+    return Optional.empty();
+  }
+
+  @Override
+  public String notReadyReason() {
+    return "it sent no hello";
+  }
+
+  @Override
+  public Interpretation interpret(String node, ObjectNode message) {
+    for (String field : List.of("src", "dst", "leader", "type")) {
+      if (!message.path(field).isTextual()) {
+        return new Interpretation.Invalid("sent a message without the text field '" + field + "'");
+      }
+    }
+    for (String field : List.of("src", "dst", "leader")) {
+      if (!message.path(field).asText().matches(ID)) {
+        return new Interpretation.Invalid(
+            "sent a message whose '" + field + "' does not have four hexadecimal digits");
+      }
+    }
+    hasForeignIds |= !message.path("src").asText().equals(id(node));
+    synchronized (leaders) {
+      leaders.remove(node);
+      leaders.put(node, message.path("leader").asText());
+    }
+    if (message.path("type").asText().equals("hello")) {
+      return new Interpretation.Ready();
+    }
+    String target = message.path("dst").asText();
+    if (target.equals(BROADCAST)) {
+      return new Interpretation.Forward(
+          nodes.stream().filter(other -> !other.equals(node)).toList());
+    }
+    return names.containsKey(target)
+        ? new Interpretation.Forward(List.of(names.get(target)))
+        : new Interpretation.Invalid("sent a message to unknown node " + target);
+  }
+
+  @Override
+  public Client open(int process, MessageNetwork post) {
+    String name = "client-" + process;
+    String id = "%04X".formatted(CLIENTS_FROM + process % CLIENTS);
+    names.put(id, name);
+    return new Cs3700Client(name, id, process, this, post);
+  }
+
+  /** Creates a new id for a message of a client. */
+  String freshId() {
+    return "M" + messages++;
+  }
+
+  ObjectNode message(String source, String target, String type) {
+    return JsonNodeFactory.instance
+        .objectNode()
+        .put("src", source)
+        .put("dst", target)
+        .put("leader", leader())
+        .put("type", type);
+  }
+
+  /** The leader according to the last message that named one. */
+  String leader() {
+    return List.copyOf(named().values()).reversed().stream()
+        .filter(id -> !id.equals(NO_LEADER))
+        .findFirst()
+        .orElse(NO_LEADER);
+  }
+
+  /**
+   * Reports replicas that send a wrong {@code src}, which the course's simulator accepts. Some
+   * replicas copy it from the {@code dst} of a broadcast that they answer.
+   */
+  @Override
+  public List<String> remarks() {
+    return hasForeignIds
+        ? List.of(
+            "the program sent messages whose 'src' is not the id of the replica; the course's"
+                + " simulator tolerates that")
+        : List.of();
+  }
+
+  /** The nodes that consider themselves leader; first the one that most nodes follow. */
+  @Override
+  public List<String> primaries() {
+    Map<String, String> named = named();
+    return List.copyOf(named.keySet()).reversed().stream()
+        .filter(node -> id(node).equals(named.get(node)))
+        .sorted(Comparator.comparingInt(node -> -Collections.frequency(named.values(), id(node))))
+        .toList();
+  }
+
+  /** Returns a copy of {@code leaders}, since other threads call this method, too. */
+  private Map<String, String> named() {
+    synchronized (leaders) {
+      return new LinkedHashMap<>(leaders);
+    }
+  }
+}

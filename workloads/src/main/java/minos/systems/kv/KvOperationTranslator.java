@@ -1,0 +1,121 @@
+package minos.systems.kv;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import minos.client.CallOutcome;
+import minos.client.ClientCore;
+import minos.cluster.Client.Completion;
+import minos.history.Op;
+import minos.kv.StateQuery;
+import minos.systems.kv.KvRequest.Answer;
+
+/**
+ * Translates an operation of a workload into requests to the reference store, and the replies into
+ * the outcome of the operation.
+ *
+ * <p>The field {@code object} of the operation names the kind of object: {@code counter}, {@code
+ * set}, {@code list}, {@code queue} {@code lock}, or {@code cluster} for membership changes.
+ * Without the field it is a register. Pure, and the same in every world.
+ */
+public final class KvOperationTranslator {
+  /** Field of an operation: the kind of object. */
+  private static final String OBJECT = "object";
+
+  private final Op invocation;
+  private final KvRequest exchange;
+
+  private KvOperationTranslator(Op invocation, KvRequest exchange) {
+    this.invocation = invocation;
+    this.exchange = exchange;
+  }
+
+  /** What to do after a reply. */
+  public sealed interface Step {
+    /** Sends another request of the same operation. */
+    record More(KvOperationTranslator call) implements Step {}
+
+    /** Ends the operation. */
+    record End(Completion completion) implements Step {}
+  }
+
+  /**
+   * @throws IllegalArgumentException if the store has no such operation, or an argument is wrong
+   */
+  public static KvOperationTranslator of(Op op) {
+    Object object = op.extra().getOrDefault(OBJECT, "register");
+    KvRequest first =
+        switch (object.toString()) {
+          case "register" -> RegisterOperationTranslator.of(op);
+          case "counter" -> CounterOperationTranslator.of(op);
+          case "set" -> SetOperationTranslator.of(op);
+          case "list" -> ListOperationTranslator.of(op);
+          case "queue" -> QueueOperationTranslator.of(op);
+          case "lock" -> LockOperationTranslator.of(op);
+          case "cluster" -> MembershipOperationTranslator.of(op);
+          default ->
+              throw new IllegalArgumentException(
+                  "raft-kv supports register, counter, set, list, queue and lock, not " + object);
+        };
+    return new KvOperationTranslator(op, first);
+  }
+
+  /** The request as an input for the client of the store. */
+  ClientCore.Event event() {
+    return exchange.event();
+  }
+
+  /**
+   * The request as an input for the client of the store.
+   *
+   * @param call number of the call
+   * @param readsAnywhere whether any server may answer a read, instead of only the leader
+   */
+  public ClientCore.Event event(long call, boolean readsAnywhere) {
+    return switch (event()) {
+      case ClientCore.Event.Ask(long any, StateQuery query, boolean anywhere) ->
+          new ClientCore.Event.Ask(call, query, anywhere || readsAnywhere);
+      case ClientCore.Event.Change(long any, var change) ->
+          new ClientCore.Event.Change(call, change);
+      case ClientCore.Event.Administer(long any, var wish) ->
+          new ClientCore.Event.Administer(call, wish);
+      case ClientCore.Event other -> throw new IllegalStateException("not a request: " + other);
+    };
+  }
+
+  /**
+   * Returns what to do after a reply or an error.
+   *
+   * @param node the node that answered last, if any
+   */
+  public Step after(CallOutcome outcome, Optional<String> node) {
+    return switch (outcome) {
+      case CallOutcome.Ok(var reply) ->
+          switch (exchange.meaning().apply(reply)) {
+            case Answer.Ok(var value) ->
+                new Step.End(new Completion(Op.Type.OK, value, extra(node)));
+            case Answer.Fail(String why) -> failed(Op.Type.FAIL, why, node);
+            case Answer.Then(KvRequest next) ->
+                new Step.More(new KvOperationTranslator(invocation, next));
+          };
+      case CallOutcome.Administered(var view) ->
+          new Step.End(
+              new Completion(Op.Type.OK, MembershipOperationTranslator.voters(view), extra(node)));
+      case CallOutcome.Rejected(String why) -> failed(Op.Type.FAIL, why, node);
+      case CallOutcome.Indeterminate(String why) ->
+          failed(exchange.mayTakeEffect() ? Op.Type.INFO : Op.Type.FAIL, why, node);
+    };
+  }
+
+  private Step failed(Op.Type type, String why, Optional<String> node) {
+    Map<String, Object> extra = extra(node);
+    extra.put("error", why);
+    return new Step.End(new Completion(type, invocation.value(), extra));
+  }
+
+  private static Map<String, Object> extra(Optional<String> node) {
+    Map<String, Object> extra = new TreeMap<>();
+    node.ifPresent(name -> extra.put("node", name));
+    return extra;
+  }
+}

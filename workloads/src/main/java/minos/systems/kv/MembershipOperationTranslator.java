@@ -1,0 +1,73 @@
+package minos.systems.kv;
+
+import minos.systems.OpArguments;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import minos.client.ClientCore;
+import minos.client.ClusterAdminRequest;
+import minos.client.ClusterView;
+import minos.cluster.UnexpectedReplyException;
+import minos.history.Op;
+import minos.raft.MembershipChange;
+import minos.raft.NodeId;
+
+/**
+ * Translates operations on the membership into requests: {@code members}, {@code add} and {@code
+ * add-learner} ({@code NAME=HOST:PORT,...}), {@code remove} ({@code NAME,...}), {@code transfer} (a
+ * name). They return the names of the voters.
+ */
+final class MembershipOperationTranslator {
+  private MembershipOperationTranslator() {}
+
+  static KvRequest of(Op op) {
+    return switch (op.f()) {
+      case "members" -> asking(new ClusterAdminRequest.Members(), false);
+      case "add" -> joining(op, MembershipChange::add);
+      case "add-learner" -> joining(op, MembershipChange::addLearner);
+      case "remove" -> changing(op, name -> MembershipChange.remove(new NodeId(name)));
+      case "transfer" ->
+          asking(
+              new ClusterAdminRequest.Transfer(Optional.of(new NodeId(String.valueOf(op.value())))),
+              true);
+      default ->
+          throw OpArguments.unknown(op, "clusters", "members, add, add-learner, remove, transfer");
+    };
+  }
+
+  private static KvRequest joining(Op op, BiFunction<NodeId, String, MembershipChange> as) {
+    return changing(
+        op,
+        located -> {
+          String[] parts = located.split("=", 2);
+          return as.apply(new NodeId(parts[0]), parts[1]);
+        });
+  }
+
+  /** Creates one membership change for all servers that the value of the operation names. */
+  private static KvRequest changing(Op op, Function<String, MembershipChange> of) {
+    MembershipChange all =
+        Arrays.stream(String.valueOf(op.value()).split(","))
+            .map(of)
+            .reduce(MembershipChange::and)
+            .orElseThrow();
+    return asking(new ClusterAdminRequest.Change(all), true);
+  }
+
+  /** The names of the voters; during a change, those before and after it. */
+  static List<String> voters(ClusterView view) {
+    return view.membership().voters().stream().map(NodeId::name).toList();
+  }
+
+  private static KvRequest asking(ClusterAdminRequest wish, boolean decides) {
+    return new KvRequest(
+        new ClientCore.Event.Administer(KvRequest.THE_CALL, wish),
+        decides,
+        reply -> {
+          throw new UnexpectedReplyException(
+              "a reply that does not fit a membership request: " + reply);
+        });
+  }
+}

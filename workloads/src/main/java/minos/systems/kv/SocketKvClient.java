@@ -1,0 +1,71 @@
+package minos.systems.kv;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import minos.client.CallOutcome;
+import minos.client.ClientCore;
+import minos.client.ClusterAdminRequest;
+import minos.client.socket.SocketClient;
+import minos.cluster.Client;
+import minos.history.Op;
+import minos.raft.MembershipChange;
+import minos.raft.NodeId;
+import minos.time.Time;
+
+/**
+ * A client of the reference store over sockets; it reports answers on the event loop of the run.
+ */
+public final class SocketKvClient implements Client {
+  private final SocketClient client;
+  private final boolean readsAnywhere;
+  private final Time time;
+
+  /**
+   * @param readsAnywhere whether any server answers reads, instead of only the leader
+   */
+  public SocketKvClient(SocketClient client, boolean readsAnywhere, Time time) {
+    this.client = client;
+    this.readsAnywhere = readsAnywhere;
+    this.time = time;
+  }
+
+  @Override
+  public void invoke(Op invocation, Consumer<Completion> done) {
+    if (invocation.extra().get(CONTINUE_AT) instanceof String node) {
+      client.readFrom(new NodeId(node));
+    }
+    ask(KvOperationTranslator.of(invocation), done);
+  }
+
+  private void ask(KvOperationTranslator call, Consumer<Completion> done) {
+    Consumer<CallOutcome> onLoop = outcome -> time.after(0, () -> goOn(call, outcome, done));
+    switch (call.event(0, readsAnywhere)) {
+      case ClientCore.Event.Change(long ignored, var change) -> client.change(change, onLoop);
+      case ClientCore.Event.Ask(long ignored, var query, boolean anywhere) ->
+          client.ask(query, anywhere, onLoop);
+      case ClientCore.Event.Administer(long ignored, var wish) -> administer(wish, onLoop);
+      case ClientCore.Event other -> throw new IllegalStateException("not a request: " + other);
+    }
+  }
+
+  private void administer(ClusterAdminRequest wish, Consumer<CallOutcome> outcome) {
+    switch (wish) {
+      case ClusterAdminRequest.Members() -> client.members(outcome);
+      case ClusterAdminRequest.Change(MembershipChange change) -> client.change(change, outcome);
+      case ClusterAdminRequest.Transfer(Optional<NodeId> target) ->
+          client.transfer(target, outcome);
+    }
+  }
+
+  private void goOn(KvOperationTranslator call, CallOutcome outcome, Consumer<Completion> done) {
+    switch (call.after(outcome, Optional.empty())) {
+      case KvOperationTranslator.Step.More(KvOperationTranslator next) -> ask(next, done);
+      case KvOperationTranslator.Step.End(Completion completion) -> done.accept(completion);
+    }
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

@@ -1,0 +1,62 @@
+package minos.systems.simulated;
+
+import java.util.List;
+import java.util.Optional;
+import minos.raft.Membership;
+import minos.raft.RaftCore;
+import minos.raft.Role;
+
+/**
+ * Checks that all servers reach the same state after all faults were healed and clients are idle.
+ */
+final class ConvergenceCheck {
+  private ConvergenceCheck() {}
+
+  /** Why the servers have not reached the same state yet: leader, membership, logs, or data. */
+  static Optional<String> obstacle(List<SimulatedKvServer> servers) {
+    List<SimulatedKvServer> leaders =
+        servers.stream().filter(server -> server.status().role() == Role.LEADER).toList();
+    if (leaders.size() != 1) {
+      return Optional.of(leaders.size() + " of " + servers.size() + " nodes are leaders");
+    }
+    SimulatedKvServer leader = leaders.getFirst();
+    Membership members = leader.status().membership();
+    if (members.isJoint()) {
+      return Optional.of("a membership change is not complete");
+    }
+    List<SimulatedKvServer> here =
+        servers.stream()
+            .filter(server -> members.members().containsKey(server.status().self()))
+            .toList();
+    return here.stream()
+        .flatMap(server -> lag(server.status(), leader.status()).stream())
+        .findFirst()
+        .or(() -> difference(here, leader));
+  }
+
+  private static Optional<String> lag(RaftCore.Status follows, RaftCore.Status leads) {
+    return follows.term() == leads.term() && follows.commitIndex() == leads.lastIndex()
+        ? Optional.empty()
+        : Optional.of(
+            "%s has commit index %d in term %d, but the leader's log ends at index %d in term %d"
+                .formatted(
+                    follows.self(),
+                    follows.commitIndex(),
+                    follows.term(),
+                    leads.lastIndex(),
+                    leads.term()));
+  }
+
+  /**
+   * Finds a server whose state differs from the leader's; this check comes last, since it reads the
+   * whole state.
+   */
+  private static Optional<String> difference(
+      List<SimulatedKvServer> servers, SimulatedKvServer leader) {
+    long digest = leader.digest();
+    return servers.stream()
+        .filter(server -> server.digest() != digest)
+        .findFirst()
+        .map(server -> server.status().self() + " and its leader have different state machines");
+  }
+}

@@ -1,0 +1,124 @@
+package minos.systems.simulated;
+
+import minos.systems.RaftKvContainers;
+import minos.systems.kv.RaftKvMembers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import minos.cluster.Cluster;
+import minos.cluster.Members;
+import minos.cluster.Sighting;
+import minos.invariant.DeviationCounter;
+import minos.invariant.TimingAssumptions;
+import minos.node.disk.SimulatedDisk;
+import minos.raft.NodeId;
+import minos.raft.RaftRules;
+import minos.raft.flaw.Flaw;
+import minos.sim.SimClient;
+import minos.sim.SimProgramEnvironment;
+import minos.sim.SimSystem;
+import minos.sim.SimulatedCrashException;
+
+/** Runs the reference store in the simulation, with its real protocol, log and client code. */
+public final class RaftKvSimulation implements SimSystem<SimulatedKvServer, SimulatedKvStorage> {
+  /** The time limit of a client's call, in the simulation and in containers. */
+  public static final Duration CALL_LIMIT = Duration.ofSeconds(1);
+
+  /** The assumed maximum length of a pause, which is longer than any pause that a fault causes. */
+  private static final long PAUSE_MAX = Duration.ofSeconds(20).toNanos();
+
+  /**
+   * The clock drift that leases tolerate: one clock may run almost twice as fast as another, which
+   * is more than any clock fault causes.
+   */
+  public static final double LEASE_DRIFT = 0.99;
+
+private final List<NodeId> servers;
+  private final RaftRules rules;
+  private final Optional<DeviationCounter> deviations;
+  private final String rulesText;
+  private final SimulatedKvSettings tuning;
+  private final Optional<InvariantMonitor> witness;
+  private final boolean readsAnywhere;
+
+  /**
+   * @param readsAnywhere whether any server answers reads, instead of only the leader
+   * @param nanos clock of the cluster; present if invariants are to be checked
+   */
+  public RaftKvSimulation(
+      List<String> nodes,
+      RaftRules rules,
+      SimulatedKvSettings tuning,
+      boolean readsAnywhere,
+      Optional<LongSupplier> nanos) {
+    this.readsAnywhere = readsAnywhere;
+    this.servers = nodes.stream().map(NodeId::new).toList();
+    this.deviations =
+        rules instanceof Flaw flaw ? Optional.of(new DeviationCounter(flaw)) : Optional.empty();
+    this.rules = deviations.map(DeviationCounter::rules).orElse(rules);
+    this.rulesText = rules instanceof Flaw flaw ? flaw.toString() : "of the paper";
+    this.tuning = tuning;
+    TimingAssumptions timing =
+        new TimingAssumptions(LEASE_DRIFT, tuning.leases(), PAUSE_MAX);
+    this.witness = nanos.map(time -> new InvariantMonitor(servers, timing, time));
+  }
+
+  @Override
+  public SimulatedKvStorage format(String node) {
+    SimulatedDisk disk =
+        new SimulatedDisk(point -> {
+          throw new SimulatedCrashException("stopped at crash point " + point.label());
+        });
+    return new SimulatedKvStorage(disk, watched(node));
+  }
+
+  @Override
+  public SimulatedKvServer boot(SimProgramEnvironment host, SimulatedKvStorage storage) {
+    return new SimulatedKvServer(
+        host, servers, storage.disk(), rules, tuning, watched(host.name()));
+  }
+
+  private Optional<MonitoredServer> watched(String node) {
+    return witness.map(seeing -> seeing.server(node));
+  }
+
+  @Override
+  public Optional<Sighting> sighting() {
+    return witness.flatMap(InvariantMonitor::sighting);
+  }
+
+  @Override
+  public OptionalLong flawDeviations() {
+    return deviations.stream().mapToLong(DeviationCounter::deviations).findFirst();
+  }
+
+  @Override
+  public SimClient connect(SimProgramEnvironment host, List<String> nodes) {
+    return new SimulatedKvClient(
+        host, servers, CALL_LIMIT, tuning.patience(), readsAnywhere, rules);
+  }
+
+  @Override
+  public OptionalLong leads(SimulatedKvServer program) {
+    return program.leads();
+  }
+
+  @Override
+  public Optional<Members> members(Cluster cluster) {
+    return Optional.of(new RaftKvMembers(cluster, node -> node));
+  }
+
+  @Override
+  public Optional<String> unrest(List<SimulatedKvServer> programs) {
+    return ConvergenceCheck.obstacle(programs);
+  }
+
+  @Override
+  public Map<String, String> description() {
+    return new TreeMap<>(Map.of("rules", rulesText, "call limit", CALL_LIMIT.toString()));
+  }
+}

@@ -1,0 +1,145 @@
+package minos.systems.simulated;
+
+import minos.systems.kv.KvOperationTranslator;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Consumer;
+import minos.client.ClientCore;
+import minos.client.ClientResponse;
+import minos.history.Op;
+import minos.raft.NodeId;
+import minos.raft.RaftRules;
+import minos.sim.SimClient;
+import minos.sim.SimProgramEnvironment;
+import minos.time.Time;
+import org.jspecify.annotations.Nullable;
+
+/** The client of the reference store in the simulation. */
+final class SimulatedKvClient implements SimClient {
+  private final SimProgramEnvironment host;
+  private final ClientCore core;
+  private final boolean readsAnywhere;
+  private Time.@Nullable Timer wake;
+  private long wakeAt;
+  private final Map<Long, Open> open = new HashMap<>();
+  private long lastCall;
+  private Optional<String> answeredBy = Optional.empty();
+
+  /**
+   * @param limit time limit of a call
+   * @param patience how long to wait for a server before trying the next
+   * @param readsAnywhere whether any server answers reads, instead of only the leader
+   */
+  SimulatedKvClient(
+      SimProgramEnvironment host,
+      List<NodeId> servers,
+      Duration limit,
+      Duration patience,
+      boolean readsAnywhere,
+      RaftRules rules) {
+    this.host = host;
+    this.readsAnywhere = readsAnywhere;
+    List<NodeId> shuffled = new ArrayList<>(servers);
+    Collections.shuffle(shuffled, new Random(host.random().nextLong()));
+    this.core =
+        new ClientCore(shuffled, limit, patience, rules, host.random().nextLong(), host.nanos());
+  }
+
+  @Override
+  public void invoke(Op invocation, Consumer<Completion> done) {
+    if (invocation.extra().get(CONTINUE_AT) instanceof String node) {
+      step(new ClientCore.Event.ReadFrom(new NodeId(node)));
+    }
+    begin(KvOperationTranslator.of(invocation), done);
+  }
+
+  private void begin(KvOperationTranslator call, Consumer<Completion> done) {
+    answeredBy = Optional.empty();
+    long number = ++lastCall;
+    open.put(number, new Open(call, done));
+    step(call.event(number, readsAnywhere));
+  }
+
+  @Override
+  public void receive(String from, Object message) {
+    if (!(message instanceof ClientResponse response)) {
+      throw new IllegalArgumentException(from + " sent " + message);
+    }
+    answeredBy = Optional.of(from);
+    step(new ClientCore.Event.Received(new NodeId(from), response));
+  }
+
+  @Override
+  public void disconnected(String node) {
+    step(new ClientCore.Event.Disconnected(new NodeId(node), "connection lost"));
+  }
+
+  @Override
+  public void unreachable(String node) {
+    step(new ClientCore.Event.Unreachable(new NodeId(node), "connection refused"));
+  }
+
+  /**
+   * Passes an event to the core after a tick, since the core only knows the time of its last tick.
+   */
+  private void step(ClientCore.Event event) {
+    List<ClientCore.Effect> effects = new ArrayList<>();
+    core.step(new ClientCore.Event.Tick(host.nanos()), effects::add);
+    core.step(event, effects::add);
+    settle(effects);
+  }
+
+  private void onWake() {
+    wake = null;
+    if (open.size() > 1) {
+      answeredBy = Optional.empty(); // It may have answered another operation.
+    }
+    List<ClientCore.Effect> effects = new ArrayList<>();
+    core.step(new ClientCore.Event.Tick(host.nanos()), effects::add);
+    settle(effects);
+  }
+
+  /** Performs the effects after the step, since a completion may start the next operation. */
+  private void settle(List<ClientCore.Effect> effects) {
+    effects.forEach(this::perform);
+    long deadline = core.nextDeadlineNanos();
+    if (deadline != Long.MAX_VALUE && (wake == null || deadline < wakeAt)) {
+      if (wake != null) {
+        wake.cancel();
+      }
+      wakeAt = deadline;
+      wake = host.after(deadline - host.nanos(), this::onWake);
+    }
+  }
+
+  private void perform(ClientCore.Effect effect) {
+    switch (effect) {
+      case ClientCore.Effect.Send send -> host.send(send.to().name(), send.request());
+      case ClientCore.Effect.Finish finish -> {
+        Open ended = open.remove(finish.call());
+        if (ended == null) {
+          throw new IllegalStateException(host.name() + " completed twice: " + finish);
+        }
+        switch (ended.call.after(finish.outcome(), answeredBy)) {
+          case KvOperationTranslator.Step.More(KvOperationTranslator next) ->
+              begin(next, ended.done);
+          case KvOperationTranslator.Step.End(Completion completion) ->
+              ended.done.accept(completion);
+        }
+      }
+    }
+  }
+
+  /** Does nothing: an operation in progress ends together with its process. */
+  @Override
+  public void close() {}
+
+  /** An operation in progress. */
+  private record Open(KvOperationTranslator call, Consumer<Completion> done) {}
+}

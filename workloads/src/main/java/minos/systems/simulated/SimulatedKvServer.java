@@ -1,0 +1,352 @@
+package minos.systems.simulated;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import minos.client.ClientRequest;
+import minos.kv.StateMachine;
+import minos.node.EventRecorder;
+import minos.node.QueuedSnapshotOperations;
+import minos.node.Replica;
+import minos.node.ReplicaEnvironment;
+import minos.node.ReplicaListener;
+import minos.node.SnapshotOperations;
+import minos.node.disk.DurableLog;
+import minos.node.disk.IdentityFile;
+import minos.node.disk.ServerStorage;
+import minos.node.disk.SimulatedDisk;
+import minos.node.events.NodeEvent;
+import minos.raft.Effect;
+import minos.raft.EntryId;
+import minos.raft.Membership;
+import minos.raft.Message;
+import minos.raft.NodeId;
+import minos.raft.RaftConfig;
+import minos.raft.RaftCore;
+import minos.raft.RaftRules;
+import minos.raft.Role;
+import minos.sim.SimProgram;
+import minos.sim.SimProgramEnvironment;
+import minos.time.Time;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a {@link Replica} of the reference store in the simulation.
+ *
+ * <p>It replaces the event loop, the disk thread and the sockets of a real server. It ticks exactly
+ * when the core needs it. Each fsync covers everything that was written during the last one.
+ */
+public final class SimulatedKvServer implements SimProgram {
+  /** The time after which a server tries again to allocate a log segment on a full disk. */
+  private static final long RETRY_NANOS = 500_000_000;
+
+  /** The maximum length of one busy or free period of the state machine; the two alternate. */
+  private static final long APPLY_PAUSE_NANOS = 400_000_000;
+
+  /** The name of the file for events, which is the same as in containers. */
+  private static final String EVENTS = "events.jsonl";
+
+  private final SimProgramEnvironment host;
+  private final SimulatedDisk disk;
+  private final RaftRules rules;
+  private final DurableLog log;
+  private final QueuedSnapshotOperations snapshots;
+  private final Replica replica;
+  private final EventRecorder observer;
+  private final long incarnation;
+  private final int pace;
+
+  private long staged;
+  private long forced;
+  private boolean forcing;
+  private boolean retryScheduled;
+  private boolean busy;
+  private long ticked;
+  private Time.@Nullable Timer wake;
+  private long wakeAt;
+
+  /** When the timer for {@link #wakeAt} should fire, by the clock of the host. */
+  private long wakeDue;
+
+  private final Optional<MonitoredServer> watched;
+
+  SimulatedKvServer(
+      SimProgramEnvironment host,
+      List<NodeId> servers,
+      SimulatedDisk disk,
+      RaftRules rules,
+      SimulatedKvSettings tuning,
+      Optional<MonitoredServer> watched) {
+    this.watched = watched;
+    this.host = host;
+    this.disk = disk;
+    this.rules = rules;
+    this.pace = tuning.pace();
+    NodeId self = new NodeId(host.name());
+    disk.beginInstantFsyncs();
+    this.incarnation = identify();
+    ServerStorage memory = open(self, servers.size() > 1, rules, tuning.segmentBytes());
+    this.log = memory.log();
+    StateMachine machine = machineOf(memory, rules);
+    disk.beginSlowFsyncs();
+    this.ticked = rules.timeNanos(host.nanos(), host.wallNanos());
+    this.observer = new EventRecorder(self, host::nanos, event -> write(self, event), host::log);
+    observer.started();
+    SnapshotStepRunner steps = new SnapshotStepRunner(host, disk);
+    this.snapshots =
+        new QueuedSnapshotOperations(memory.snapshots(), rules, steps::add, this::send, this::tell);
+    RaftConfig config = tuning.config(self, servers, incarnation, host.random().nextLong());
+    this.replica =
+        new Replica(
+            new RaftCore(config, memory.durable(), rules, ticked), machine, new SimulatedIo());
+    watched.ifPresent(seen -> seen.onStart(incarnation, memory.durable(), replica, host::nanos));
+    settle();
+    if (tuning.slowToApply()) {
+      host.after(host.random().nextLong(APPLY_PAUSE_NANOS), this::toggleBusy);
+    }
+  }
+
+  /** Makes the state machine busy or free, by turns. */
+  private void toggleBusy() {
+    busy = !busy;
+    if (!busy) {
+      passTime();
+      replica.catchUp();
+      settle();
+    }
+    host.after(host.random().nextLong(APPLY_PAUSE_NANOS), this::toggleBusy);
+  }
+
+  private void write(NodeId self, NodeEvent event) {
+    long millis = TimeUnit.NANOSECONDS.toMillis(host.wallNanos());
+    long nanos = host.nanos();
+    host.write(EVENTS, () -> event.toJson(millis, nanos, self));
+  }
+
+  /** A message between servers, with the incarnation of its sender. */
+  private record PeerMessage(long incarnation, Message message) {}
+
+  private long identify() {
+    try {
+      return IdentityFile.of(disk, host.random().nextLong());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private ServerStorage open(NodeId self, boolean hasPeers, RaftRules rules, int segmentBytes) {
+    try {
+      DurableLog.Settings settings =
+          new DurableLog.Settings(self, host.random().nextLong(), segmentBytes, hasPeers, rules);
+      return ServerStorage.open(disk, settings, host::log);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static StateMachine machineOf(ServerStorage memory, RaftRules rules) {
+    try {
+      return QueuedSnapshotOperations.machineOf(memory.snapshots(), rules);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  public RaftCore.Status status() {
+    return replica.status();
+  }
+
+  /** A digest of the state, which is equal on all servers that have applied the same entries. */
+  public long digest() {
+    return replica.digest();
+  }
+
+  OptionalLong leads() {
+    RaftCore.Status status = replica.status();
+    return status.role() == Role.LEADER ? OptionalLong.of(status.term()) : OptionalLong.empty();
+  }
+
+  @Override
+  public void receive(String from, Object message) {
+    passTime();
+    switch (message) {
+      case PeerMessage(long sender, Message peer) ->
+          replica.received(new NodeId(from), sender, peer);
+      case ClientRequest request -> {
+        watched.ifPresent(MonitoredServer::onRequest);
+        replica.request(
+            request,
+            response -> {
+              watched.ifPresent(seen -> seen.onResponse(request, response));
+              host.send(from, response);
+            });
+      }
+      default -> throw new IllegalArgumentException(from + " sent " + message);
+    }
+    settle();
+  }
+
+  /** The time as a real server's event loop sees it. */
+  private long nanos() {
+    return rules.timeNanos(host.nanos(), host.wallNanos());
+  }
+
+  /** Ticks if time has passed, since the core only knows the time of its last tick. */
+  private void passTime() {
+    long now = nanos();
+    if (now > ticked) {
+      ticked = now;
+      long late = wake == null ? 0 : host.nanos() - wakeDue;
+      watched.ifPresentOrElse(
+          seen -> seen.onTick(late, () -> replica.tick(now)), () -> replica.tick(now));
+    }
+  }
+
+  /** Starts an fsync and sets the timer if needed. */
+  private void settle() {
+    if (!forcing && staged > forced) {
+      beginForce(staged);
+    }
+    long deadline = replica.nextDeadlineNanos();
+    if (wake == null || deadline < wakeAt) {
+      if (wake != null) {
+        wake.cancel();
+      }
+      wakeAt = deadline;
+      long wait = deadline - nanos();
+      wakeDue = host.nanos() + wait;
+      wake = host.after(wait, this::onWake);
+    }
+  }
+
+  /** Sets the timer again only after it has fired, since most deadlines are postponed. */
+  private void onWake() {
+    if (replica.nextDeadlineNanos() <= nanos()) {
+      passTime();
+    }
+    wake = null;
+    settle();
+  }
+
+  private void beginForce(long upTo) {
+    forcing = true;
+    try {
+      log.commit();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    host.after(SnapshotStepRunner.forceNanos(host, disk), () -> endForce(upTo));
+  }
+
+  /** Allocates the next segment, as the disk thread of a real server does. */
+  private void prepare() {
+    try {
+      if (log.prepare(() -> {}).isPresent() && !retryScheduled) {
+        retryScheduled = true;
+        host.after(RETRY_NANOS, this::retryAllocation);
+      }
+      replica.diskSpaceChanged(log.space());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void retryAllocation() {
+    retryScheduled = false;
+    passTime();
+    prepare();
+    settle();
+  }
+
+  private void endForce(long upTo) {
+    try {
+      disk.finishFsyncs();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    forcing = false;
+    forced = upTo;
+    passTime();
+    prepare();
+    watched.ifPresent(seen -> seen.onForced(upTo));
+    replica.persisted(upTo);
+    settle();
+  }
+
+  private void tell(Consumer<Replica> input) {
+    passTime();
+    input.accept(replica);
+    settle();
+  }
+
+  private void send(NodeId to, Message message) {
+    watched.ifPresent(seen -> seen.onSend(to, message));
+    host.send(to.name(), new PeerMessage(incarnation, message));
+  }
+
+  private final class SimulatedIo implements ReplicaEnvironment {
+    @Override
+    public void send(NodeId to, Message message) {
+      SimulatedKvServer.this.send(to, message);
+    }
+
+    @Override
+    public void persist(Effect.Write write) {
+      observer.persisting(write);
+      log.stage(write);
+      staged = write.number();
+    }
+
+    @Override
+    public void compact(EntryId upTo) {
+      try {
+        log.compact(upTo);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    @Override
+    public void resetLog(EntryId at) {
+      try {
+        log.reset(at);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    @Override
+    public SnapshotOperations snapshots() {
+      return snapshots;
+    }
+
+    @Override
+    public boolean isStateMachineBusy() {
+      return busy;
+    }
+
+    @Override
+    public int pace() {
+      return pace;
+    }
+
+    @Override
+    public ReplicaListener listener() {
+      return watched.isPresent() ? watched.get() : observer;
+    }
+
+    @Override
+    public void membershipChanged(Membership membership) {
+      observer.reconfigured(membership);
+    }
+
+    @Override
+    public void roleChanged(Effect.Transition change) {
+      observer.changed(change);
+    }
+  }
+}

@@ -1,0 +1,120 @@
+package minos.systems.simulated;
+
+import minos.systems.RaftKvContainers;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalDouble;
+import minos.generate.Seed;
+import minos.raft.CompactionSettings;
+import minos.raft.Membership;
+import minos.raft.NodeId;
+import minos.raft.RaftConfig;
+import minos.sim.ExtraDelayRule;
+import minos.sim.SimSettings;
+
+/**
+ * Settings of the servers and clients of a simulated cluster.
+ *
+ * @param leases whether leaders serve reads by lease
+ * @param segmentBytes size of a log file
+ * @param batchBytes limit for the entries in one append request
+ * @param pace how many times faster than the clocks the time for session expiry passes
+ * @param slowToApply whether state machines are busy from time to time
+ * @param patience how long a client waits for a server before it tries the next
+ */
+public record SimulatedKvSettings(
+    boolean leases,
+    int segmentBytes,
+    int batchBytes,
+    CompactionSettings compaction,
+    int pace,
+    boolean slowToApply,
+    Duration patience) {
+  private static final int WINDOW_MIN = 512;
+
+  /**
+   * A value of {@code pace} at which sessions expire after less than half a second, so that some
+   * retries come too late.
+   */
+  private static final int HURRIED = 150;
+
+  private static final long ORDERLY_NANOS = Duration.ofMillis(4).toNanos();
+
+  private static final Duration IMPATIENT = Duration.ofMillis(200);
+
+  /**
+   * A value of {@code patience} that is long enough for a leader without a majority to step down
+   * and answer.
+   */
+  private static final Duration PATIENT = Duration.ofMillis(800);
+
+  /**
+   * The default settings: small files, so that a run has many log segments, snapshots and snapshot
+   * transfers.
+   */
+  public static final SimulatedKvSettings DEFAULT =
+      new SimulatedKvSettings(
+          false,
+          64 << 10,
+          1 << 20,
+          new CompactionSettings(16 << 10, 4 << 10, 1 << 10),
+          1,
+          false,
+          IMPATIENT);
+
+  /**
+   * Draws random settings from a seed.
+   *
+   * @param world if it reorders many messages, appends carry more than one entry: otherwise a
+   *     lagging server never catches up
+   */
+  public static SimulatedKvSettings random(long seed, SimSettings world) {
+    Seed draw = new Seed(seed).child("tuning");
+    boolean orderly =
+        world.bias() == ExtraDelayRule.NONE && world.network().maxNanos() <= ORDERLY_NANOS;
+    return new SimulatedKvSettings(
+        draw.child("leases").flip(),
+        draw.child("segment").pick(List.of(4 << 10, 16 << 10, 64 << 10)),
+        draw.child("batch").pick(List.of(orderly ? 1 : 1 << 12, 1 << 12, 1 << 20)),
+        new CompactionSettings(
+            draw.child("compact").pick(List.of(2 << 10, 16 << 10, 16 << 10)),
+            draw.child("keep").pick(List.of(0, 256, 4 << 10)),
+            draw.child("chunk").pick(List.of(512, 1 << 10, 4 << 10))),
+        draw.child("pace").pick(List.of(1, 1, HURRIED)),
+        draw.child("apply").below(4) == 0,
+        draw.child("patience").pick(List.of(IMPATIENT, IMPATIENT, PATIENT)));
+  }
+
+  /** A copy with very small files, so that file faults and crash points take effect often. */
+  public SimulatedKvSettings withSmallFiles() {
+    return new SimulatedKvSettings(
+        leases,
+        4 << 10,
+        batchBytes,
+        new CompactionSettings(
+            1 << 10, Math.min(256, compaction.tailBytes()), compaction.chunkBytes()),
+        pace,
+        slowToApply,
+        patience);
+  }
+
+  public SimulatedKvSettings withLeases(boolean wanted) {
+    return new SimulatedKvSettings(
+        wanted, segmentBytes, batchBytes, compaction, pace, slowToApply, patience);
+  }
+
+  RaftConfig config(NodeId self, List<NodeId> servers, long incarnation, long seed) {
+    return new RaftConfig(
+        self,
+        incarnation,
+        Membership.of(servers),
+        Duration.ofMillis(300),
+        Duration.ofMillis(50),
+        batchBytes,
+        Math.clamp(4L * batchBytes, WINDOW_MIN, 1 << 20),
+        seed,
+        leases ? OptionalDouble.of(RaftKvSimulation.LEASE_DRIFT) : OptionalDouble.empty(),
+        compaction,
+        false);
+  }
+}

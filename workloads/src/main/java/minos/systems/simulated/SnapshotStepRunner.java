@@ -1,0 +1,48 @@
+package minos.systems.simulated;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import minos.node.QueuedSnapshotOperations;
+import minos.node.disk.SimulatedDisk;
+import minos.sim.SimProgramEnvironment;
+
+/**
+ * Performs the disk operations of simulated snapshots one after another; each takes the simulated
+ * time of an fsync.
+ */
+final class SnapshotStepRunner {
+  private final SimProgramEnvironment host;
+  private final SimulatedDisk disk;
+  private final Deque<QueuedSnapshotOperations.Step> steps = new ArrayDeque<>();
+
+  SnapshotStepRunner(SimProgramEnvironment host, SimulatedDisk disk) {
+    this.host = host;
+    this.disk = disk;
+  }
+
+  void add(QueuedSnapshotOperations.Step step) {
+    steps.addLast(step);
+    if (steps.size() == 1) {
+      host.after(forceNanos(host, disk), this::carryOut);
+    }
+  }
+
+  private void carryOut() {
+    try {
+      disk.withInstantFsyncs(steps.getFirst()::run);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    steps.removeFirst();
+    if (!steps.isEmpty()) {
+      host.after(forceNanos(host, disk), this::carryOut);
+    }
+  }
+
+  /** The simulated duration of the next fsync. */
+  static long forceNanos(SimProgramEnvironment host, SimulatedDisk disk) {
+    return host.drawForceNanos() + disk.slowNanos();
+  }
+}

@@ -1,0 +1,23 @@
+package minos.workload.maelstrom;
+
+import minos.generate.Seed;
+
+/** Maelstrom's workload g-counter: an eventually consistent counter that only grows. */
+public final class GCounterWorkload implements EventualCounterWorkload {
+  private static final int BELOW = 5;
+
+  @Override
+  public String name() {
+    return "g-counter";
+  }
+
+  @Override
+  public String summary() {
+    return "an eventually consistent counter that only grows (Maelstrom)";
+  }
+
+  @Override
+  public long change(Seed seed) {
+    return seed.child("change").below(BELOW);
+  }
+}

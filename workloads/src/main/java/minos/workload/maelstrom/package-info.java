@@ -1,0 +1,5 @@
+/** The workloads that only programs for Maelstrom have. */
+@NullMarked
+package minos.workload.maelstrom;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,137 @@
+package minos.app.init;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import minos.cli.Console;
+import minos.systems.InstalledInterpreter;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+@DisplayName("minos try")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class TryCommandTest {
+  private static final Path PROGRAMS = Path.of("..", "docs", "programs").toAbsolutePath();
+
+  @TempDir private Path folder = Path.of(".");
+
+  private final StringWriter out = new StringWriter();
+
+  @BeforeEach
+  void needsPython() {
+    String unused = InstalledInterpreter.needed("python3");
+  }
+
+  @Test
+  void shows_each_request_with_its_answer_and_what_it_means() {
+    int code = run(PROGRAMS.resolve("store.yaml"));
+
+    assertEquals(0, code, out::toString);
+    assertTrue(
+        out.toString()
+            .matches(
+                """
+                (?s).*
+                cas 1 \\[7,9\\]
+                  sent        PUT http://127.0.0.1:\\d+/1\\?was=7 9
+                  received    answered 409: it is another
+                  understood  fail: answered 409: it is another
+                .*\
+                """),
+        out::toString);
+  }
+
+  @Test
+  void shows_the_lines_of_a_client_program() {
+    int code = run(PROGRAMS.resolve("store-client.yaml"));
+
+    assertEquals(0, code, out::toString);
+    assertTrue(
+        out.toString()
+            .contains(
+                """
+                  sent        {"id":3,"f":"read","key":1}
+                  received    {"id": 3, "type": "ok", "value": 7}
+                  understood  ok 7
+                """),
+        out::toString);
+  }
+
+  @Test
+  void names_the_answer_that_the_description_gets_wrong() throws Exception {
+    String store = Files.readString(PROGRAMS.resolve("store.yaml"));
+    Path file = folder.resolve("store.yaml");
+    Files.writeString(
+        file, store.replace("absent: 404", "").replace("store.py", PROGRAMS + "/store.py"));
+
+    int code = run(file);
+
+    assertEquals(2, code, out::toString);
+    assertTrue(
+        out.toString()
+            .contains("  understood  fail: answered 404\n  WRONG       expected ok nil\n"),
+        out::toString);
+  }
+
+  @Test
+  void ends_with_the_error_that_the_server_logged_for_a_request_it_did_not_understand()
+      throws Exception {
+    String program = Files.readString(PROGRAMS.resolve("store.py"));
+    Path server = folder.resolve("store.py");
+    Files.writeString(
+        server,
+        program.replace("values[url.path] = value", "raise ValueError('no field \"value\"')"));
+    String store = Files.readString(PROGRAMS.resolve("store.yaml"));
+    Path file = folder.resolve("store.yaml");
+    Files.writeString(file, store.replace("store.py", server.toString()));
+
+    int code = run(file);
+
+    assertEquals(2, code, out::toString);
+    assertTrue(
+        out.toString().matches("(?s).*\nn1: .*ValueError: no field \"value\".*\n\nSome answers .*"),
+        out::toString);
+  }
+
+  @Test
+  void says_what_a_container_would_need() {
+    int code = run(PROGRAMS.resolve("store.yaml"), "--in", "DOCKER");
+
+    assertEquals(1, code, out::toString);
+    assertTrue(
+        out.toString().contains("store.yaml has no 'image' or 'build'; add it, or drop --in"),
+        out::toString);
+  }
+
+  @Test
+  void needs_a_server() {
+    int code = run(PROGRAMS.resolve("store.yaml"), "--in", "PROCESS", "--nodes", "0");
+
+    assertEquals(1, code, out::toString);
+    assertEquals("minos: --nodes 0: must be at least 1\n", out.toString());
+  }
+
+  private int run(Path file, String... options) {
+    PrintWriter writer = new PrintWriter(out, true);
+    Console console = new Console(writer, writer, false, false, 100);
+    List<String> words = new ArrayList<>(List.of(options));
+    words.add(file.toString());
+    return new CommandLine(new TryCommand(console))
+        .setExecutionExceptionHandler((e, line, parsed) -> {
+          console.complain(String.valueOf(e.getMessage()));
+          return 1;
+        })
+        .execute(words.toArray(String[]::new));
+  }
+}

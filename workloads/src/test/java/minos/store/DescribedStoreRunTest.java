@@ -1,0 +1,195 @@
+package minos.store;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import minos.cli.EmbeddedCommandLine;
+import minos.cli.ExitCode;
+import minos.systems.InstalledInterpreter;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@DisplayName("A run of a described store")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+@Execution(ExecutionMode.CONCURRENT)
+class DescribedStoreRunTest {
+  /** A correct register in files that all nodes share. */
+  private static final String REGISTERS =
+      """
+      read: {command: "cat r{key}", absent: 1}
+      write: {command: "sh -c 'echo {value} >new{value} && mv new{value} r{key}'"}
+      """;
+
+  @TempDir private Path folder = Path.of(".");
+
+  private EmbeddedCommandLine.Result run(String description, String... options) throws IOException {
+    Path file = Files.writeString(folder.resolve("o'brien's store.yaml"), description);
+    List<String> words =
+        new ArrayList<>(
+            List.of(
+                "run",
+                "--system=exec",
+                "--program=" + file,
+                "--results=" + folder.resolve("results"),
+                "--rate=30"));
+    if (Stream.of(options).noneMatch(option -> option.startsWith("--time"))) {
+      words.add("--time=3s");
+    }
+    words.addAll(List.of(options));
+    return EmbeddedCommandLine.execute(words);
+  }
+
+  private JsonNode json(String file) throws IOException {
+    return new ObjectMapper().readTree(folder.resolve("results/latest").resolve(file).toFile());
+  }
+
+  @Test
+  void writes_no_secret_anywhere_and_can_be_replayed() throws IOException {
+    EmbeddedCommandLine.Result run =
+        run(
+            """
+            command: sh -c 'echo started with $DB_PASSWORD; sleep 100'
+            environment: {DB_PASSWORD: SECRETofTheServer}
+            faults: {backup: 'echo --token SECRETofTheFault; ls {data}'}
+            """
+                + REGISTERS.replace(
+                    "cat r{key}",
+                    "sh -c 'cat r{key} || { echo password=SECRETofTheClient; exit 2; }'"),
+            "--faults=backup");
+
+    assertEquals(ExitCode.VALID, run.exitCode(), run.text());
+    assertFalse(run.text().contains("SECRET"), run.text());
+    try (Stream<Path> files = Files.walk(folder.resolve("results"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        assertFalse(
+            Files.readString(file, StandardCharsets.ISO_8859_1).contains("SECRET"), file::toString);
+      }
+    }
+    assertEquals(
+        "started with *****************\n",
+        Files.readString(folder.resolve("results/latest/nodes/n1/stdout")));
+    assertTrue(
+        Files.readString(folder.resolve("results/latest/history.jsonl")).contains("password=***"));
+    for (int key = 0; key < 5; key++) {
+      Files.delete(folder.resolve("r" + key));
+    }
+    EmbeddedCommandLine.Result again =
+        EmbeddedCommandLine.execute(
+            List.of("replay", "latest", "--results=" + folder.resolve("results")));
+    assertEquals(ExitCode.VALID, again.exitCode(), again.text());
+  }
+
+  @Test
+  void reports_a_fault_of_an_unknown_leader_as_what_it_was() throws IOException {
+    EmbeddedCommandLine.Result run =
+        run("command: sleep 100\n" + REGISTERS, "--faults=kill-leader");
+
+    assertTrue(
+        run.text()
+            .contains(
+                "does not tell who leads, so kill-leader hits a random node and is reported as"
+                    + " kill-one"),
+        run.text());
+    assertTrue(run.text().contains(" x1 · kill-one · seed"), run.text());
+    assertEquals("kill-one", json("verdict.json").at("/tested/faults/0/fault").asText());
+  }
+
+  @Test
+  void is_unknown_if_clients_do_not_need_the_process_that_is_killed() throws IOException {
+    EmbeddedCommandLine.Result run =
+        run("command: sleep 100\n" + REGISTERS, "--faults=kill", "--time=4s");
+
+    assertEquals(ExitCode.UNKNOWN, run.exitCode(), run.text());
+    assertTrue(
+        json("verdict.json").at("/reasons/0").asText().contains("n1 still acknowledged changes"),
+        run.text());
+  }
+
+  @Test
+  void finds_the_leader_in_the_output_of_the_servers() throws IOException {
+    EmbeddedCommandLine.Result run =
+        run(
+            """
+            command: sh -c 'test {number} = 3 && echo now leader in 1 || echo now follower in 1; sleep 100' {members}
+            member: "{address}"
+            events: {line: 'now (?<role>\\w+) in (?<term>\\d+)'}
+            """
+                + REGISTERS,
+            "--faults=pause-leader",
+            "--nodes=5");
+
+    assertEquals("[\"n3\"]", json("faults.json").at("/faults/0/value").toString(), run.text());
+    assertEquals("pause-leader", json("faults.json").at("/faults/0/fault").asText());
+    assertTrue(json("verdict.json").at("/tested/nodes/n5/reads").asInt() > 0, run.text());
+  }
+
+  /** The queue gives each element twice; with {@code loses}, it drops every fifth one. */
+  private EmbeddedCommandLine.Result runQueue(String promise, boolean loses, String... options)
+      throws IOException {
+    Files.writeString(
+        folder.resolve("client.py"),
+        """
+        import json, sys
+        queue = []
+        for line in sys.stdin:
+            request = json.loads(line)
+            if request["f"] == "enqueue" and not (%s and request["value"] %% 5 == 0):
+                queue += [request["value"]] * 2
+            value = queue.pop() if queue and request["f"] == "dequeue" else None
+            print(json.dumps({"id": request["id"], "type": "ok", "value": value}), flush=True)
+        """
+            .formatted(loses ? "True" : "False"));
+    String description =
+        "command: sleep 100\nclient: %s client.py\noperations: [enqueue, dequeue]\npromises: {queue: %s}"
+            .formatted(InstalledInterpreter.needed("python3"), promise);
+    return run(
+        description,
+        Stream.concat(
+                Stream.of("--faults=none", "--concurrency=1", "--keys=1", "--seed=1", "--time=1s"),
+                Stream.of(options))
+            .toArray(String[]::new));
+  }
+
+  @ParameterizedTest(name = "{0}, loses elements: {1}")
+  @CsvSource({
+    "fifo, false, 1",
+    "at-least-once, false, 0",
+    "at-least-once, true, 1",
+    "at-most-once, false, 1",
+    "exactly-once, false, 1"
+  })
+  void checks_a_queue_for_what_it_promises(String promise, boolean loses, int exitCode)
+      throws IOException {
+    EmbeddedCommandLine.Result run = runQueue(promise, loses);
+
+    assertEquals(exitCode, run.exitCode(), run.text());
+    assertEquals(
+        exitCode,
+        EmbeddedCommandLine.execute(List.of("check", folder.resolve("results/latest").toString()))
+            .exitCode());
+  }
+
+  @Test
+  void checks_what_the_user_asks_for_instead() throws IOException {
+    EmbeddedCommandLine.Result run = runQueue("fifo", false, "--checks=total-queue,stats");
+
+    assertEquals(ExitCode.VALID, run.exitCode(), run.text());
+  }
+}

@@ -1,0 +1,186 @@
+package minos.store;
+
+import minos.store.description.StoreDescription;
+import minos.store.parse.StoreDescriptionParser;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import minos.check.Validity;
+import minos.cluster.Capability;
+import minos.cluster.ClusterFailed;
+import minos.cluster.Deployment;
+import minos.cluster.SystemUnderTest;
+import minos.cluster.World;
+import minos.process.ClientPrograms;
+import minos.run.RunResult;
+import minos.systems.InstalledInterpreter;
+import minos.systems.maelstrom.ProgramRun;
+import minos.time.RealTime;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+@DisplayName("A store that is no special program")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+@Execution(ExecutionMode.CONCURRENT)
+class DescribedStoreSystemTest {
+  private static final Path PROGRAMS = Path.of("..", "docs", "programs");
+  private static final String STORE = PROGRAMS.resolve("store.yaml").toString();
+  private static final String READS_AND_WRITES =
+      "read: {command: cat value}\nwrite: {command: touch value}\n";
+
+  @TempDir private Path folder = Path.of(".");
+
+  @BeforeEach
+  void needsPython() {
+    String unused = InstalledInterpreter.needed("python3");
+  }
+
+  @Test
+  void that_is_right_alone_is_found_right_though_it_is_killed() throws Exception {
+    ProgramRun run = run(STORE, 1, "kill-one");
+
+    assertEquals(Validity.VALID, run.verdict().validity(), run.verdict()::toString);
+    assertEquals(List.of(), run.result().deaths());
+  }
+
+  /** A busy machine performs few operations in the two seconds of a run, so it may need another. */
+  @Test
+  void that_is_wrong_as_several_is_found_wrong_and_its_servers_are_cut_apart() throws Exception {
+    ProgramRun run = run(STORE, 3, "partition-all");
+    for (int again = 0; again < 4 && run.verdict().validity() == Validity.VALID; again++) {
+      run = run(STORE, 3, "partition-all");
+    }
+
+    assertEquals(Validity.INVALID, run.verdict().validity(), run.verdict().toString());
+    assertTrue(run.result().faults().getFirst().proven(), run.result().toString());
+  }
+
+  /** Its server does nothing at all: each key is a file. */
+  @Test
+  void is_asked_by_commands_as_well() throws Exception {
+    String file =
+        file(
+            """
+            command: sleep 1000
+            read: {command: "sh -c 'cat {data}/{key} 2>/dev/null || test ! -e {data}/{key}'"}
+            write: {command: "sh -c 'echo {value} >{data}/$$ && mv {data}/$$ {data}/{key}'"}
+            """);
+
+    ProgramRun run = run(file, 1, "none");
+
+    assertEquals(Validity.VALID, run.verdict().validity(), run.verdict()::toString);
+    RunResult.Counts writes = Objects.requireNonNull(run.result().counts().get("write"));
+    assertTrue(writes.ok() > 0, run.result()::toString);
+  }
+
+  @Test
+  void can_create_its_cluster_with_the_request_that_shows_whether_it_is_ready() throws Exception {
+    String file =
+        file(
+            """
+            command: sleep 1000
+            member: "{id}"
+            ready: {command: "sh -c 'echo {members} >{data}/cluster'"}
+            read: {command: "sh -c 'test $(cat {data}/cluster) = n1,n2 && echo 1'"}
+            write: {command: "false"}
+            """);
+
+    ProgramRun run = run(file, 2, "none");
+
+    RunResult.Counts reads = Objects.requireNonNull(run.result().counts().get("read"));
+    assertTrue(reads.ok() > 0, run.result()::toString);
+  }
+
+  @Test
+  void that_does_not_start_says_why() throws Exception {
+    String file =
+        file("ports: [a]\ncommand: sh -c 'echo no disk >&2; exit 7'\n" + READS_AND_WRITES);
+
+    ClusterFailed failed = assertThrows(ClusterFailed.class, () -> run(file, 1, "none"));
+
+    assertTrue(
+        String.valueOf(failed.getMessage()).contains("exited with code 7; last output: no"),
+        failed::toString);
+  }
+
+  @Test
+  @Tag("docker")
+  void that_does_not_start_in_containers_leaves_nothing_of_its_clients() throws Exception {
+    String file = file("build: .\nclient: python3 client.py\noperations: [read, write]\n");
+    Path unused = Files.writeString(folder.resolve("Dockerfile"), "FROM scratch\nCOPY none /\n");
+    StoreDescription store = StoreDescriptionParser.read(Path.of(file));
+    Deployment deployment = new Deployment("exec", World.DOCKER, 1, List.of(), "");
+    SystemUnderTest.Setup setup = new SystemUnderTest.Setup("t", deployment, 1);
+    Set<ProcessHandle> before = ProcessHandle.current().children().collect(Collectors.toSet());
+
+    assertThrows(
+        ClusterFailed.class,
+        () -> DescribedStoreSystem.start(store, true, setup, new RealTime(), servers -> {}));
+
+    assertEquals(List.of(), ProcessHandle.current().children().filter(child -> !before.contains(child) && child.info().commandLine().orElse("").contains("minos-watch")).toList());
+  }
+
+  @Test
+  void whose_servers_speak_past_Minos_is_not_to_be_partitioned() throws Exception {
+    SystemUnderTest system = bringing(file("command: ./store\n" + READS_AND_WRITES));
+
+    String why = system.lacks(World.PROCESS).getOrDefault(Capability.PARTITION, "");
+
+    assertTrue(why.endsWith("has no {PORT.link}, so Minos cannot relay messages between servers"));
+    assertEquals(Optional.of("kill,pause"), system.faults());
+  }
+
+  @Test
+  void serves_the_workloads_whose_operations_are_described() throws Exception {
+    SystemUnderTest system = bringing(file("command: ./store\n" + READS_AND_WRITES));
+
+    assertEquals(Optional.empty(), system.refuses("read-write"));
+    assertTrue(system.refuses("register").orElse("").startsWith("read-write, because "));
+    assertEquals(Optional.of("read-write"), system.workload());
+  }
+
+  @Test
+  void leaves_open_who_leads_where_its_file_does_not_say() throws Exception {
+    SystemUnderTest system = bringing(file("command: ./store\n" + READS_AND_WRITES));
+
+    assertFalse(system.tellsWhoLeads());
+    assertTrue(bringing(PROGRAMS.resolve("etcd.yaml").toString()).tellsWhoLeads());
+  }
+
+  @Test
+  void lets_the_run_choose_the_nodes_of_all_its_clients() throws Exception {
+    String server = "command: ./store {others}\nports: [peer]\nmember: '{address}:{peer}'\n";
+
+    assertTrue(bringing(file(server + READS_AND_WRITES)).clientsSwitchNodes());
+    assertTrue(
+        bringing(file(server + "client: ./client\noperations: [read, write]\n"))
+            .clientsSwitchNodes());
+  }
+
+  private static ProgramRun run(String file, int nodes, String faults) throws Exception {
+    return ProgramRun.of(bringing(file), "read-write", List.of(file), nodes, faults, 1);
+  }
+
+  private static SystemUnderTest bringing(String file) {
+    return new DescribedStoreSystem().bringing(List.of(file));
+  }
+
+  private String file(String content) throws Exception {
+    return Files.writeString(folder.resolve("store.yaml"), content).toString();
+  }
+}

@@ -1,0 +1,159 @@
+package minos.store.adapter;
+
+import minos.store.request.RequestSender;
+import minos.store.description.StoreDescription;
+import minos.store.parse.StoreDescriptionParser;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Members;
+import minos.cluster.Members.Wish;
+import minos.host.cluster.ServerLocation;
+import minos.yaml.MalformedYamlException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("The members of a described store")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class DescribedStoreMembersTest {
+  private static final String STORE =
+      """
+      command: ./store
+      ports: [client]
+      member: "{address}:9"
+      read: {http: "GET http://{address}:{client}/"}
+      write: {http: "PUT http://{address}:{client}/"}
+      """;
+
+  private static final String REQUESTS =
+      """
+      members:
+        add: {http: "PUT http://{address}:{client}/add", body: "{member}"}
+        remove: {http: "PUT http://{address}:{client}/remove", body: "{member}"}
+        list: {http: "GET http://{address}:{client}/list"}
+      """;
+
+  @TempDir private Path folder;
+  private final SortedSet<String> members = new TreeSet<>(Set.of("n1:9", "n2:9", "n10:9"));
+  private HttpServer server;
+
+  @BeforeEach
+  void start() throws IOException {
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          String member =
+              new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+          boolean known =
+              switch (exchange.getRequestURI().getPath()) {
+                case "/add" -> members.add(member);
+                case "/remove" -> members.remove(member);
+                default -> true;
+              };
+          byte[] answer = members.toString().getBytes(StandardCharsets.UTF_8);
+          exchange.sendResponseHeaders(known ? 200 : 409, answer.length);
+          exchange.getResponseBody().write(answer);
+          exchange.close();
+        });
+    server.start();
+  }
+
+  @AfterEach
+  void stop() {
+    server.stop(0);
+  }
+
+  @Test
+  void are_removed_and_added_by_its_own_requests() throws Exception {
+    Members store = members(REQUESTS);
+
+    List<String> removed = store.ask(List.of(new Wish.Remove(List.of("n1"))));
+    Set<String> without = store.voters();
+    List<String> added = store.ask(List.of(new Wish.Add("n1")));
+
+    assertEquals(List.of("remove n1: done by n2"), removed);
+    assertEquals(Set.of("n2", "n10"), without);
+    assertEquals(List.of("add n1: done by n2"), added);
+    assertEquals(Set.of("n1", "n2", "n10"), store.voters());
+  }
+
+  @Test
+  void have_not_changed_if_the_store_refuses() throws Exception {
+    Members store = members(REQUESTS);
+
+    FaultNotInjected refusal =
+        assertThrows(FaultNotInjected.class, () -> store.ask(List.of(new Wish.Add("n2"))));
+
+    assertTrue(
+        String.valueOf(refusal.getMessage()).startsWith("add n2: answered 409"), refusal::toString);
+  }
+
+  @Test
+  void are_those_that_serve_if_servers_join_by_themselves() throws Exception {
+    assertEquals(Set.of("n1", "n2", "n10"), members("members: automatic\n").voters());
+  }
+
+  @Test
+  void need_requests_to_add_and_to_remove() {
+    MalformedYamlException refusal =
+        assertThrows(
+            MalformedYamlException.class,
+            () -> members("members: {remove: {command: './ctl {member}'}}\n"));
+
+    assertTrue(
+        String.valueOf(refusal.getMessage()).contains("store.yaml:6: 'members' needs 'add' and"),
+        refusal::toString);
+  }
+
+  private Members members(String requests) throws IOException, MalformedYamlException {
+    StoreDescription store =
+        StoreDescriptionParser.read(
+            Files.writeString(folder.resolve("store.yaml"), STORE + requests));
+    List<ServerLocation> servers = List.of(location(1), location(2), location(10));
+    List<ServerLocation> inside =
+        servers.stream().map(DescribedStoreMembersTest::inContainer).toList();
+    return new DescribedStoreMembers(
+        store,
+        store.members().orElseThrow(),
+        servers,
+        inside,
+        new RequestSender(folder),
+        any -> true);
+  }
+
+  /** Where the other servers reach it: at its name. */
+  private static ServerLocation inContainer(ServerLocation server) {
+    return new ServerLocation(
+        server.node(),
+        server.number(),
+        server.node(),
+        server.data(),
+        server.ports(),
+        server.links());
+  }
+
+  private ServerLocation location(int number) {
+    Map<String, Integer> ports = Map.of("client", server.getAddress().getPort());
+    return new ServerLocation("n" + number, number, "127.0.0.1", folder, ports, ports);
+  }
+}

@@ -1,0 +1,166 @@
+package minos.store.adapter;
+
+import minos.store.DescribedStoreSystem;
+import minos.store.request.RequestSender;
+import minos.store.description.StoreDescription;
+import minos.store.parse.StoreDescriptionParser;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import minos.cluster.Capability;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node;
+import minos.cluster.SystemUnderTest;
+import minos.cluster.World;
+import minos.fault.FaultRecord;
+import minos.host.cluster.ServerLocation;
+import minos.systems.maelstrom.ProgramRun;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@DisplayName("A fault in a store description")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class FaultCommandInjectorTest {
+  /** Its server does nothing at all. */
+  private static final String STORE =
+      """
+      command: sleep 1000
+      read: {command: "true"}
+      write: {command: "true"}
+      faults:
+      """;
+
+  private static final Node NODE = new IdleNode("n1");
+
+  /** A node that is always running. */
+  private record IdleNode(String name) implements Node {
+    @Override
+    public void kill() {}
+
+    @Override
+    public void start() {}
+
+    @Override
+    public void pause() {}
+
+    @Override
+    public void resume() {}
+
+    @Override
+    public State state() {
+      return State.RUNNING;
+    }
+  }
+
+  @TempDir private Path folder = Path.of(".");
+
+  @Test
+  void keeps_the_output_of_its_command_as_evidence() throws Exception {
+    FaultCommandInjector faults = faults("compact: echo compacted {id}");
+
+    assertEquals(
+        List.of("n1: 'echo compacted n1' succeeded: compacted n1"),
+        faults.inject("compact", NODE).observations());
+    assertEquals(List.of("n1: compact has ended"), faults.heal("compact", NODE).observations());
+  }
+
+  @Test
+  void may_need_a_proof_that_comes_later_and_a_command_that_ends_it() throws Exception {
+    FaultCommandInjector faults =
+        faults(
+            """
+            compact:
+                command: (sleep 0.3; echo full >{data}/state) >/dev/null 2>&1 &
+                proof: cat {data}/state
+                heal: rm -v {data}/state
+            """);
+
+    List<String> evidence = faults.inject("compact", NODE).observations();
+    List<String> healed = faults.heal("compact", NODE).observations();
+
+    assertTrue(evidence.getLast().startsWith("proof: n1: 'cat "), evidence::toString);
+    assertTrue(evidence.getLast().endsWith(" succeeded: full"), evidence::toString);
+    assertTrue(healed.getFirst().contains("removed"), healed::toString);
+  }
+
+  @Test
+  void has_not_happened_if_its_command_fails() throws Exception {
+    FaultCommandInjector faults = faults("compact: echo no space >&2; exit 3");
+
+    FaultNotInjected e = assertThrows(FaultNotInjected.class, () -> faults.inject("compact", NODE));
+
+    assertEquals(
+        "n1: 'echo no space >&2; exit 3' failed with exit code 3: no space", e.getMessage());
+  }
+
+  /** In a whole run, as users see it. */
+  @Test
+  void may_end_the_server_which_is_started_again() throws Exception {
+    SystemUnderTest store =
+        store(
+            STORE.replace("sleep 1000", "sh -c 'echo $$ >{data}/pid; exec sleep 1000'")
+                + "  panic: {command: 'kill -9 $(cat {data}/pid)', crashes: true}\n");
+
+    ProgramRun run =
+        ProgramRun.of(store, "read-write", List.of("store.yaml"), 1, "panic-leader", 1);
+
+    FaultRecord fault = run.result().faults().getFirst();
+    assertTrue(fault.proven() && fault.healed(), fault::toString);
+    assertEquals("n1: RUNNING", fault.healEvidence().getFirst());
+    assertEquals(List.of(), run.result().deaths());
+  }
+
+  @Test
+  void is_listed_with_its_command() throws Exception {
+    SystemUnderTest with = store(STORE + "  compact: ./ctl compact {id}\n");
+    SystemUnderTest without = store(STORE.replace("faults:\n", ""));
+
+    assertEquals(Map.of("compact", "runs ./ctl compact {id}"), with.customFaults());
+    assertTrue(
+        without
+            .lacks(World.PROCESS)
+            .getOrDefault(Capability.CUSTOM_FAULTS, "")
+            .endsWith("defines no 'faults'"));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "kill: ./ctl | 5: 'kill' is the name of a fault or operation of Minos; use another name for"
+            + " this fault",
+        "compact: ./ctl {port} | 5: 'compact' has the unknown placeholder {port}; known here: {id},"
+            + " {number}, {address}, {data}; ports must be listed in 'ports:'",
+        "compact: {proof: ./ctl} | 5: 'command' is missing; add it, such as 'command: ./ctl compact"
+            + " {id}'",
+        "compact: {command: ./ctl, prof: ./ctl} | 5: unknown key 'prof'; did you mean" + " 'proof'?"
+      })
+  void is_refused_with_its_line_if_it_has_a_mistake(String yaml, String message) {
+    Exception e = assertThrows(IllegalArgumentException.class, () -> store(STORE + "  " + yaml));
+
+    assertEquals(folder.resolve("store.yaml") + ":" + message, e.getMessage());
+  }
+
+  private FaultCommandInjector faults(String yaml) throws Exception {
+    Path file = Files.writeString(folder.resolve("store.yaml"), STORE + "  " + yaml + "\n");
+    StoreDescription store = StoreDescriptionParser.read(file);
+    ServerLocation server = new ServerLocation("n1", 1, "127.0.0.1", folder, Map.of(), Map.of());
+    return new FaultCommandInjector(
+        store.faults(), new LocalServerShell(new RequestSender(folder), List.of(server)));
+  }
+
+  private SystemUnderTest store(String yaml) throws Exception {
+    String file = Files.writeString(folder.resolve("store.yaml"), yaml).toString();
+    return new DescribedStoreSystem().bringing(List.of(file));
+  }
+}

@@ -1,0 +1,92 @@
+package minos.store.adapter;
+
+import minos.local.CommandResult;
+import minos.store.request.TextTemplate;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import minos.docker.LocalCommand;
+import minos.host.cluster.ServerLocation;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A fault command for a server in a container")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class HostShellTest {
+  private static final TextTemplate COMPACT = new TextTemplate("./ctl compact {id}");
+  private static final TextTemplate EMPTY = new TextTemplate("rm -r {data}/wal");
+
+  /** Exit codes of docker exec. */
+  private static final int REFUSED = 125;
+
+  private static final int NO_PROGRAM = 127;
+
+  @Test
+  void runs_there() {
+    ServerShell.Finished compacted = shell(0).run(COMPACT, "n1");
+
+    assertEquals("'./ctl compact n1' succeeded: in n1", compacted.toString());
+  }
+
+  @Test
+  void never_runs_on_this_machine_because_the_server_is_down() {
+    ServerShell.Finished compacted = shell(REFUSED).run(COMPACT, "n1");
+
+    assertEquals("'./ctl compact n1' failed with exit code 125: in n1", compacted.toString());
+  }
+
+  @Test
+  void runs_on_this_machine_if_the_image_has_no_shell() {
+    ServerShell.Finished compacted = shell(NO_PROGRAM).run(COMPACT, "n1");
+
+    assertEquals("'./ctl compact {id}' succeeded: on this machine", compacted.toString());
+  }
+
+  @Test
+  void never_runs_on_this_machine_with_the_data_folder_of_the_container() {
+    ServerShell.Finished emptied = shell(NO_PROGRAM).run(EMPTY, "n1");
+
+    assertTrue(!emptied.succeeded(), emptied::toString);
+  }
+
+  /**
+   * @param exit code of every command in the container
+   */
+  private static ServerShell shell(int exit) {
+    ServerLocation server = new ServerLocation("n1", 1, "n1", Path.of("/data"), Map.of(), Map.of());
+    return new HostShell(
+        node -> Optional.of(new ExitingHost(node, exit)),
+        List.of(server),
+        (command, node) -> new ServerShell.Finished(command.text(), "", "on this machine"));
+  }
+
+  /** A host on which every program ends with the same exit code. */
+  private record ExitingHost(String name, int exit) implements Host {
+    @Override
+    public CommandResult runBesideServer(Duration limit, String... words) { return new CommandResult(exit, "in " + name); }
+
+    @Override
+    public String address() { return "10.0.0.2"; }
+
+    @Override
+    public String clientAddress() { return "10.0.0.1"; }
+
+    @Override
+    public CommandResult run(String script) { throw new UnsupportedOperationException(); }
+
+    @Override
+    public void launch(List<String> words) { throw new UnsupportedOperationException(); }
+
+    @Override
+    public void put(String folder, String file, String text) { throw new UnsupportedOperationException(); }
+
+    @Override
+    public boolean outlivesServer() { return true; }
+
+}
+}

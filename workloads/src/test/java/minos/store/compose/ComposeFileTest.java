@@ -1,0 +1,175 @@
+package minos.store.compose;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import minos.docker.ContainerSettings;
+import minos.docker.image.ImageDefaults;
+import minos.yaml.MalformedYamlException;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("A compose file")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class ComposeFileTest {
+  private static final ImageDefaults IMAGE =
+      new ImageDefaults(List.of("/entry"), List.of("serve"), List.of("/usual"));
+
+  @TempDir private Path folder;
+
+  @BeforeEach
+  void write() throws IOException {
+    Files.writeString(folder.resolve("store.env"), "LEVEL=debug # comment\nMODE='a b'\n");
+    Files.writeString(folder.resolve(".env"), "MINOS_TEST_TAG=7.2\n");
+    Files.writeString(folder.resolve("store.conf"), "x");
+  }
+
+  @Test
+  void shares_keys_by_anchors_and_takes_variables_from_its_env_file() throws Exception {
+    ComposeFile file =
+        read(
+            """
+            x-node: &node
+              image: redis:${MINOS_TEST_TAG}-${MINOS_TEST_NONE:-alpine}
+              env_file: store.env
+              environment: {MODE: own, PRICE: $$5}
+            services:
+              db1:
+                <<: *node
+                environment: [ID=1]
+              db2:
+                <<: *node
+            """);
+
+    ComposeService db1 = service(file, "db1");
+    ComposeService db2 = service(file, "db2");
+
+    assertEquals(Optional.of("redis:7.2-alpine"), db1.image());
+    assertEquals(Map.of("LEVEL", "debug", "MODE", "a b", "ID", "1"), db1.environment());
+    assertEquals(Map.of("LEVEL", "debug", "MODE", "own", "PRICE", "$5"), db2.environment());
+  }
+
+  @Test
+  void names_ports_and_hosts_in_short_and_long_forms() throws Exception {
+    ComposeService db =
+        service(
+            read(
+                """
+                services:
+                  db:
+                    image: store
+                    hostname: first
+                    ports: ["127.0.0.1:17000:7000/tcp", {target: 7001, published: 9}]
+                    expose: [7002]
+                    networks: {back: {aliases: [master]}, front: }
+                """),
+            "db");
+
+    assertEquals(List.of(7000, 7001, 7002), db.ports());
+    assertEquals(List.of("first", "db", "master"), db.hostNames());
+  }
+
+  @Test
+  void replaces_the_command_of_the_image_as_compose_does() throws Exception {
+    assertEquals(List.of("/entry", "serve"), command("restart: always"));
+    assertEquals(List.of("/entry", "--port", "1 2"), command("command: --port '1 2'"));
+    assertEquals(List.of("/other"), command("entrypoint: [/other]"));
+  }
+
+  @Test
+  void keeps_data_in_all_its_volumes_and_mounts_files_of_the_host_read_only() throws Exception {
+    ComposeContainer container =
+        container("volumes: ['./store.conf:/etc/store.conf', 'logs:/logs', 'data:/var/lib/store']");
+
+    ContainerSettings settings = container.settings(container.volumes());
+
+    assertEquals(List.of("/logs", "/var/lib/store", "/usual"), container.volumes());
+    assertEquals(
+        Map.of("/etc/store.conf", folder.resolve("store.conf").toString()), settings.readOnly());
+  }
+
+  @Test
+  void never_mounts_the_folder_with_the_data_of_the_user() throws Exception {
+    ComposeContainer container = container("volumes: ['./data:/var/lib/store']");
+
+    assertEquals(List.of("/var/lib/store", "/usual"), container.volumes());
+    assertEquals(Map.of(), container.settings(container.volumes()).readOnly());
+  }
+
+  @Test
+  void has_health_checks_and_says_what_is_not_applied() throws Exception {
+    ComposeService db =
+        container("healthcheck: {test: curl -f localhost || exit 1}\n    privileged: true")
+            .service();
+
+    assertEquals(List.of("/bin/sh", "-c", "curl -f localhost || exit 1"), db.healthCheck());
+    assertEquals(List.of("privileged"), db.ignored());
+  }
+
+  @Test
+  void has_its_nodes_in_the_largest_group_with_the_same_image() throws Exception {
+    ComposeFile file =
+        read("services: {ui: {image: a}, db1: {image: b}, db2: {image: b}, job: {image: c}}");
+
+    assertEquals(List.of("db1", "db2"), file.likelyNodes());
+  }
+
+  @Test
+  void that_needs_a_missing_variable_says_where() {
+    MalformedYamlException refusal =
+        assertThrows(
+            MalformedYamlException.class,
+            () -> read("services:\n  db:\n    image: ${MINOS_TEST_NONE:?set a tag}"));
+
+    assertTrue(
+        String.valueOf(refusal.getMessage())
+            .endsWith("yml:3: needs the environment variable MINOS_TEST_NONE: set a tag"),
+        refusal::toString);
+  }
+
+  @Test
+  void whose_aliases_multiply_is_refused_before_they_are_expanded() {
+    StringBuilder text = new StringBuilder("x-a0: &a0 [x, x, x, x, x, x, x, x, x]\n");
+    for (int level = 1; level <= 17; level++) {
+      text.append("x-a%1$d: &a%1$d [*a%2$d, *a%2$d]\n".formatted(level, level - 1));
+    }
+    text.append("services: {db: {image: store}}\n");
+
+    MalformedYamlException refusal =
+        assertThrows(MalformedYamlException.class, () -> read(text.toString()));
+
+    assertEquals(
+        folder.resolve("docker-compose.yml")
+            + ":17: aliases (*a15) expand the file to more than 3 MiB; use fewer aliases inside"
+            + " anchors",
+        refusal.getMessage());
+  }
+
+  private ComposeFile read(String text) throws IOException, MalformedYamlException {
+    return ComposeFile.read(Files.writeString(folder.resolve("docker-compose.yml"), text));
+  }
+
+  private static ComposeService service(ComposeFile file, String name) {
+    return Optional.ofNullable(file.services().get(name)).orElseThrow();
+  }
+
+  private ComposeContainer container(String keys) throws IOException, MalformedYamlException {
+    ComposeFile file = read("services:\n  db:\n    image: store\n    " + keys);
+    return new ComposeContainer(service(file, "db"), IMAGE);
+  }
+
+  private List<String> command(String keys) throws IOException, MalformedYamlException {
+    return container(keys).command();
+  }
+}

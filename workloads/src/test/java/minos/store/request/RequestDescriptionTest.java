@@ -1,0 +1,124 @@
+package minos.store.request;
+
+import minos.store.description.StoreDescription;
+import minos.store.parse.StoreDescriptionParser;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import minos.cluster.Client.Completion;
+import minos.history.Op;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@DisplayName("What a client makes of an answer")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class RequestDescriptionTest {
+  private static final Path PROGRAMS = Path.of("..", "docs", "programs");
+
+  @ParameterizedTest(name = "{0} of {1}, {2}: {3}")
+  @CsvSource({
+    "store, write, answered 200, OK",
+    "store, write, answered 500, INFO",
+    "store, write, silence, INFO",
+    "store, write, unsent, FAIL",
+    "store, cas, answered 409, FAIL",
+    "store, cas, answered 404, INFO",
+    "store, read, answered 404, OK",
+    "store, read, answered 500, FAIL",
+    "store, read, silence, FAIL",
+    "etcd, cas, answered 200, FAIL",
+    "etcd, cas, answered 503, INFO",
+  })
+  void is_a_failure_only_if_it_certainly_did_not_happen(
+      String store, String operation, String came, Op.Type outcome) throws Exception {
+    RequestResult said =
+        switch (came) {
+          case "silence" -> new RequestResult.NoAnswer("no answer");
+          case "unsent" -> new RequestResult.NotSent("refused");
+          default ->
+              new RequestResult.Answer(
+                  Integer.parseInt(came.substring("answered ".length())), "", "");
+        };
+
+    assertEquals(outcome, completion(store, operation, said).type());
+  }
+
+  @ParameterizedTest(name = "{0}: {1}")
+  @CsvSource({"read, OK", "delete, OK", "cas, FAIL", "write, FAIL"})
+  void of_a_missing_key_is_a_success_only_if_it_needs_none(String operation, Op.Type outcome)
+      throws Exception {
+    StringBuilder text = new StringBuilder("command: ./store\n");
+    for (String each : List.of("read", "delete", "cas", "write")) {
+      text.append(each + ": {http: 'PUT http://127.0.0.1/', absent: 404}\n");
+    }
+    StoreDescription store =
+        StoreDescriptionParser.read("store.yaml", text.toString(), Path.of("."));
+
+    assertEquals(
+        outcome, completion(store, operation, new RequestResult.Answer(404, "", "")).type());
+  }
+
+  @Test
+  void is_the_value_that_is_found_where_the_file_says() throws Exception {
+    String none = "{\"header\":{\"revision\":\"1\"}}";
+    String three = "{\"kvs\":[{\"key\":\"MQ==\",\"value\":\"Mw==\"}]}";
+
+    assertEquals(3L, completion("etcd", "read", new RequestResult.Answer(200, three, "")).value());
+    assertEquals(null, completion("etcd", "read", new RequestResult.Answer(200, none, "")).value());
+    assertEquals(3L, completion("store", "read", new RequestResult.Answer(200, "3\n", "")).value());
+    assertEquals(
+        "x3", completion("store", "read", new RequestResult.Answer(200, "x3", "")).value());
+  }
+
+  @Test
+  void is_no_value_if_there_is_nothing_where_the_file_says() throws Exception {
+    RequestResult said = new RequestResult.Answer(200, "{\"kvs\":[{\"val\":\"Mw==\"}]}", "");
+
+    Completion completion = completion("etcd", "read", said);
+
+    assertEquals(Op.Type.FAIL, completion.type());
+    assertEquals(
+        "answered 200: {\"kvs\":[{\"val\":\"Mw==\"}]}, which has no value at /kvs/0/value: correct"
+            + " 'value', or describe answers for missing keys with 'absent'",
+        completion.extra().get("error"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "null", "{\"kvs\":[{\"value\":null}]}"})
+  void is_nil_if_it_is_empty_or_has_null_there(String text) throws Exception {
+    Completion completion = completion("etcd", "read", new RequestResult.Answer(200, text, ""));
+
+    assertEquals(null, completion.value());
+  }
+
+  @Test
+  void is_no_value_if_it_is_no_JSON() throws Exception {
+    assertEquals(
+        Op.Type.FAIL,
+        completion("etcd", "read", new RequestResult.Answer(200, "<html>", "")).type());
+  }
+
+  private static Completion completion(String store, String operation, RequestResult said)
+      throws Exception {
+    return completion(
+        StoreDescriptionParser.read(PROGRAMS.resolve(store + ".yaml")), operation, said);
+  }
+
+  private static Completion completion(
+      StoreDescription description, String operation, RequestResult said) {
+    RequestDescription call =
+        Objects.requireNonNull(
+            description.calls().get(StoreOperation.named(operation).orElseThrow()));
+    Object value = operation.equals("cas") ? List.of(1L, 2L) : null;
+    return call.completion(
+        new Op(0, 0, 0, Op.Type.INVOKE, operation, 1L, value, Map.of()), said, "n1");
+  }
+}
