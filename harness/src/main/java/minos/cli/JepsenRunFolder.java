@@ -51,6 +51,9 @@ public final class JepsenRunFolder {
     if (theirs.fields().size() == 1) {
       return " · Jepsen's results.edn has no checker's result";
     }
+    if (theirs.hasStatelessModel()) {
+      return " · Jepsen's results.edn is of a model without state, which accepts every history";
+    }
     return theirs.ofWorkload().equalsIgnoreCase(validity.name())
         ? " · Jepsen's results.edn agrees about the workload, but is "
             + theirs.validity()

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -160,10 +161,16 @@ final class EdnReader {
       throw tokens.malformed("found # without a tag or set, expected a value");
     }
     deeper();
-    tokens.word();
+    boolean isObject = tokens.word().equals("object");
     Object tagged = form();
     depth--;
-    return tagged;
+    // Clojure prints a Java object as its class, its hexadecimal address, and its text.
+    return isObject
+            && tagged instanceof List<?> parts
+            && parts.size() == 3
+            && parts.get(1) instanceof NoValue address
+        ? Arrays.asList(parts.getFirst(), address.text(), parts.getLast())
+        : tagged;
   }
 
   private @Nullable Object atom() throws IOException, MalformedHistoryException {

@@ -23,9 +23,15 @@ import org.jspecify.annotations.Nullable;
  * @param ofWorkload the verdict without that of plots, statistics and other checkers that are not
  *     about consistency
  * @param fields the names in the checkers' results, which tell what kind of checker ran
+ * @param hasStatelessModel whether Knossos had a model without fields, such as Jepsen's default,
+ *     which accepts every history
  */
 public record JepsenResults(
-    String validity, List<String> checkers, String ofWorkload, Set<String> fields) {
+    String validity,
+    List<String> checkers,
+    String ofWorkload,
+    Set<String> fields,
+    boolean hasStatelessModel) {
   private static final Set<String> NOT_OF_WORKLOAD =
       Set.of(
           "perf",
@@ -76,7 +82,20 @@ public record JepsenResults(
     Set<String> fields = new HashSet<>();
     addFields(results, FIELD_DEPTH, fields);
     return new JepsenResults(
-        word(valid), List.copyOf(checkers), ofWorkload(results), Set.copyOf(fields));
+        word(valid),
+        List.copyOf(checkers),
+        ofWorkload(results),
+        Set.copyOf(fields),
+        hasStatelessModel(results));
+  }
+
+  private static boolean hasStatelessModel(Map<?, ?> results) {
+    Map<?, ?> ofKnossos =
+        results.get(new Word("linear")) instanceof Map<?, ?> part ? part : results;
+    return ofKnossos.get(new Word("configs")) instanceof List<?> configs
+        && !configs.isEmpty()
+        && configs.getFirst() instanceof Map<?, ?> config
+        && Map.of().equals(config.get(new Word("model")));
   }
 
   private static String word(@Nullable Object valid) {

@@ -110,6 +110,17 @@ class RecorderFormatsTest {
   }
 
   @Test
+  void may_have_a_Java_object_in_a_value() throws Exception {
+    Op op =
+        read("{:process 0 :type :invoke :f :add :value #object[a.Date 0x1f2e \"noon\"]}")
+            .columns()
+            .operation(0)
+            .invocation();
+
+    assertEquals(List.of("a.Date", "0x1f2e", "noon"), op.value());
+  }
+
+  @Test
   void may_have_objects_where_no_checker_looks() throws Exception {
     Op op =
         read("{:process 0 :type :invoke :f :read :value nil :ratio 1/3 :limit ##Inf :exception"

@@ -115,6 +115,22 @@ class RecordedElsewhereTest {
         result.out());
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"{} | is of a model without state", "{:value 1} | differs: valid"})
+  void is_not_contradicted_by_a_model_that_accepts_everything(
+      String model, String note, @TempDir Path folder) throws IOException {
+    Files.copy(Path.of(FOLDER + "failed-write.txt"), folder.resolve("history.txt"));
+    Files.writeString(
+        folder.resolve("results.edn"), "{:valid? true, :configs ({:model " + model + "})}");
+
+    TestCommandLine.Result result = TestCommandLine.withoutDocker().run("check", folder.toString());
+
+    assertEquals(1, result.code(), result.err());
+    assertTrue(result.out().contains(" · Jepsen's results.edn " + note), result.out());
+  }
+
   /** Checks a file of the folder, which is the last argument. */
   private static TestCommandLine.Result check(String arguments) {
     List<String> words = new ArrayList<>(List.of("check"));
