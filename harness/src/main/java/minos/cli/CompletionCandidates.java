@@ -67,19 +67,19 @@ public abstract sealed class CompletionCandidates implements Iterable<String> {
 
   public static final class Models extends CompletionCandidates {
     Models() {
-      super(InstalledExtensions.models()::keySet);
+      super(() -> InstalledExtensions.models().keySet());
     }
   }
 
   public static final class Consistencies extends CompletionCandidates {
     Consistencies() {
-      super(InstalledExtensions.consistencies()::keySet);
+      super(() -> InstalledExtensions.consistencies().keySet());
     }
   }
 
   public static final class Checks extends CompletionCandidates {
     Checks() {
-      super(AggregateChecks.all()::keySet);
+      super(() -> AggregateChecks.all().keySet());
     }
   }
 }

@@ -43,16 +43,20 @@ public interface InstalledExtensions {
   }
 
   default SystemUnderTest system(String name) throws BadArguments {
-    if (systems().stream().noneMatch(system -> system.name().equals(name))) {
-      for (VersionedSystems stores : versionedSystems()) {
-        try {
-          Optional<SystemUnderTest> found = stores.find(name);
-          if (found.isPresent()) {
-            return found.get();
-          }
-        } catch (IllegalArgumentException e) {
-          throw new BadArguments("--system " + name + ": " + e.getMessage());
+    for (SystemUnderTest system : systems()) {
+      if (system.name().equals(name)) {
+        return system;
+      }
+    }
+    // Only now, since listing the versioned systems parses all their descriptions.
+    for (VersionedSystems stores : versionedSystems()) {
+      try {
+        Optional<SystemUnderTest> found = stores.find(name);
+        if (found.isPresent()) {
+          return found.get();
         }
+      } catch (IllegalArgumentException e) {
+        throw new BadArguments("--system " + name + ": " + e.getMessage());
       }
     }
     List<String> known = new ArrayList<>(systems().stream().map(SystemUnderTest::name).toList());
