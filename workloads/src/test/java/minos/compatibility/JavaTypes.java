@@ -3,26 +3,17 @@ package minos.compatibility;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
-import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.lang.reflect.WildcardType;
-import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Lists the public and protected members of some types, and of all types in their signatures, one
- * line each.
- */
+/** Lists the public and protected members of some types, one line each. */
 final class JavaTypes {
   /** The proof of a verdict: user code can pass it on, so only the names of the types are kept. */
   private static final String NAME_ONLY = "minos.check.proof.";
@@ -42,50 +33,26 @@ final class JavaTypes {
 
   private static final Set<String> OF_EVERY_OBJECT = Set.of("equals", "hashCode", "toString");
 
-  private final Set<Class<?>> seen = new HashSet<>();
-  private final Deque<Class<?>> open = new ArrayDeque<>();
   private final Set<String> lines = new TreeSet<>();
 
   private JavaTypes() {}
 
   /**
-   * @param names of the types to begin with; those that do not exist are left out
+   * @param names of the types; those that do not exist or are not public are left out
    */
   static Set<String> lines(Collection<String> names) {
     JavaTypes types = new JavaTypes();
     for (String name : names) {
       try {
-        types.mention(Class.forName(name, false, JavaTypes.class.getClassLoader()));
+        Class<?> type = Class.forName(name, false, JavaTypes.class.getClassLoader());
+        if (isUsable(type.getModifiers())) {
+          types.add(type);
+        }
       } catch (ClassNotFoundException e) {
         // Its line is missing in the result: the caller reports it as removed.
       }
     }
-    while (!types.open.isEmpty()) {
-      types.add(types.open.remove());
-    }
     return types.lines;
-  }
-
-  private void mention(Type type) {
-    switch (type) {
-      case Class<?> named when named.isArray() -> mention(named.getComponentType());
-      case Class<?> named -> {
-        boolean isOurs = named.getName().startsWith("minos.") && isUsable(named.getModifiers());
-        if (isOurs && seen.add(named)) {
-          open.add(named);
-        }
-      }
-      case ParameterizedType generic -> {
-        mention(generic.getRawType());
-        Stream.of(generic.getActualTypeArguments()).forEach(this::mention);
-      }
-      case WildcardType wildcard -> {
-        Stream.of(wildcard.getUpperBounds()).forEach(this::mention);
-        Stream.of(wildcard.getLowerBounds()).forEach(this::mention);
-      }
-      case GenericArrayType array -> mention(array.getGenericComponentType());
-      default -> {}
-    }
   }
 
   private void add(Class<?> type) {
@@ -96,11 +63,10 @@ final class JavaTypes {
     }
     Stream.concat(
             Stream.ofNullable(type.getGenericSuperclass()), Stream.of(type.getGenericInterfaces()))
-        .peek(this::mention)
         .map(JavaTypes::text)
         .filter(above -> !above.matches("Object|Record|Enum<.*"))
         .forEach(above -> lines.add(name + " is a " + above));
-    Stream.of(type.getDeclaredClasses()).forEach(this::mention);
+
     for (Constructor<?> each : type.getDeclaredConstructors()) {
       if (isUsable(each.getModifiers())) {
         lines.add(name + "#new" + parameters(each));
@@ -108,7 +74,7 @@ final class JavaTypes {
     }
     for (Field each : type.getDeclaredFields()) {
       if (isUsable(each.getModifiers())) {
-        mention(each.getGenericType());
+
         lines.add(name + "#" + each.getName() + ": " + text(each.getGenericType()));
       }
     }
@@ -130,7 +96,7 @@ final class JavaTypes {
 
   private void add(Method method, Class<?> type) {
     String signature = method.getName() + parameters(method);
-    mention(method.getGenericReturnType());
+
     lines.add(
         "%s#%s: %s%s%s"
             .formatted(
@@ -160,9 +126,8 @@ final class JavaTypes {
     return Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers);
   }
 
-  private String parameters(Executable executable) {
-    Stream.of(executable.getGenericParameterTypes()).forEach(this::mention);
-    Stream.of(executable.getGenericExceptionTypes()).forEach(this::mention);
+  private static String parameters(Executable executable) {
+
     String exceptions =
         Arrays.stream(executable.getGenericExceptionTypes())
             .map(JavaTypes::text)
