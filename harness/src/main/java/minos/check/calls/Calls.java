@@ -66,22 +66,6 @@ public record Calls(
         remaining);
   }
 
-  /** Selects a range of calls and the range of events that belongs to them; ranks do not change. */
-  public Calls slice(int from, int to, int firstEvent, int endEvent) {
-    int[] within = Arrays.copyOfRange(events, firstEvent, endEvent);
-    for (int at = 0; at < within.length; at++) {
-      within[at] -= 2 * from;
-    }
-    return new Calls(
-        columns,
-        Arrays.copyOfRange(op, from, to),
-        Arrays.copyOfRange(kind, from, to),
-        kinds,
-        Arrays.copyOfRange(invoked, from, to),
-        Arrays.copyOfRange(returned, from, to),
-        within);
-  }
-
   /** A copy whose ranks begin at 0 and have no gaps. */
   public Calls packed() {
     int[] packedInvoked = new int[size()];

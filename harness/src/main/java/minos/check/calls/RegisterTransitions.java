@@ -44,11 +44,6 @@ public final class RegisterTransitions implements StateTransitions {
     return new ValueNumbering<>(model, kinds, List.of(model.initial())).steps();
   }
 
-  /** A copy with another initial value. */
-  public RegisterTransitions from(int value) {
-    return new RegisterTransitions(found, left, values, names, value);
-  }
-
   /** The number of values; each value is a state. */
   public int values() {
     return values;

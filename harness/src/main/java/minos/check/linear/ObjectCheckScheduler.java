@@ -60,13 +60,13 @@ final class ObjectCheckScheduler {
    */
   List<Verdict> check() {
     int[] all = shortFirst();
-    int workers = Math.min(threads, all.length);
+
     ParallelLoop.each(
         all.length,
-        workers,
+        Math.min(threads, all.length),
         at -> {
           int turns = (all.length - at + threads - 1) / threads;
-          check(all[at], left() / turns / 2, memoryBytes / PARTS, threads / workers);
+          check(all[at], left() / turns / 2, memoryBytes / PARTS);
         });
     int late = 0;
     for (int object : all) {
@@ -75,7 +75,7 @@ final class ObjectCheckScheduler {
       }
     }
     for (int at = 0; at < late; at++) {
-      check(all[at], left() / (late - at), memoryBytes, threads);
+      check(all[at], left() / (late - at), memoryBytes);
     }
     return Arrays.asList(verdicts);
   }
@@ -97,10 +97,10 @@ final class ObjectCheckScheduler {
     return Math.max(0, budget.time().toNanos() - (budget.nanoClock().getAsLong() - begun));
   }
 
-  private void check(int object, long nanos, long bytes, int atOnce) {
+  private void check(int object, long nanos, long bytes) {
     Object key = columns.keyAt(object);
     String name = key == null ? Linearizability.NAME : Linearizability.NAME + " key " + key;
-    SearchBudget effort = new SearchBudget(nanos, budget, bytes, atOnce);
+    SearchBudget effort = new SearchBudget(nanos, budget, bytes);
     try {
       verdicts[object] = judging.check(layout, object, name, effort);
       isLate[object] =

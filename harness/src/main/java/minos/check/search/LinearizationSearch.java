@@ -36,13 +36,12 @@ public final class LinearizationSearch {
 
   private LinearizationSearch() {}
 
-  /** Searches with several threads, if they are allowed and the history can be split. */
+  /** Searches with all reductions. */
   public static SearchResult search(Calls calls, StateTransitions steps, SearchBudget effort) {
-    return SegmentedSearch.search(calls, steps, effort)
-        .orElseGet(() -> search(calls, steps, effort, SearchOptimizations.ALL));
+    return search(calls, steps, effort, SearchOptimizations.ALL);
   }
 
-  /** Searches with one thread. */
+  /** Searches with these reductions only. */
   public static SearchResult search(
       Calls calls, StateTransitions steps, SearchBudget effort, SearchOptimizations reductions) {
     if (reductions.quickSearch() && calls.size() <= SHORT) {

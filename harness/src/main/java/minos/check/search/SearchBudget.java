@@ -13,7 +13,7 @@ public final class SearchBudget {
   private final Budget budget;
   private final long begun;
   private final long memoryBytes;
-  private final int threads;
+
   private long configurationsMax = Long.MAX_VALUE;
   private long configurations;
   private int steps;
@@ -24,43 +24,18 @@ public final class SearchBudget {
    * @param nanos this search's share of the budget's time
    */
   public SearchBudget(long nanos, Budget budget, long memoryBytes) {
-    this(nanos, budget, memoryBytes, 1);
-  }
-
-  /**
-   * @param nanos this search's share of the budget's time
-   * @param threads how many it may use
-   */
-  public SearchBudget(long nanos, Budget budget, long memoryBytes, int threads) {
     this.nanos = nanos;
     this.budget = budget;
     this.begun = budget.nanoClock().getAsLong();
     this.memoryBytes = memoryBytes;
-    this.threads = threads;
-  }
-
-  /** Creates the limits for one of several parts of the search, on one thread. */
-  SearchBudget part(int parts) {
-    long left = nanos - (budget.nanoClock().getAsLong() - begun);
-    SearchBudget part = new SearchBudget(left, budget, memoryBytes / parts);
-    part.configurationsMax = configurationsMax - configurations;
-    return part;
   }
 
   /** Creates the limits for an attempt that gives up early, as if its time were up. */
   public SearchBudget attempt(long mostConfigurations) {
-    SearchBudget attempt = part(1);
+    long left = nanos - (budget.nanoClock().getAsLong() - begun);
+    SearchBudget attempt = new SearchBudget(left, budget, memoryBytes);
     attempt.configurationsMax = mostConfigurations;
     return attempt;
-  }
-
-  /** Adds what a part of the search has used. */
-  void add(SearchBudget part) {
-    configurations += part.configurations;
-  }
-
-  int threads() {
-    return threads;
   }
 
   /** Counts one configuration; returns false once the time limit is reached. */
