@@ -129,7 +129,7 @@ public final class Main {
     Stream.of(
             new CheckBenchCommand(console),
             new HarnessBenchCommand(console),
-            new HistoryReadBenchCommand(console),
+            new HistoryReadBenchCommand(console, Main.class),
             new RouterBenchCommand(console),
             new SimBenchCommand(console, catalogue),
             new ShrinkBenchCommand(console, catalogue))

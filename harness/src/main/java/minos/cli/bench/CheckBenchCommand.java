@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import minos.check.Budget;
@@ -71,11 +72,18 @@ public final class CheckBenchCommand implements Callable<Integer> {
   private int seeds = 20;
 
   @Option(
+      names = "--peer",
+      paramLabel = "COMMAND",
+      description =
+          "Only check some of the histories, with Minos and with this shell command, and compare"
+              + " the times. In it, {} is a file of JSON lines and {model} the name of its model;"
+              + " it exits with 0 if the history is linearizable, and with 1 if not.")
+  private @Nullable String peer;
+
+  @Option(
       names = "--porcupine",
       paramLabel = "DIR",
-      description =
-          "Only check some of the histories with porcupine, too, and compare the times: a clone of"
-              + " its repository. Needs Go.")
+      description = "Replaced by --peer: measures only Minos, on the histories of --peer.")
   private @Nullable Path porcupine;
 
   @Option(
@@ -91,9 +99,14 @@ public final class CheckBenchCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws IOException, BadArguments {
+  public Integer call() throws IOException, BadArguments, InterruptedException {
     if (porcupine != null) {
-      new PorcupineBenchmark(console, porcupine).measure();
+      console.complain(
+          "--porcupine no longer builds porcupine; to compare, build a program with it and name"
+              + " that in --peer 'COMMAND {}'");
+    }
+    if (porcupine != null || peer != null) {
+      new PeerBenchmark(console, Optional.ofNullable(peer)).measure(ops);
       return ExitCode.VALID;
     }
     Runtime runtime = Runtime.getRuntime();

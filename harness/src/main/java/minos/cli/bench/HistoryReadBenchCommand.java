@@ -16,7 +16,6 @@ import minos.check.hard.HistoryShape;
 import minos.check.hard.HistoryShape.Kind;
 import minos.cli.Console;
 import minos.cli.ExitCode;
-import minos.cli.Main;
 import minos.history.Columns;
 import minos.history.HistoryReader;
 import minos.history.MalformedHistoryException;
@@ -41,6 +40,7 @@ public final class HistoryReadBenchCommand implements Callable<Integer> {
   private static final double NANOS_PER_MILLI = 1e6;
 
   private final Console console;
+  private final Class<?> entryPoint;
   private final RealTime clock = new RealTime();
 
   @Option(
@@ -49,7 +49,11 @@ public final class HistoryReadBenchCommand implements Callable<Integer> {
       description = "Number of operations (default: ${DEFAULT-VALUE}).")
   private int ops = 1_000_000;
 
-  public HistoryReadBenchCommand(Console console) {
+  /**
+   * @param entryPoint the main class of Minos, to start it in another process
+   */
+  public HistoryReadBenchCommand(Console console, Class<?> entryPoint) {
+    this.entryPoint = entryPoint;
     this.console = console;
   }
 
@@ -142,7 +146,7 @@ public final class HistoryReadBenchCommand implements Callable<Integer> {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp",
                 System.getProperty("java.class.path"),
-                Main.class.getName(),
+                entryPoint.getName(),
                 "check",
                 folder.toString())
             .redirectErrorStream(true)

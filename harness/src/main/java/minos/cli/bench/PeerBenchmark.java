@@ -1,0 +1,163 @@
+package minos.cli.bench;
+
+import java.io.IOException;
+import java.io.Writer;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import minos.check.Budget;
+import minos.check.Validity;
+import minos.check.hard.HardHistoryGenerator;
+import minos.check.hard.HistoryShape;
+import minos.check.hard.HistoryShape.Kind;
+import minos.check.linear.Linearizability;
+import minos.cli.BadArguments;
+import minos.cli.Console;
+import minos.history.HistoryFormat;
+import minos.history.HistoryReader;
+import minos.history.MalformedHistoryException;
+import minos.history.convert.HistoryConverter;
+import minos.history.convert.NotRepresentableException;
+import minos.time.RealTime;
+
+/** Checks the same files with Minos and with another checker, a program that the user provides. */
+final class PeerBenchmark {
+  private static final int ROUNDS = 3;
+  private static final int OPERATIONS_A_KEY = 300;
+  private static final double NANOS_PER_MILLI = 1e6;
+  private static final Duration CAP = Duration.ofSeconds(5);
+
+  /** The exit codes of a shell that cannot execute or cannot find a program. */
+  private static final List<Integer> NOT_STARTED = List.of(126, 127);
+
+  private final Console console;
+  private final Optional<String> peer;
+  private final RealTime clock = new RealTime();
+
+  /**
+   * @param peer a shell command; empty to measure only Minos
+   */
+  PeerBenchmark(Console console, Optional<String> peer) {
+    this.console = console;
+    this.peer = peer;
+  }
+
+  /** One check of a file. */
+  private interface Check {
+    Validity run() throws IOException, BadArguments, InterruptedException;
+  }
+
+  private record Timing(Validity validity, long nanos) {
+    String cells() {
+      return String.format(Locale.ROOT, " %-8s %9.1f", validity, nanos / NANOS_PER_MILLI);
+    }
+
+    boolean contradicts(Timing other) {
+      return validity != other.validity
+          && validity != Validity.UNKNOWN
+          && other.validity != Validity.UNKNOWN;
+    }
+  }
+
+  /**
+   * @param operationsMax of a history
+   */
+  void measure(int operationsMax) throws IOException, BadArguments, InterruptedException {
+    BadArguments.unless(
+        peer.isEmpty() || peer.get().contains("{}"),
+        "--peer: the command needs {} where the history's file goes");
+    console.say(
+        "elapsed milliseconds to read and check a file, best of %d: Minos in this process on one thread%s"
+            .formatted(
+                ROUNDS, peer.isPresent() ? ", then the peer from its start to its end" : ""));
+    Path file = Files.createTempFile("minos-bench-", ".jsonl");
+    try {
+      for (HistoryShape shape : shapes(operationsMax)) {
+        console.say(row(shape, file));
+      }
+    } finally {
+      Files.delete(file);
+    }
+  }
+
+  private static List<HistoryShape> shapes(int operationsMax) {
+    int many = Math.min(operationsMax, 100_000);
+    int some = Math.min(operationsMax, 10_000);
+    return List.of(
+        HistoryShape.of(Kind.REGISTER, many, 5).keys(Math.max(1, many / OPERATIONS_A_KEY)),
+        HistoryShape.of(Kind.REGISTER, many, 20).keys(Math.max(1, many / OPERATIONS_A_KEY)),
+        HistoryShape.of(Kind.REGISTER, some, 20),
+        HistoryShape.of(Kind.REGISTER, some, 5).reusing(5),
+        HistoryShape.of(Kind.REGISTER, some, 20).reusing(5),
+        HistoryShape.of(Kind.REGISTER, some, 20).reusing(5).falsified(),
+        HistoryShape.of(Kind.GROWING_TEXT, Math.min(some, OPERATIONS_A_KEY), 10),
+        HistoryShape.of(Kind.GROWING_TEXT, some, 10).keys(Math.max(1, some / OPERATIONS_A_KEY)),
+        HistoryShape.of(Kind.TEXT, Math.min(some, 1_712), 50));
+  }
+
+  private String row(HistoryShape shape, Path file)
+      throws IOException, BadArguments, InterruptedException {
+    try (Writer out = Files.newBufferedWriter(file)) {
+      var unused =
+          HistoryConverter.write(HardHistoryGenerator.of(shape), HistoryFormat.JSON_LINES, out);
+    } catch (NotRepresentableException e) {
+      throw new IllegalStateException(e);
+    }
+    Timing own = best(() -> byMinos(shape, file));
+    String row = "%-60s".formatted(CheckBenchCommand.name(shape)) + own.cells();
+    if (peer.isEmpty()) {
+      return row;
+    }
+    String command = peer.get().replace("{model}", shape.kind().model().name());
+    Timing other = best(() -> byPeer(command, file));
+    return row + "  " + other.cells() + (own.contradicts(other) ? "   the verdicts differ" : "");
+  }
+
+  private Timing best(Check check) throws IOException, BadArguments, InterruptedException {
+    Validity validity = Validity.UNKNOWN;
+    long best = Long.MAX_VALUE;
+    for (int round = 0; round < ROUNDS && (round == 0 || best < CAP.toNanos() / 2); round++) {
+      long begin = clock.nanos();
+      validity = check.run();
+      best = Math.min(best, clock.nanos() - begin);
+    }
+    return new Timing(validity, best);
+  }
+
+  private Validity byMinos(HistoryShape shape, Path file) throws IOException {
+    try {
+      return Linearizability.ofRecorded(shape.kind().model())
+          .brief()
+          .check(HistoryReader.load(file).columns(), new Budget(CAP, clock::nanos))
+          .validity();
+    } catch (MalformedHistoryException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static Validity byPeer(String command, Path file)
+      throws IOException, BadArguments, InterruptedException {
+    Process process =
+        new ProcessBuilder("sh", "-c", command.replace("{}", "\"$1\""), "sh", file.toString())
+            .redirectOutput(Redirect.DISCARD)
+            .redirectError(Redirect.DISCARD)
+            .start();
+    try {
+      process.getOutputStream().close();
+      if (!process.waitFor(CAP.toNanos(), TimeUnit.NANOSECONDS)) {
+        return Validity.UNKNOWN;
+      }
+      int code = process.exitValue();
+      BadArguments.unless(!NOT_STARTED.contains(code), "--peer: the shell cannot start " + command);
+      return code == 0 ? Validity.VALID : code == 1 ? Validity.INVALID : Validity.UNKNOWN;
+    } finally {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      process.destroyForcibly();
+    }
+  }
+}
