@@ -69,10 +69,6 @@ final class DynamicTopologicalOrder {
     return states;
   }
 
-  long steps() {
-    return steps;
-  }
-
   /** The number of added edges, for {@link #shrinkTo}. */
   int size() {
     return added;

@@ -146,7 +146,7 @@ public final class IsolationChecker implements Checker {
     }
 
     private Operation operation(RecordedTransaction transaction) {
-      return transactions.columns().operation(transaction.operation());
+      return transactions.operation(transaction.number());
     }
   }
 }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import minos.check.anomaly.AnomalyType.Kind;
 import minos.check.anomaly.Transactions.Write;
 
@@ -21,24 +20,14 @@ import minos.check.anomaly.Transactions.Write;
  * without their elements, and with them.
  */
 final class ListDependencyFinder extends DependencyFinder {
-  private static final int NOBODY = -1;
 
   /** An order of appends that only holds if nobody reads uncommitted writes. */
   private static final int WW_IN_DOUBT = DependencyGraph.WW | DependencyGraph.WR;
 
+  private final ListReadCheck check = new ListReadCheck(this);
+
   ListDependencyFinder(Transactions transactions) {
     super(transactions);
-  }
-
-  /**
-   * A list that a committed transaction read.
-   *
-   * @param own how many elements the transaction had appended to it before
-   */
-  private record Read(int transaction, List<?> list, int own) {
-    boolean isBeginningOf(Read longer) {
-      return list.equals(longer.list.subList(0, list.size()));
-    }
   }
 
   /** The length of a list that a committed transaction found, before its own appends. */
@@ -46,7 +35,7 @@ final class ListDependencyFinder extends DependencyFinder {
 
   /** The reads and appends of one key. */
   private static final class Key {
-    private final List<Read> reads = new ArrayList<>();
+    private final List<ListRead> reads = new ArrayList<>();
     private final List<Base> bases = new ArrayList<>();
 
     /** Transactions that certainly committed and appended to it. */
@@ -59,7 +48,7 @@ final class ListDependencyFinder extends DependencyFinder {
     transactions.all().stream()
         .filter(RecordedTransaction::isCommitted)
         .forEach(transaction -> reads(transaction, keys));
-    keys.forEach((number, key) -> see(number, longest(key.reads)));
+    keys.forEach((number, key) -> see(number, ListRead.longest(key.reads)));
     for (RecordedTransaction transaction : transactions.all()) {
       for (TransactionKeyEffect access : accesses.get(transaction.number())) {
         if (access.writes() && happened(transaction)) {
@@ -78,7 +67,7 @@ final class ListDependencyFinder extends DependencyFinder {
     eachRead(
         transaction,
         (step, own) ->
-            of(keys, step.key()).reads.add(new Read(transaction.number(), step.list(), own)));
+            of(keys, step.key()).reads.add(new ListRead(transaction.number(), step.list(), own)));
     for (TransactionKeyEffect access : accesses.get(transaction.number())) {
       if (isBound(access)) {
         Base base = new Base(transaction.number(), access.foundList().size());
@@ -87,51 +76,37 @@ final class ListDependencyFinder extends DependencyFinder {
     }
   }
 
-  private static Read longest(List<Read> reads) {
-    return reads.stream()
-        .reduce((a, b) -> b.list().size() > a.list().size() ? b : a)
-        .orElse(new Read(NOBODY, List.of(), 0));
-  }
-
-  private void see(int number, Read longest) {
+  private void see(int number, ListRead longest) {
     for (Object element : longest.list()) {
-      int writer = writer(number, element);
-      if (writer != NOBODY && !transactions.get(writer).isAborted()) {
+      int writer = check.writer(number, element);
+      if (writer != ListReadCheck.NOBODY && !transactions.get(writer).isAborted()) {
         seen.add(writer);
       }
     }
   }
 
-  private int writer(int key, Object element) {
-    return transactions.writer(key, element).map(Write::transaction).orElse(NOBODY);
-  }
-
-  private boolean isCommitted(int transaction) {
-    return transactions.get(transaction).isCommitted();
-  }
-
   private void ofKey(int number, Key key) {
-    Read longest = longest(key.reads);
+    ListRead longest = ListRead.longest(key.reads);
     // the longest, and those that it does not contain
-    List<Read> telling = new ArrayList<>(List.of(longest));
+    List<ListRead> telling = new ArrayList<>(List.of(longest));
     key.reads.stream().filter(read -> !read.isBeginningOf(longest)).forEach(telling::add);
-    if (telling.stream().anyMatch(read -> isImpossible(number, read))) {
+    if (telling.stream().anyMatch(read -> check.isImpossible(number, read))) {
       return;
     }
-    List<Read> committed = telling.stream().map(read -> committed(number, read)).toList();
+    List<ListRead> committed = telling.stream().map(read -> committed(number, read)).toList();
     Set<Integer> appenders = new HashSet<>(key.appenders);
-    boolean certain = !appenders.removeIf(appender -> !isCommitted(appender));
+    boolean certain = !appenders.removeIf(appender -> !check.isCommitted(appender));
     for (int at = 0; at < telling.size(); at++) {
       certain &= telling.get(at).list().size() == committed.get(at).list().size();
     }
-    if (!areOneOrder(number, committed, Kind.INCOMPATIBLE_ORDER)) {
+    if (!check.areOneOrder(number, committed, Kind.INCOMPATIBLE_ORDER)) {
       return;
     }
     Optional<Appends> appends =
-        Appends.of(this, number, longest(committed), appenders, DependencyGraph.WW);
+        Appends.of(this, number, ListRead.longest(committed), appenders, DependencyGraph.WW);
     if (!certain && appends.isPresent()) {
-      if (aborted(number, telling)
-          || !areOneOrder(number, telling, Kind.INCOMPATIBLE_ORDER_IN_DOUBT)) {
+      if (check.aborted(number, telling)
+          || !check.areOneOrder(number, telling, Kind.INCOMPATIBLE_ORDER_IN_DOUBT)) {
         return;
       }
       appends = Appends.of(this, number, longest, key.appenders, WW_IN_DOUBT);
@@ -140,102 +115,16 @@ final class ListDependencyFinder extends DependencyFinder {
   }
 
   /** Returns a read without the elements whose transactions may have aborted. */
-  private Read committed(int number, Read read) {
-    if (read.list().stream().allMatch(element -> isCommitted(writer(number, element)))) {
+  private ListRead committed(int number, ListRead read) {
+    if (read.list().stream()
+        .allMatch(element -> check.isCommitted(check.writer(number, element)))) {
       return read;
     }
     List<?> committed =
-        read.list().stream().filter(element -> isCommitted(writer(number, element))).toList();
-    return new Read(read.transaction(), committed, read.own());
-  }
-
-  /** Whether a list has an element that was never appended, or one twice. */
-  private boolean isImpossible(int number, Read read) {
-    Set<Object> once = new HashSet<>();
-    for (Object element : read.list()) {
-      boolean unknown = writer(number, element) == NOBODY;
-      if (!unknown && once.add(element)) {
-        continue;
-      }
-      String words =
-          unknown
-              ? "%s read %s as %s, but nobody ever appended %s"
-              : "%s read %s as %s, with %s more often than it was appended";
-      found.add(
-          FoundAnomaly.of(
-              unknown ? Kind.GARBAGE_READ : Kind.DUPLICATE_ELEMENTS,
-              words.formatted(where(read.transaction()), keyName(number), read.list(), element),
-              read.transaction()));
-      return true;
-    }
-    return false;
-  }
-
-  /** Whether all reads are prefixes of the longest one. */
-  private boolean areOneOrder(int number, List<Read> reads, Kind otherwise) {
-    Read longest = longest(reads);
-    Optional<Read> odd = reads.stream().filter(read -> !read.isBeginningOf(longest)).findFirst();
-    odd.ifPresent(read ->
-        found.add(
-            FoundAnomaly.of(
-                otherwise,
-                "%s read %s as %s, and %s as %s: neither is a prefix of the other"
-                    .formatted(
-                        where(read.transaction()),
-                        keyName(number),
-                        read.list(),
-                        where(longest.transaction()),
-                        longest.list()),
-                read.transaction(),
-                longest.transaction())));
-    return odd.isEmpty();
-  }
-
-  /** Whether a transaction read an aborted append. */
-  private boolean aborted(int number, List<Read> reads) {
-    for (Read read : reads) {
-      for (int at = 0; at < read.list().size(); at++) {
-        Object element = read.list().get(at);
-        int abortedWriter = writer(number, element);
-        if (transactions.get(abortedWriter).isAborted()) {
-          found.add(
-              FoundAnomaly.of(
-                  Kind.G1A,
-                  "%s read %s as %s, with %s, which %s appended"
-                      .formatted(
-                          where(read.transaction()),
-                          keyName(number),
-                          read.list(),
-                          element,
-                          where(abortedWriter)),
-                  read.transaction(),
-                  abortedWriter));
-          updated(number, read.list().subList(at + 1, read.list().size()), element, abortedWriter);
-          return true;
-        }
-      }
-    }
-    return false;
-  }
-
-  /** Reports a committed append that follows an aborted one. */
-  private void updated(int number, List<?> later, Object element, int abortedWriter) {
-    Stream<?> committed = later.stream().filter(above -> isCommitted(writer(number, above)));
-    committed
-        .findFirst()
-        .ifPresent(above ->
-            found.add(
-                FoundAnomaly.of(
-                    Kind.DIRTY_UPDATE,
-                    "%s appended %s to %s after %s, which %s had appended"
-                        .formatted(
-                            where(writer(number, above)),
-                            above,
-                            keyName(number),
-                            element,
-                            where(abortedWriter)),
-                    writer(number, above),
-                    abortedWriter)));
+        read.list().stream()
+            .filter(element -> check.isCommitted(check.writer(number, element)))
+            .toList();
+    return new ListRead(read.transaction(), committed, read.own());
   }
 
   private void ofReads(Key key, Appends order) {
@@ -265,7 +154,7 @@ final class ListDependencyFinder extends DependencyFinder {
    * Adds the dependency of a read on the writer of the last element that it found, or reports an
    * anomaly.
    */
-  private void last(Appends order, Read read) {
+  private void last(Appends order, ListRead read) {
     if (read.list().isEmpty()) {
       return;
     }
@@ -316,7 +205,7 @@ final class ListDependencyFinder extends DependencyFinder {
      * the appends of a transaction with a gap or in the wrong order.
      */
     static Optional<Appends> of(
-        ListDependencyFinder all, int key, Read longest, Set<Integer> appenders, int kinds) {
+        ListDependencyFinder all, int key, ListRead longest, Set<Integer> appenders, int kinds) {
       Write[] writes =
           longest.list().stream()
               .map(element -> all.transactions.writer(key, element).orElseThrow())
@@ -327,7 +216,7 @@ final class ListDependencyFinder extends DependencyFinder {
         int writer = writes[at].transaction();
         int expected = unfinished.getOrDefault(writer, 0);
         if (writes[at].place() != expected) {
-          all.torn(key, writer, longest);
+          all.check.torn(key, writer, longest);
           return Optional.empty();
         }
         unread.remove(writer);
@@ -357,20 +246,5 @@ final class ListDependencyFinder extends DependencyFinder {
     Write at(int place) {
       return writes[place];
     }
-  }
-
-  private void torn(int key, int writer, Read read) {
-    found.add(
-        FoundAnomaly.of(
-            isCommitted(writer) ? Kind.TORN_WRITE : Kind.TORN_WRITE_IN_DOUBT,
-            "%s appended %s to %s, but %s read %s"
-                .formatted(
-                    where(writer),
-                    access(writer, key).written(),
-                    keyName(key),
-                    where(read.transaction()),
-                    read.list()),
-            read.transaction(),
-            writer));
   }
 }

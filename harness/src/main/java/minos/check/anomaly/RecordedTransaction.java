@@ -6,19 +6,12 @@ import java.util.List;
  * A transaction as its client recorded it.
  *
  * @param number from 0, in order of invocation
- * @param operation its number in the columns
  * @param invoked its place among all events
  * @param completed likewise; {@link #NEVER} unless it committed
  * @param steps with results if it committed; otherwise only its writes
  */
 record RecordedTransaction(
-    int number,
-    int operation,
-    Fate fate,
-    int process,
-    int invoked,
-    int completed,
-    List<MicroOp> steps) {
+    int number, Fate fate, int process, int invoked, int completed, List<MicroOp> steps) {
 
   static final int NEVER = Integer.MAX_VALUE;
 
@@ -26,10 +19,6 @@ record RecordedTransaction(
     COMMITTED,
     ABORTED,
     UNKNOWN
-  }
-
-  RecordedTransaction with(List<MicroOp> others) {
-    return new RecordedTransaction(number, operation, fate, process, invoked, completed, others);
   }
 
   boolean isCommitted() {

@@ -69,7 +69,9 @@ final class TransactionParser {
           "lists begin empty, not with %s; remove --initial".formatted(beginning.initial()));
     }
     return new Transactions(
-        columns, beginning, operations, keys, areLists, hasCommittedReads, values, steps);
+        new Transactions.Source(columns, beginning, operations, keys, areLists, hasCommittedReads),
+        values,
+        steps);
   }
 
   private void add(int operation) {

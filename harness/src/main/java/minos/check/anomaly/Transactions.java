@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import minos.history.Columns;
 import minos.history.DenseNumbering;
+import minos.history.Operation;
 import minos.history.Values;
 import org.jspecify.annotations.Nullable;
 
@@ -24,17 +25,25 @@ final class Transactions {
    */
   record Write(int transaction, int place, boolean last) {}
 
+  /**
+   * What the history says about its transactions, apart from their steps.
+   *
+   * @param operations for each transaction, its operation in the columns
+   * @param keys for each key, the number of its name among the values of the columns
+   * @param hasReads whether any committed transaction has a read
+   */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  record Source(
+      Columns columns,
+      InitialValues beginning,
+      int[] operations,
+      DenseNumbering keys,
+      boolean areLists,
+      boolean hasReads) {}
+
+  private final Source source;
   private final Columns columns;
-  private final InitialValues beginning;
-
-  /** For each transaction, its operation in the columns. */
   private final int[] operations;
-
-  /** For each key, the number of its name among the values of the columns. */
-  private final DenseNumbering keys;
-
-  private final boolean areLists;
-  private final boolean hasReads;
   private final Values values;
   private final StepColumns steps;
   private final StepsByKey byKey;
@@ -42,27 +51,15 @@ final class Transactions {
   private @Nullable List<RecordedTransaction> all;
 
   /**
-   * @param hasReads whether any committed transaction has a read
    * @param values with the numbers that the steps use
    */
-  Transactions(
-      Columns columns,
-      InitialValues beginning,
-      int[] operations,
-      DenseNumbering keys,
-      boolean areLists,
-      boolean hasReads,
-      Values values,
-      StepColumns steps) {
-    this.columns = columns;
-    this.beginning = beginning;
-    this.operations = operations;
-    this.keys = keys;
-    this.areLists = areLists;
-    this.hasReads = hasReads;
+  Transactions(Source source, Values values, StepColumns steps) {
+    this.source = source;
+    columns = source.columns();
+    operations = source.operations();
     this.values = values;
     this.steps = steps;
-    byKey = new StepsByKey(steps, keys.size());
+    byKey = new StepsByKey(steps, source.keys().size());
     writes = new WriteIndex(this);
   }
 
@@ -81,17 +78,17 @@ final class Transactions {
       }
       others.end();
     }
-    return new Transactions(columns, beginning, operations, keys, areLists, hasReads, more, others);
+    return new Transactions(source, more, others);
   }
 
   /** Whether the keys have lists; otherwise they are registers. */
   boolean areLists() {
-    return areLists;
+    return source.areLists();
   }
 
   /** Whether any committed transaction has a read. */
   boolean read() {
-    return hasReads;
+    return source.hasReads();
   }
 
   int size() {
@@ -121,6 +118,11 @@ final class Transactions {
 
   int process(int transaction) {
     return columns.process(operations[transaction]);
+  }
+
+  /** The transaction as the history has it. */
+  Operation operation(int transaction) {
+    return columns.operation(operations[transaction]);
   }
 
   /** The place of a transaction's invocation among all events. */
@@ -170,7 +172,7 @@ final class Transactions {
       MicroOp.Kind kind =
           steps.reads(step)
               ? MicroOp.Kind.READ
-              : areLists ? MicroOp.Kind.APPEND : MicroOp.Kind.WRITE;
+              : areLists() ? MicroOp.Kind.APPEND : MicroOp.Kind.WRITE;
       int value = steps.value(step);
       own.add(new MicroOp(kind, steps.key(step), value, values.get(value)));
     }
@@ -181,15 +183,15 @@ final class Transactions {
                 ? RecordedTransaction.Fate.ABORTED
                 : RecordedTransaction.Fate.UNKNOWN;
     return new RecordedTransaction(
-        number, operations[number], fate, process(number), invoked(number), completed(number), own);
+        number, fate, process(number), invoked(number), completed(number), own);
   }
 
   int keys() {
-    return keys.size();
+    return source.keys().size();
   }
 
   Object key(int number) {
-    return Objects.requireNonNull(columns.values().get((int) keys.key(number)));
+    return Objects.requireNonNull(columns.values().get((int) source.keys().key(number)));
   }
 
   Columns columns() {
@@ -198,12 +200,12 @@ final class Transactions {
 
   /** The number of a register's initial value; {@link Values#NONE} if it does not occur. */
   int initial(int key) {
-    return values.find(beginning.of(key(key)));
+    return values.find(source.beginning().of(key(key)));
   }
 
   /** Whether the value is the initial value of a register. */
   boolean isInitial(int key, @Nullable Object value) {
-    return !areLists && Objects.equals(value, beginning.of(key(key)));
+    return !areLists() && Objects.equals(value, source.beginning().of(key(key)));
   }
 
   /** The last write of a value to a key; empty if there is none. */
@@ -234,13 +236,9 @@ final class Transactions {
 
   /** Formats a transaction, such as {@code process 3's txn (ops 12-17)}. */
   String describe(int number) {
-    long begun = columns.operation(operations[number]).invocation().index();
+    long begun = operation(number).invocation().index();
     String end =
-        columns
-            .operation(operations[number])
-            .completion()
-            .map(completion -> "-" + completion.index())
-            .orElse("");
+        operation(number).completion().map(completion -> "-" + completion.index()).orElse("");
     String fate = isCommitted(number) ? "" : isAborted(number) ? ", aborted" : ", outcome unknown";
     return "process %d's txn (ops %d%s%s)".formatted(process(number), begun, end, fate);
   }

@@ -9,32 +9,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Simulates a queue with equal numbers of enqueues and dequeues. */
 final class SimulatedQueue implements SimulatedObject {
-  private static final long NEVER = Long.MAX_VALUE;
 
   private final SplittableRandom random;
   private final LongSupplier values;
   private final boolean keptLong;
   private final boolean unique;
   private final int processes;
-  private final ArrayDeque<Item> content = new ArrayDeque<>();
+  private final ArrayDeque<StoredValue> content = new ArrayDeque<>();
 
   /** The value that each open operation enqueued or dequeued. */
-  private final Map<OpenOperation, Item> items = new HashMap<>();
+  private final Map<OpenOperation, StoredValue> items = new HashMap<>();
 
   private int dequeues;
   private @Nullable Object cameOut;
-
-  /** A value, and when its enqueue began and ended. */
-  private static final class Item {
-    final long invoked;
-    Object value;
-    long returned = NEVER;
-
-    Item(long invoked, Object value) {
-      this.invoked = invoked;
-      this.value = value;
-    }
-  }
 
   /**
    * @param keptLong whether dequeues are only chosen if there is a value for each
@@ -68,13 +55,13 @@ final class SimulatedQueue implements SimulatedObject {
   public void apply(OpenOperation attempt) {
     if (attempt.argument != null) {
       attempt.result = attempt.argument;
-      Item item = new Item(attempt.invoked, attempt.argument);
+      StoredValue item = new StoredValue(attempt.invoked, attempt.argument);
       content.add(item);
       items.put(attempt, item);
       return;
     }
     dequeues--;
-    Item item = content.poll();
+    StoredValue item = content.poll();
     if (item != null) {
       attempt.result = item.value;
       items.put(attempt, item);
@@ -83,7 +70,7 @@ final class SimulatedQueue implements SimulatedObject {
 
   @Override
   public void end(OpenOperation attempt, long event) {
-    Item item = items.remove(attempt);
+    StoredValue item = items.remove(attempt);
     if (attempt.argument == null) {
       cameOut = attempt.result == null ? cameOut : attempt.result;
     } else if (item != null) {
@@ -97,7 +84,7 @@ final class SimulatedQueue implements SimulatedObject {
    */
   @Override
   public boolean falsify(OpenOperation attempt) {
-    Item own = items.get(attempt);
+    StoredValue own = items.get(attempt);
     if (attempt.argument != null || own == null) {
       return false;
     }
@@ -106,8 +93,8 @@ final class SimulatedQueue implements SimulatedObject {
       attempt.result = twice ? cameOut : attempt.result;
       return twice;
     }
-    Item other = content.stream().skip(2L * processes).findFirst().orElseThrow();
-    if (own.returned >= other.invoked || other.returned == NEVER) {
+    StoredValue other = content.stream().skip(2L * processes).findFirst().orElseThrow();
+    if (own.returned >= other.invoked || other.returned == StoredValue.NEVER) {
       return false;
     }
     attempt.result = other.value;

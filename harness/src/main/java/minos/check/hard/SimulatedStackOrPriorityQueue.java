@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Simulates a stack or a priority queue, with equal numbers of additions and removals. */
 final class SimulatedStackOrPriorityQueue implements SimulatedObject {
-  private static final long NEVER = Long.MAX_VALUE;
 
   /** An odd factor, so that different numbers give different priorities. */
   private static final long SCATTER = 2_654_435_761L;
@@ -23,24 +22,12 @@ final class SimulatedStackOrPriorityQueue implements SimulatedObject {
   private final int processes;
 
   /** The values, by their priorities or, in a stack, from the top to the bottom. */
-  private final TreeMap<Long, Item> content = new TreeMap<>();
+  private final TreeMap<Long, StoredValue> content = new TreeMap<>();
 
-  private final Map<OpenOperation, Item> open = new HashMap<>();
+  private final Map<OpenOperation, StoredValue> open = new HashMap<>();
   private long added;
   private boolean anyCrashed;
   private @Nullable Object takenLast;
-
-  /** A value, and when its addition began and ended. */
-  private static final class Item {
-    final long invoked;
-    Object value;
-    long returned = NEVER;
-
-    Item(long invoked, Object value) {
-      this.invoked = invoked;
-      this.value = value;
-    }
-  }
 
   /**
    * @param isUnique whether no value is added twice
@@ -75,12 +62,12 @@ final class SimulatedStackOrPriorityQueue implements SimulatedObject {
   public void apply(OpenOperation attempt) {
     if (attempt.argument instanceof Long value) {
       attempt.result = value;
-      Item item = new Item(attempt.invoked, value);
+      StoredValue item = new StoredValue(attempt.invoked, value);
       open.put(attempt, item);
       content.put(isStack ? -added++ : value, item);
       return;
     }
-    Map.Entry<Long, Item> first = content.pollFirstEntry();
+    Map.Entry<Long, StoredValue> first = content.pollFirstEntry();
     if (first != null) {
       attempt.result = first.getValue().value;
       open.put(attempt, first.getValue());
@@ -89,7 +76,7 @@ final class SimulatedStackOrPriorityQueue implements SimulatedObject {
 
   @Override
   public void end(OpenOperation attempt, long event) {
-    Item item = open.remove(attempt);
+    StoredValue item = open.remove(attempt);
     if (item != null && attempt.argument != null) {
       item.returned = event;
     } else if (item != null) {
@@ -104,7 +91,7 @@ final class SimulatedStackOrPriorityQueue implements SimulatedObject {
    */
   @Override
   public boolean falsify(OpenOperation attempt) {
-    Item own = open.get(attempt);
+    StoredValue own = open.get(attempt);
     if (attempt.argument != null || own == null) {
       return false;
     }
@@ -113,8 +100,8 @@ final class SimulatedStackOrPriorityQueue implements SimulatedObject {
       attempt.result = isTwice ? takenLast : attempt.result;
       return isTwice;
     }
-    Map.Entry<Long, Item> last = content.lastEntry();
-    Item other = content.lowerEntry(last.getKey()).getValue();
+    Map.Entry<Long, StoredValue> last = content.lastEntry();
+    StoredValue other = content.lowerEntry(last.getKey()).getValue();
     if (last.getValue().returned >= other.invoked || other.returned >= attempt.invoked) {
       return false;
     }

@@ -60,11 +60,6 @@ final class SearchConfigurationSet {
     return (int) cells[entry * stride];
   }
 
-  /** The additional number that is stored with a configuration. */
-  int tag(int entry) {
-    return (int) (cells[entry * stride] >>> 32);
-  }
-
   void copyTo(int entry, long[] target) {
     System.arraycopy(cells, entry * stride, target, 0, stride);
   }

@@ -27,11 +27,7 @@ import minos.history.Operation;
  * which dequeue took which value, and then all is as above. That finds most orders, but not all, so
  * calls for which it finds neither an order nor a contradiction are left to the search.
  */
-public final class PriorityQueueAlgorithm implements SpecializedAlgorithm {
-  private static final int ATTEMPTS_MAX = 100;
-
-  private final DistinctValueCalls all;
-  private final int[] unknownDequeues;
+public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
 
   /** For each value, its priority. */
   private final long[] priority;
@@ -40,9 +36,9 @@ public final class PriorityQueueAlgorithm implements SpecializedAlgorithm {
   private final int[] sorted;
 
   private PriorityQueueAlgorithm(DistinctValueCalls all, long[] priority) {
-    this.all = all;
+    super(all);
     this.priority = priority;
-    unknownDequeues = all.unknownTakes();
+
     sorted =
         IntStream.range(0, priority.length)
             .filter(value -> all.put()[value] != NO_CALL)
@@ -59,7 +55,7 @@ public final class PriorityQueueAlgorithm implements SpecializedAlgorithm {
   public static Optional<SpecializedAlgorithm> of(Calls calls) {
     return DistinctValueCalls.of(calls, "enqueue", "dequeue")
         .flatMap(all -> priorities(all).map(known -> new PriorityQueueAlgorithm(all, known)))
-        .filter(PriorityQueueAlgorithm::decides)
+        .filter(PutAndTakeAlgorithm::decides)
         .map(algorithm -> algorithm);
   }
 
@@ -79,23 +75,6 @@ public final class PriorityQueueAlgorithm implements SpecializedAlgorithm {
     return Optional.of(priority);
   }
 
-  private boolean decides() {
-    int last = calls().events().length - 1;
-    return unknownDequeues.length == 0
-        || contradiction(last).isPresent()
-        || explained(last).isPresent();
-  }
-
-  @Override
-  public Calls calls() {
-    return all.calls();
-  }
-
-  @Override
-  public boolean observes() {
-    return all.observes();
-  }
-
   @Override
   public Optional<Contradiction> contradiction(int last) {
     ValueLifetimes lives = new ValueLifetimes(all, last);
@@ -113,7 +92,7 @@ public final class PriorityQueueAlgorithm implements SpecializedAlgorithm {
         return Optional.of(clash(lives, schedule, dequeue, calls().invoked()[dequeue]));
       }
     }
-    return unknownDequeues.length == 0 ? Optional.empty() : unknownTakes(lives).shortage();
+    return unknownTakes.length == 0 ? Optional.empty() : matcher(lives).shortage();
   }
 
   /**
@@ -121,7 +100,7 @@ public final class PriorityQueueAlgorithm implements SpecializedAlgorithm {
    *     dequeue of unknown outcome may have taken them
    */
   private PriorityQueueSchedule schedule(ValueLifetimes lives, boolean withUnknown) {
-    boolean isWhole = withUnknown || unknownDequeues.length == 0;
+    boolean isWhole = withUnknown || unknownTakes.length == 0;
     int[] some =
         IntStream.of(sorted)
             .filter(value -> lives.putBegan(value) < lives.end() && lives.isCertain(value))
@@ -159,17 +138,13 @@ public final class PriorityQueueAlgorithm implements SpecializedAlgorithm {
     return new Contradiction(core, new Certificate.NoOrder(operations, refused, List.of(), false));
   }
 
-  @Override
-  public Forgettable forgettable(int rank) {
-    return all.forgettable(rank);
-  }
-
   /**
    * Finds out by when each value must have been dequeued: before the return of any dequeue that
    * took effect after the value was enqueued, and that returned a greater value or found the queue
    * empty.
    */
-  private UnknownTakeMatcher unknownTakes(ValueLifetimes lives) {
+  @Override
+  UnknownTakeMatcher matcher(ValueLifetimes lives) {
     int[] deadlines = new int[priority.length];
     SuffixMinimum returned = new SuffixMinimum(lives.end());
     for (int dequeue : lives.emptyTakes()) {
@@ -185,43 +160,14 @@ public final class PriorityQueueAlgorithm implements SpecializedAlgorithm {
         deadlines[value] = returned.from(lives.putEnded(value));
       }
     }
-    return new UnknownTakeMatcher(lives, calls(), unknownDequeues, deadlines);
-  }
-
-  /**
-   * {@inheritDoc}
-   *
-   * <p>Until the last event, dequeues of unknown outcome may leave the order open. Then the result
-   * lacks values that only they can have taken.
-   */
-  @Override
-  public int[] order(int last) {
-    return explained(last)
-        .or(() -> attempt(new ValueLifetimes(all, last), false).order())
-        .orElseThrow(() -> new IllegalStateException("contradictory calls have no order"));
-  }
-
-  /** An order that explains the calls; empty if none was found. */
-  private Optional<int[]> explained(int last) {
-    ValueLifetimes lives = new ValueLifetimes(all, last);
-    if (unknownDequeues.length == 0) {
-      return attempt(lives, true).order();
-    }
-    UnknownTakeMatcher unknown = unknownTakes(lives);
-    for (int attempts = 0; attempts < ATTEMPTS_MAX && unknown.assume(); attempts++) {
-      OrderAttempt attempt = attempt(lives, true);
-      if (attempt.order().isPresent()
-          || !unknown.requireEarlier(attempt.blocking(), attempt.event())) {
-        return attempt.order();
-      }
-    }
-    return Optional.empty();
+    return new UnknownTakeMatcher(lives, calls(), unknownTakes, deadlines);
   }
 
   /**
    * @param withUnknown as in {@link #schedule}
    */
-  private OrderAttempt attempt(ValueLifetimes lives, boolean withUnknown) {
+  @Override
+  OrderAttempt attempt(ValueLifetimes lives, boolean withUnknown) {
     PriorityQueueSchedule schedule = schedule(lives, withUnknown);
     int blocked = schedule.firstBlocked();
     if (blocked != NO_CALL) {

@@ -42,15 +42,10 @@ import minos.history.Operation;
  * which value, and then all is as above. That finds most orders, but not all, so calls for which it
  * finds neither an order nor a contradiction are left to the search.
  */
-public final class StackAlgorithm implements SpecializedAlgorithm {
-  private static final int ATTEMPTS_MAX = 100;
-
-  private final DistinctValueCalls all;
-  private final int[] unknownPops;
+public final class StackAlgorithm extends PutAndTakeAlgorithm {
 
   private StackAlgorithm(DistinctValueCalls all) {
-    this.all = all;
-    unknownPops = all.unknownTakes();
+    super(all);
   }
 
   /**
@@ -60,25 +55,8 @@ public final class StackAlgorithm implements SpecializedAlgorithm {
   public static Optional<SpecializedAlgorithm> of(Calls calls) {
     return DistinctValueCalls.of(calls, "push", "pop")
         .map(StackAlgorithm::new)
-        .filter(StackAlgorithm::decides)
+        .filter(PutAndTakeAlgorithm::decides)
         .map(algorithm -> algorithm);
-  }
-
-  private boolean decides() {
-    int last = calls().events().length - 1;
-    return unknownPops.length == 0
-        || contradiction(last).isPresent()
-        || explained(last).isPresent();
-  }
-
-  @Override
-  public Calls calls() {
-    return all.calls();
-  }
-
-  @Override
-  public boolean observes() {
-    return all.observes();
   }
 
   @Override
@@ -97,7 +75,7 @@ public final class StackAlgorithm implements SpecializedAlgorithm {
     if (!nesting.nest()) {
       return Optional.of(poppedFromBelow(lives, nesting.contradiction()));
     }
-    return unknownPops.length == 0 ? Optional.empty() : unknownTakes(lives).shortage();
+    return unknownTakes.length == 0 ? Optional.empty() : matcher(lives).shortage();
   }
 
   /**
@@ -105,7 +83,7 @@ public final class StackAlgorithm implements SpecializedAlgorithm {
    *     pop of unknown outcome may have taken them
    */
   private StackNesting nesting(ValueLifetimes lives, boolean withUnknown) {
-    boolean isWhole = withUnknown || unknownPops.length == 0;
+    boolean isWhole = withUnknown || unknownTakes.length == 0;
     IntPredicate isNested =
         value -> lives.isCertainlyInside(value) && (isWhole || lives.take(value) != NO_CALL);
     return new StackNesting(
@@ -116,7 +94,8 @@ public final class StackAlgorithm implements SpecializedAlgorithm {
    * Finds out by when each value must have been popped: before the return of any pop that began
    * after the value was pushed, and that returned a value below it or found the stack empty.
    */
-  private UnknownTakeMatcher unknownTakes(ValueLifetimes lives) {
+  @Override
+  UnknownTakeMatcher matcher(ValueLifetimes lives) {
     int[] deadlines = new int[all.put().length];
     SuffixMinimum emptied = new SuffixMinimum(lives.end());
     for (int pop : lives.emptyTakes()) {
@@ -136,7 +115,7 @@ public final class StackAlgorithm implements SpecializedAlgorithm {
       int pushed = lives.putEnded(value);
       deadlines[value] = Math.min(emptied.from(pushed), popped.from(pushed));
     }
-    return new UnknownTakeMatcher(lives, calls(), unknownPops, deadlines);
+    return new UnknownTakeMatcher(lives, calls(), unknownTakes, deadlines);
   }
 
   private int emptyAt(StackNesting nesting, int pop) {
@@ -162,45 +141,11 @@ public final class StackAlgorithm implements SpecializedAlgorithm {
     return new Contradiction(lives.calls(values), new Certificate.PoppedFromBelow(pushes, pops));
   }
 
-  @Override
-  public Forgettable forgettable(int rank) {
-    return all.forgettable(rank);
-  }
-
-  /**
-   * {@inheritDoc}
-   *
-   * <p>Until the last event, pops of unknown outcome may leave the order open. Then the result
-   * lacks values that only they can have taken.
-   */
-  @Override
-  public int[] order(int last) {
-    return explained(last)
-        .or(() -> attempt(new ValueLifetimes(all, last), false).order())
-        .orElseThrow(() -> new IllegalStateException("contradictory calls have no order"));
-  }
-
-  /** An order that explains the calls; empty if none was found. */
-  private Optional<int[]> explained(int last) {
-    ValueLifetimes lives = new ValueLifetimes(all, last);
-    if (unknownPops.length == 0) {
-      return attempt(lives, true).order();
-    }
-    UnknownTakeMatcher unknown = unknownTakes(lives);
-    for (int attempts = 0; attempts < ATTEMPTS_MAX && unknown.assume(); attempts++) {
-      OrderAttempt attempt = attempt(lives, true);
-      if (attempt.order().isPresent()
-          || !unknown.requireEarlier(attempt.blocking(), attempt.event())) {
-        return attempt.order();
-      }
-    }
-    return Optional.empty();
-  }
-
   /**
    * @param withUnknown as in {@link #nesting}
    */
-  private OrderAttempt attempt(ValueLifetimes lives, boolean withUnknown) {
+  @Override
+  OrderAttempt attempt(ValueLifetimes lives, boolean withUnknown) {
     StackNesting nesting = nesting(lives, withUnknown);
     CallOrderBuilder order = new CallOrderBuilder(2 * calls().size());
     for (int pop : lives.emptyTakes()) {
