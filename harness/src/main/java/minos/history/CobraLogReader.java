@@ -54,7 +54,7 @@ public final class CobraLogReader {
   }
 
   /** Reads the logs of several clients, with a newline after each. */
-  static ColumnsBuilder load(InputStream in, InvalidInputHandler problems)
+  static HistoryAssembler load(InputStream in, InvalidInputHandler problems)
       throws IOException, MalformedHistoryException {
     CobraLogReader reader = new CobraLogReader(in, problems);
     try {

@@ -176,7 +176,7 @@ public final class Columns {
   }
 
   /** The type of the completion that leads to an outcome. */
-  static Op.Type end(byte outcome) {
+  private static Op.Type end(byte outcome) {
     return switch (outcome) {
       case OK -> Op.Type.OK;
       case FAIL -> Op.Type.FAIL;

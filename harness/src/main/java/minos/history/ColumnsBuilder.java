@@ -2,24 +2,15 @@ package minos.history;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Creates columns event by event; rejects events that violate {@link WellFormednessCheck}. */
-public final class ColumnsBuilder implements EventNumbering {
+public final class ColumnsBuilder {
   private static final int CAPACITY_MIN = 1024;
   private static final int IDLE = 0;
   private static final int GONE = -1;
-
-  /**
-   * The amount added to the number of a process that continues after an operation without a
-   * completion; Jepsen adds the number of processes.
-   */
-  private static final int RENAMED_STEP = 1_000_000;
 
   final Values values = new Values();
   DenseNumbering keys = new DenseNumbering();
@@ -51,19 +42,7 @@ public final class ColumnsBuilder implements EventNumbering {
   final List<Op> nemesis = new ArrayList<>();
 
   private long lastIndex = -1;
-  final EventTimeCorrection clock = new EventTimeCorrection();
-
-  /** The last rejected event; null if it was the nemesis's. */
-  @Nullable RejectedEvent refused;
-
-  /** New numbers of processes that continued after an operation without a completion. */
-  private final Map<Integer, Integer> renamed = new HashMap<>();
-
-  /** The completions before the first invocation; they are kept if no invocation follows. */
-  final EarlyCompletions early = new EarlyCompletions();
-
-  /** Whether the file has a field for keys, so that no value is split into key and value. */
-  boolean hasKeys;
+  private long lastTime = -1;
 
   /** Whether the order of events of different processes is their order in real time. */
   boolean hasRealTime = true;
@@ -91,12 +70,22 @@ public final class ColumnsBuilder implements EventNumbering {
     open = new int[operations];
   }
 
+  /** A view of the events so far. */
   public Columns columns() {
     return new Columns(this);
   }
 
-  boolean isEmpty() {
+  public Values values() {
+    return values;
+  }
+
+  public boolean isEmpty() {
     return lastIndex < 0;
+  }
+
+  /** The smallest index that a further op may have. */
+  public long nextIndex() {
+    return lastIndex + 1;
   }
 
   long index(int event) {
@@ -124,67 +113,34 @@ public final class ColumnsBuilder implements EventNumbering {
   }
 
   private Optional<String> nemesis(Op op) {
-    if (op.index() <= lastIndex || op.time() < clock.last) {
-      refused = null;
+    if (op.index() <= lastIndex || op.time() < lastTime) {
+
       return Optional.of(objection(op));
     }
     nemesis.add(op);
     lastIndex = op.index();
-    clock.last = op.time();
+    lastTime = op.time();
     return Optional.empty();
   }
 
-  @Override
-  public long nextIndex() {
-    return lastIndex + 1;
-  }
-
-  @Override
-  public long nextTime() {
-    return clock.last + 1;
-  }
-
-  long timeFrom(long told) {
-    return clock.from(told);
-  }
-
-  @Override
-  public long orderedTimeFrom(long told) {
-    return clock.orderedFrom(told);
-  }
-
   /** Adds an op whose name, key, value and further fields are given by their numbers. */
-  Optional<String> add(
+  public Optional<String> add(
       long index, long time, int by, Op.Type type, int name, int object, int value, int extra) {
-    int number = processes.of(current(by));
-    if (number >= open.length) {
-      open = Arrays.copyOf(open, 2 * number);
-    }
+    int number = numberOf(by);
     int now = open[number];
     boolean wellFormed =
-        early.isEmpty()
-            && index > lastIndex
-            && time >= clock.last
-            && (type == Op.Type.INVOKE ? now == IDLE : mayComplete(now, name, object));
+        index > lastIndex
+            && time >= lastTime
+            && (type == Op.Type.INVOKE ? now == IDLE : completes(now, name, object));
     if (!wellFormed) {
-      refused = new RejectedEvent(index, time, by, type, name, object, value, extra);
-      boolean followsEarly = !early.isEmpty() && type == Op.Type.INVOKE;
+      String named = String.valueOf(values.get(name));
       return Optional.of(
-          followsEarly
-              ? "is the first invocation, but completions precede it"
-              : objection(
-                  new Op(
-                      index,
-                      time,
-                      current(by),
-                      type,
-                      String.valueOf(values.get(name)),
-                      values.get(object),
-                      values.get(value),
-                      Map.of())));
+          objection(
+              new Op(
+                  index, time, by, type, named, values.get(object), values.get(value), Map.of())));
     }
     lastIndex = index;
-    clock.last = time;
+    lastTime = time;
     if (type == Op.Type.INVOKE) {
       invoke(number, name, object, value);
     } else {
@@ -194,106 +150,63 @@ public final class ColumnsBuilder implements EventNumbering {
     return Optional.empty();
   }
 
-  /**
-   * Continues after a rejected op, and returns which event is missing from the history. If a
-   * process invokes although its operation has no completion, the event gets a new process number,
-   * as in Jepsen: the earlier operation then has an unknown outcome, and no operation is lost.
-   */
-  MissingEventKind goOnAfterRefused() {
-    RejectedEvent event = refused;
-    if (event == null || isRepeated(event)) {
-      return MissingEventKind.NOTHING;
-    }
-    int now = open[processes.of(current(event.by()))];
-    boolean isOpen = now > IDLE;
-    boolean isInvocation = event.type() == Op.Type.INVOKE;
-    if (isInvocation && (event.index() <= lastIndex || event.time() < clock.last)) {
-      return MissingEventKind.INVOCATION;
-    }
-    if (isInvocation || isOpen) {
-      rename(event.by());
-    }
-    if (isInvocation) {
-      if (add(event).isPresent()) {
-        throw new IllegalStateException("rejected again: " + event);
-      }
-      return isOpen ? MissingEventKind.MISSING_COMPLETION : MissingEventKind.NOTHING;
-    }
-    if (mayComplete(now, event.name(), event.object())) {
-      return MissingEventKind.of(event.type());
-    }
-    boolean neverHappened = event.type() == Op.Type.FAIL;
-    return !neverHappened
-        ? MissingEventKind.ORPHAN
-        : isOpen ? MissingEventKind.COMPLETION : MissingEventKind.NOTHING;
+  /** Whether a process has an operation without a completion. */
+  public boolean isBusy(int by) {
+    int number = numberOf(by);
+    return open[number] > IDLE;
   }
 
-  /**
-   * Stores the rejected op if it is a completion and there was no invocation yet.
-   *
-   * @return what the history lacks if it has invocations, too; empty if the event was not kept
-   */
-  Optional<MissingEventKind> keepEarlyCompletion() {
-    return size > 0 || refused == null ? Optional.empty() : early.keep(refused);
+  /** Whether an op has the name and the key of the operation that its process has begun. */
+  public boolean mayComplete(Op op) {
+    int number = numberOf(op.process());
+    return completes(open[number], values.of(op.f()), values.of(op.key()));
   }
 
-  /** Whether the rejected event is the first invocation, after completions. */
-  boolean followsEarlyCompletions() {
-    return refused != null && !early.isEmpty();
+  /** Whether an operation has this name. */
+  public boolean hasOperation(String name) {
+    return fs.find(values.find(name)) >= 0;
   }
 
-  /** Adds the rejected invocation instead of its early completions; returns what is still wrong. */
-  Optional<String> dropEarlyCompletions() {
-    early.clear();
-    return add(Objects.requireNonNull(refused));
+  /** Takes the number of a process for later events; returns false if it is in use. */
+  public boolean reserveProcess(int by) {
+    int known = processes.size();
+    return numberOf(by) == known;
   }
 
-  private int current(int by) {
-    return renamed.isEmpty() ? by : renamed.getOrDefault(by, by);
-  }
-
-  private void rename(int by) {
-    int next = current(by);
-    int known;
-    do {
-      known = processes.size();
-      next = (next + RENAMED_STEP) & Integer.MAX_VALUE;
-    } while (processes.of(next) < known);
-    renamed.put(by, next);
-  }
-
-  private Optional<String> add(RejectedEvent event) {
-    return add(
-        event.index(),
-        event.time(),
-        event.by(),
-        event.type(),
-        event.name(),
-        event.object(),
-        event.value(),
-        event.extra());
-  }
-
-  /** Whether the history already has the same event under the same index. */
-  private boolean isRepeated(RejectedEvent event) {
-    int at =
-        indices.length == 0
-            ? (int) Math.min(event.index(), Integer.MAX_VALUE)
-            : Arrays.binarySearch(indices, 0, eventCount, event.index());
+  /** The invocation or completion with this index. */
+  public Optional<Op> opAt(long index) {
+    long at = indices.length == 0 ? index : Arrays.binarySearch(indices, 0, eventCount, index);
     if (at < 0 || at >= eventCount) {
-      return false;
+      return Optional.empty();
     }
-    int operation = events[at] >> 1;
-    boolean isEnd = (events[at] & 1) == 1;
-    long by = processes.key(process[operation]);
-    return (by == event.by() || by == current(event.by()))
-        && fs.key(f[operation]) == event.name()
-        && keys.key(key[operation]) == event.object()
-        && (isEnd ? result : argument)[operation] == event.value()
-        && event.type() == (isEnd ? Columns.end(outcome[operation]) : Op.Type.INVOKE);
+    Operation both = columns().operation(events[(int) at] >> 1);
+    return (events[(int) at] & 1) == 0 ? Optional.of(both.invocation()) : both.completion();
   }
 
-  private boolean mayComplete(int now, int name, int object) {
+  /** Replaces the value of an event by the one with this number. */
+  public void setValue(int event, int value) {
+    ((events[event] & 1) == 0 ? argument : result)[events[event] >> 1] = value;
+  }
+
+  /** Changes the outcome of a completed operation to failed. */
+  public void markFailed(int operation) {
+    outcome[operation] = Columns.FAIL;
+  }
+
+  /** Says that only the events of one process are in the order in which they happened. */
+  public void markWithoutRealTime() {
+    hasRealTime = false;
+  }
+
+  private int numberOf(int by) {
+    int number = processes.of(by);
+    if (number >= open.length) {
+      open = Arrays.copyOf(open, 2 * number);
+    }
+    return number;
+  }
+
+  private boolean completes(int now, int name, int object) {
     return now > IDLE && fs.key(f[now - 1]) == name && keys.key(key[now - 1]) == object;
   }
 
@@ -387,7 +300,7 @@ public final class ColumnsBuilder implements EventNumbering {
     }
     if (lastIndex >= 0) {
       rules.objection(
-          new Op(lastIndex, clock.last, Op.NEMESIS, Op.Type.INFO, "", null, null, Map.of()));
+          new Op(lastIndex, lastTime, Op.NEMESIS, Op.Type.INFO, "", null, null, Map.of()));
     }
     return rules
         .objection(op)

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class CsvHistoryReader {
   private static final Set<String> TEXTS = Set.of("type", "f");
 
-  private final ColumnsBuilder columns = new ColumnsBuilder();
+  private final HistoryAssembler columns = new HistoryAssembler();
   private final OperationHistoryBuilder records = new OperationHistoryBuilder();
   private final InvalidInputHandler problems;
   private final CsvRowReader rows;
@@ -50,12 +50,12 @@ final class CsvHistoryReader {
       InputStream in, char separator, InvalidInputHandler problems, FieldNames fields) {
     this.problems = problems;
     this.rows = new CsvRowReader(new TextInput(in), separator, problems.file());
-    this.events = new EventFieldsParser(fields, columns);
+    this.events = new EventFieldsParser(fields, columns.numbering());
     this.operations = new OperationRecordParser(fields, records);
     this.plain = new FastCsvParser(columns, List.of());
   }
 
-  static ColumnsBuilder load(
+  static HistoryAssembler load(
       InputStream in, CsvHeader header, InvalidInputHandler problems, FieldNames fields)
       throws IOException, MalformedHistoryException {
     CsvHistoryReader history = new CsvHistoryReader(in, header.separator(), problems, fields);
@@ -71,7 +71,7 @@ final class CsvHistoryReader {
       return history.records.columns();
     }
     history.events.finish(problems);
-    history.columns.hasKeys |= history.names.contains("key");
+    history.columns.noteKeys(history.names.contains("key"));
     return history.columns;
   }
 

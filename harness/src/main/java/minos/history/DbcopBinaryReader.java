@@ -52,7 +52,7 @@ final class DbcopBinaryReader {
     return length >= 0 && length <= TEXT_MAX && in.text((int) length).matches(pattern);
   }
 
-  static ColumnsBuilder load(InputStream in, InvalidInputHandler problems)
+  static HistoryAssembler load(InputStream in, InvalidInputHandler problems)
       throws IOException, MalformedHistoryException {
     DbcopBinaryReader reader = new DbcopBinaryReader(in, problems);
     try {

@@ -13,13 +13,7 @@ import java.util.Set;
  * only: then any of these operations may have begun before any other ended.
  */
 final class EarlyCompletions {
-  /**
-   * The amount by which the number of a process is increased until each operation has its own
-   * process.
-   */
-  private static final int STEP = 1_000_000;
-
-  private final List<RejectedEvent> events = new ArrayList<>();
+  private final List<Op> events = new ArrayList<>();
 
   boolean isEmpty() {
     return events.isEmpty();
@@ -30,7 +24,7 @@ final class EarlyCompletions {
    *
    * @return what the history lacks without it; empty if it was not kept
    */
-  Optional<MissingEventKind> keep(RejectedEvent event) {
+  Optional<MissingEventKind> keep(Op event) {
     if (event.type() == Op.Type.INVOKE) {
       return Optional.empty();
     }
@@ -48,8 +42,8 @@ final class EarlyCompletions {
    *
    * @return whether there are any
    */
-  boolean addTo(ColumnsBuilder columns) {
-    List<RejectedEvent> all = List.copyOf(events);
+  boolean addTo(HistoryAssembler columns) {
+    List<Op> all = List.copyOf(events);
     events.clear();
     int[] processes = processes(all);
     for (int i = 0; i < processes.length; i++) {
@@ -62,16 +56,16 @@ final class EarlyCompletions {
   }
 
   /** A process for each operation, since one process has only one operation at a time. */
-  private static int[] processes(List<RejectedEvent> all) {
+  private static int[] processes(List<Op> all) {
     int[] processes = new int[all.size()];
     Set<Integer> used = new HashSet<>();
     Map<Integer, Integer> last = new HashMap<>();
-    all.forEach(event -> used.add(event.by()));
+    all.forEach(event -> used.add(event.process()));
     for (int i = 0; i < processes.length; i++) {
-      int by = all.get(i).by();
+      int by = all.get(i).process();
       int next = last.getOrDefault(by, by);
       while (last.containsKey(by) && !used.add(next)) {
-        next = (next + STEP) & Integer.MAX_VALUE;
+        next = HistoryAssembler.nextProcess(next);
       }
       last.put(by, next);
       processes[i] = next;
@@ -79,19 +73,17 @@ final class EarlyCompletions {
     return processes;
   }
 
-  private static void add(ColumnsBuilder columns, RejectedEvent event, int process, Op.Type type) {
-    Optional<String> objection =
-        columns.add(
-            columns.nextIndex(),
-            columns.nextTime(),
+  private static void add(HistoryAssembler columns, Op event, int process, Op.Type type) {
+    EventNumbering numbering = columns.numbering();
+    columns.addInOrder(
+        new Op(
+            numbering.nextIndex(),
+            numbering.nextTime(),
             process,
             type,
-            event.name(),
-            event.object(),
+            event.f(),
+            event.key(),
             event.value(),
-            event.extra());
-    if (objection.isPresent()) {
-      throw new IllegalStateException(objection.get());
-    }
+            event.extra()));
   }
 }

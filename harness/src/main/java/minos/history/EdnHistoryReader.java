@@ -31,10 +31,10 @@ final class EdnHistoryReader {
   private final EdnReader edn;
   private final InvalidInputHandler problems;
   private final FieldNames names;
-  private final ColumnsBuilder columns = new ColumnsBuilder();
-  private final EdnNameConflicts spellings = new EdnNameConflicts(columns.values);
+  private final HistoryAssembler columns = new HistoryAssembler();
+  private final EdnNameConflicts spellings = new EdnNameConflicts(columns.values());
   private final FastEdnParser plain = new FastEdnParser(columns, spellings);
-  private final EdnValueConverter values = new EdnValueConverter(columns.values, spellings);
+  private final EdnValueConverter values = new EdnValueConverter(columns.values(), spellings);
 
   /** Whether transactions have no name, as in the examples of Elle. */
   private boolean hasNamelessTransactions;
@@ -49,7 +49,7 @@ final class EdnHistoryReader {
   /**
    * @param notes receives what was converted, in words
    */
-  static ColumnsBuilder load(
+  static HistoryAssembler load(
       InputStream in, InvalidInputHandler problems, FieldNames names, List<String> notes)
       throws IOException, MalformedHistoryException {
     EdnHistoryReader history = new EdnHistoryReader(in, problems, names);
@@ -98,7 +98,7 @@ final class EdnHistoryReader {
     long column = in.column();
     Outcome outcome = names.theirs().isEmpty() ? plain.parse(in) : Outcome.NOT_PLAIN;
     switch (outcome) {
-      case ADDED -> columns.hasKeys |= plain.hasKey();
+      case ADDED -> columns.noteKeys(plain.hasKey());
       case OUT_OF_PLACE -> problems.reportOutOfOrder(line, column, plain.objection(), columns);
       case NOT_PLAIN -> {
         Object form;
@@ -201,12 +201,12 @@ final class EdnHistoryReader {
       }
     });
     Word key = new Word("key");
-    columns.hasKeys |= map.containsKey(key);
+    columns.noteKeys(map.containsKey(key));
     Object value = map.get(new Word("value"));
     Object plain = exact && !isExcuse(type, value) ? values.exact(value) : values.loose(value);
     return new Op(
         index(map.get(new Word("index"))),
-        columns.timeFrom(time(map.get(new Word("time")))),
+        columns.numbering().timeFrom(time(map.get(new Word("time")))),
         process,
         type,
         f(map, plain),
@@ -239,11 +239,11 @@ final class EdnHistoryReader {
   }
 
   private long index(@Nullable Object value) {
-    return isNone(value) ? columns.nextIndex() : natural("index", value);
+    return isNone(value) ? columns.numbering().nextIndex() : natural("index", value);
   }
 
   private static long time(@Nullable Object value) {
-    return isNone(value) ? EventTimeCorrection.UNTOLD : natural("time", value);
+    return isNone(value) ? EventNumbering.UNTOLD : natural("time", value);
   }
 
   /** Knossos and jepsen.history write -1 for an index or a time that is missing. */

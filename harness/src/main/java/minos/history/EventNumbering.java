@@ -1,17 +1,66 @@
 package minos.history;
 
-/** Assigns indices and times to events that have none, or whose times are not exact. */
-interface EventNumbering {
-  /** Returns the index for an op without one. */
-  long nextIndex();
-
-  /** Returns the time for an op without one. */
-  long nextTime();
+/** Assigns indices and times to events that have none, and corrects times that go back. */
+final class EventNumbering {
+  /** The number that stands for a missing time. */
+  static final long UNTOLD = -1;
 
   /**
-   * Returns the corrected time for the next op. It may be a little earlier than that of the last
-   * one, and is corrected then; one that is much earlier is returned as it is, so that the op will
-   * be rejected.
+   * How far times may go back without a warning: recorders read the clock a little before they
+   * write an event, so another event may come in between.
    */
-  long orderedTimeFrom(long told);
+  private static final long BACKWARDS_TOLERATED = 10_000_000;
+
+  private long lastIndex = -1;
+  private long lastTime = -1;
+
+  /** The most by which a time was earlier than one before it. */
+  private long backwardsMax;
+
+  /** Notes that the history has a further event. */
+  void advanceTo(long index, long time) {
+    lastIndex = index;
+    lastTime = time;
+  }
+
+  /** Whether an op may be the next one, as far as its index and time tell. */
+  boolean isInOrder(Op op) {
+    return op.index() > lastIndex && op.time() >= lastTime;
+  }
+
+  /** Returns the index for an op without one. */
+  long nextIndex() {
+    return lastIndex + 1;
+  }
+
+  /** Returns the time for an op without one. */
+  long nextTime() {
+    return lastTime + 1;
+  }
+
+  /**
+   * Returns the time for the next event: at least that of the last event, or one more than that if
+   * the time is missing.
+   *
+   * @param told time of the event, or {@link #UNTOLD}
+   */
+  long timeFrom(long told) {
+    if (told == UNTOLD) {
+      return nextTime();
+    }
+    backwardsMax = Math.max(backwardsMax, lastTime - told);
+    return Math.max(told, lastTime);
+  }
+
+  /**
+   * Like {@link #timeFrom}, but keeps a time that is much too early, so that its op is rejected.
+   */
+  long orderedTimeFrom(long told) {
+    return told < lastTime - BACKWARDS_TOLERATED ? told : timeFrom(told);
+  }
+
+  /** How far times went back, in milliseconds; 0 if not more than usual. */
+  long backwardsMillis() {
+    return backwardsMax > BACKWARDS_TOLERATED ? backwardsMax / 1_000_000 : 0;
+  }
 }

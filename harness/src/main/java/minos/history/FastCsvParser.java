@@ -14,7 +14,7 @@ final class FastCsvParser {
   private static final int DIGITS_MAX = 18;
   private static final int NONE = -1;
 
-  private final ColumnsBuilder columns;
+  private final HistoryAssembler columns;
 
   /** Where each of the {@link CsvSyntax#COLUMNS} stands. */
   private final int[] places;
@@ -25,7 +25,7 @@ final class FastCsvParser {
   /**
    * @param names of the columns
    */
-  FastCsvParser(ColumnsBuilder columns, List<String> names) {
+  FastCsvParser(HistoryAssembler columns, List<String> names) {
     this.columns = columns;
     this.places = CsvSyntax.COLUMNS.stream().mapToInt(names::indexOf).toArray();
     this.isUsual =
@@ -41,8 +41,8 @@ final class FastCsvParser {
     if (!isUsual) {
       return Outcome.NOT_PLAIN;
     }
-    long index = places[0] == NONE ? columns.nextIndex() : natural(row.get(places[0]));
-    long time = places[1] == NONE ? columns.nextTime() : natural(row.get(places[1]));
+    long index = places[0] == NONE ? columns.numbering().nextIndex() : natural(row.get(places[0]));
+    long time = places[1] == NONE ? columns.numbering().nextTime() : natural(row.get(places[1]));
     long process = natural(row.get(places[2]));
     Op.Type type = type(row.get(places[3]).text());
     int f = value(row.get(places[4]));
@@ -52,14 +52,21 @@ final class FastCsvParser {
         Math.min(index, Math.min(time, process)) >= 0
             && process <= Integer.MAX_VALUE
             && f != Values.NIL
-            && columns.values.get(Math.max(f, 0)) instanceof String
+            && columns.values().get(Math.max(f, 0)) instanceof String
             && Math.min(f, Math.min(key, value)) >= 0;
     if (!isPlain || type == null) {
       return Outcome.NOT_PLAIN;
     }
     objection =
         columns.add(
-            index, columns.orderedTimeFrom(time), (int) process, type, f, key, value, Values.NIL);
+            index,
+            columns.numbering().orderedTimeFrom(time),
+            (int) process,
+            type,
+            f,
+            key,
+            value,
+            Values.NIL);
     return objection.isPresent() ? Outcome.OUT_OF_PLACE : Outcome.ADDED;
   }
 
@@ -98,7 +105,7 @@ final class FastCsvParser {
     }
     long number = natural(cell);
     return number >= 0
-        ? columns.values.ofNumber(number)
-        : CsvSyntax.means(text) ? NONE : columns.values.of(text);
+        ? columns.values().ofNumber(number)
+        : CsvSyntax.means(text) ? NONE : columns.values().of(text);
   }
 }

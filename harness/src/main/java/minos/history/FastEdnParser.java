@@ -18,16 +18,16 @@ final class FastEdnParser {
   private static final int VALUE = 64;
   private static final int REQUIRED = PROCESS | TYPE | F;
 
-  private final ColumnsBuilder columns;
+  private final HistoryAssembler columns;
   private final FastScanner map;
   private final FastEdnValues values;
   private Optional<String> objection = Optional.empty();
   private int present;
 
-  FastEdnParser(ColumnsBuilder columns, EdnNameConflicts spellings) {
+  FastEdnParser(HistoryAssembler columns, EdnNameConflicts spellings) {
     this.columns = columns;
-    this.map = new FastScanner(columns.values);
-    this.values = new FastEdnValues(columns.values, spellings, map, false);
+    this.map = new FastScanner(columns.values());
+    this.values = new FastEdnValues(columns.values(), spellings, map, false);
   }
 
   /** Why the last op was rejected. */
@@ -58,8 +58,8 @@ final class FastEdnParser {
   }
 
   private Outcome fields() {
-    long index = columns.nextIndex();
-    long time = EventTimeCorrection.UNTOLD;
+    long index = columns.numbering().nextIndex();
+    long time = EventNumbering.UNTOLD;
     long process = 0;
     Op.Type type = Op.Type.INVOKE;
     int f = Values.NIL;
@@ -73,8 +73,8 @@ final class FastEdnParser {
       map.plain &= (present & field) == 0;
       present |= field;
       switch (field) {
-        case INDEX -> index = isNone() ? columns.nextIndex() : whole();
-        case TIME -> time = isNone() ? EventTimeCorrection.UNTOLD : whole();
+        case INDEX -> index = isNone() ? columns.numbering().nextIndex() : whole();
+        case TIME -> time = isNone() ? EventNumbering.UNTOLD : whole();
         case PROCESS -> process = whole();
         case TYPE -> type = values.type();
         case F -> f = values.word();
@@ -89,7 +89,15 @@ final class FastEdnParser {
       return Outcome.NOT_PLAIN;
     }
     objection =
-        columns.add(index, columns.timeFrom(time), (int) process, type, f, key, value, Values.NIL);
+        columns.add(
+            index,
+            columns.numbering().timeFrom(time),
+            (int) process,
+            type,
+            f,
+            key,
+            value,
+            Values.NIL);
     return objection.isPresent() ? Outcome.OUT_OF_PLACE : Outcome.ADDED;
   }
 

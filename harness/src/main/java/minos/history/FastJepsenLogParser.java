@@ -8,15 +8,15 @@ import minos.history.FastScanner.Outcome;
  * :invoke :write 4}. {@link JepsenLogReader} handles all others.
  */
 final class FastJepsenLogParser {
-  private final ColumnsBuilder columns;
+  private final HistoryAssembler columns;
   private final FastScanner line;
   private final FastEdnValues values;
   private Optional<String> objection = Optional.empty();
 
-  FastJepsenLogParser(ColumnsBuilder columns, EdnNameConflicts spellings) {
+  FastJepsenLogParser(HistoryAssembler columns, EdnNameConflicts spellings) {
     this.columns = columns;
-    this.line = new FastScanner(columns.values);
-    this.values = new FastEdnValues(columns.values, spellings, line, true);
+    this.line = new FastScanner(columns.values());
+    this.values = new FastEdnValues(columns.values(), spellings, line, true);
   }
 
   /** Why the last event was rejected. */
@@ -57,7 +57,14 @@ final class FastJepsenLogParser {
     }
     objection =
         columns.add(
-            columns.nextIndex(), time, (int) process, type, f, Values.NIL, value, Values.NIL);
+            columns.numbering().nextIndex(),
+            time,
+            (int) process,
+            type,
+            f,
+            Values.NIL,
+            value,
+            Values.NIL);
     return objection.isPresent() ? Outcome.OUT_OF_PLACE : Outcome.ADDED;
   }
 }

@@ -16,7 +16,7 @@ final class FastJsonParser {
   private static final int VALUE = 64;
   private static final int FURTHER = 128;
 
-  private final ColumnsBuilder columns;
+  private final HistoryAssembler columns;
   private final FastScanner line;
   private Optional<String> objection = Optional.empty();
 
@@ -29,9 +29,9 @@ final class FastJsonParser {
   /** The bits of all fields that some op had so far. */
   private int seen;
 
-  FastJsonParser(ColumnsBuilder columns) {
+  FastJsonParser(HistoryAssembler columns) {
     this.columns = columns;
-    this.line = new FastScanner(columns.values);
+    this.line = new FastScanner(columns.values());
   }
 
   boolean hasKeys() {
@@ -54,8 +54,8 @@ final class FastJsonParser {
   }
 
   private Outcome fields() {
-    long index = columns.nextIndex();
-    long time = columns.timeFrom(EventTimeCorrection.UNTOLD);
+    long index = columns.numbering().nextIndex();
+    long time = columns.numbering().timeFrom(EventNumbering.UNTOLD);
     long process = 0;
     Op.Type type = Op.Type.INVOKE;
     int f = Values.NIL;
@@ -70,7 +70,7 @@ final class FastJsonParser {
       present |= field;
       switch (field) {
         case 1 -> index = line.natural();
-        case 2 -> time = columns.orderedTimeFrom(line.natural());
+        case 2 -> time = columns.numbering().orderedTimeFrom(line.natural());
         case 4 -> process = line.natural();
         case 8 -> type = type();
         case 16 -> f = text();
@@ -143,10 +143,10 @@ final class FastJsonParser {
   }
 
   private int further(int name, int value) {
-    String text = String.valueOf(columns.values.get(name));
+    String text = String.valueOf(columns.values().get(name));
     boolean isPart = FieldNames.isPart(text) || FieldNames.isSimilar(text);
     return !isPart && !text.equals(FieldNames.RESULT)
-        ? columns.values.of(Map.of(text, Objects.requireNonNull(columns.values.get(value))))
+        ? columns.values().of(Map.of(text, Objects.requireNonNull(columns.values().get(value))))
         : FastScanner.NOT_PLAIN;
   }
 
@@ -199,8 +199,8 @@ final class FastJsonParser {
     return switch (line.bytes[line.at]) {
       case '"' -> line.string();
       case 'n' -> line.literal("null", Values.NIL);
-      case 't' -> line.literal("true", columns.values.of(true));
-      case 'f' -> line.literal("false", columns.values.of(false));
+      case 't' -> line.literal("true", columns.values().of(true));
+      case 'f' -> line.literal("false", columns.values().of(false));
       case '[' -> list(depth);
       default -> line.number();
     };

@@ -14,13 +14,13 @@ final class HistoryPostProcessor {
    *
    * @param notes receives what was converted, in words
    */
-  static Columns of(ColumnsBuilder columns, InvalidInputHandler problems, List<String> notes) {
+  static Columns of(HistoryAssembler columns, InvalidInputHandler problems, List<String> notes) {
     Columns recorded = asRecorded(columns, problems);
-    MisplacedValues.find(columns).ifPresent(problems::warn);
-    if (!columns.hasKeys && IndependentTuples.takeApart(columns)) {
-      notes.add(IndependentTuples.TAKEN_APART);
+    MisplacedValues.find(columns.builder()).ifPresent(problems::warn);
+    if (!columns.hasKeys() && IndependentTuples.takeApart(columns.builder())) {
+      notes.add("values [key value] were split: one object for each key");
     }
-    failRefusedSwaps(columns, problems);
+    failRefusedSwaps(columns.builder(), problems);
     return recorded;
   }
 
@@ -28,16 +28,14 @@ final class HistoryPostProcessor {
    * Some recorders write {@code ok} for each cas that was answered, and the answer as its value.
    */
   private static void failRefusedSwaps(ColumnsBuilder columns, InvalidInputHandler problems) {
-    int cas = columns.fs.find(columns.values.find("cas"));
-    int refused = columns.values.find(false);
+    Columns view = columns.columns();
+    int refused = view.values().find(false);
     int count = 0;
-    for (int operation = 0;
-        cas >= 0 && refused != Values.NONE && operation < columns.size;
-        operation++) {
-      if (columns.f[operation] == cas
-          && columns.outcome[operation] == Columns.OK
-          && columns.result[operation] == refused) {
-        columns.outcome[operation] = Columns.FAIL;
+    for (int operation = 0; refused != Values.NONE && operation < view.size(); operation++) {
+      if (view.isOk(operation)
+          && view.result(operation) == refused
+          && view.fAt(view.f(operation)).equals("cas")) {
+        columns.markFailed(operation);
         count++;
       }
     }
@@ -48,18 +46,18 @@ final class HistoryPostProcessor {
   }
 
   /** Completes a history whose values need no conversion. */
-  static Columns asRecorded(ColumnsBuilder columns, InvalidInputHandler problems) {
-    if (columns.early.addTo(columns)) {
+  static Columns asRecorded(HistoryAssembler columns, InvalidInputHandler problems) {
+    if (columns.addEarlyCompletions()) {
       problems.warn(
           "no operation has an invocation, so all operations count as concurrent; record "
               + "invocations, too, for a stricter check");
     }
-    if (columns.clock.backwardsMillis() > 0) {
+    if (columns.numbering().backwardsMillis() > 0) {
       problems.warn(
           ("times go back by up to %,d ms; Minos uses the order of the events and ignores their "
                   + "times")
-              .formatted(columns.clock.backwardsMillis()));
+              .formatted(columns.numbering().backwardsMillis()));
     }
-    return columns.columns();
+    return columns.builder().columns();
   }
 }

@@ -23,8 +23,34 @@ public final class HistoryReader {
 
   private HistoryReader() {}
 
+  /**
+   * The content of a file.
+   *
+   * @param warnings what was skipped and why, as {@code file:line: what}; only a truncated last
+   *     line ever is
+   */
+  public record Reading(History history, List<String> warnings) {}
+
+  /** Reads JSON lines that Minos wrote: converts no value. */
+  public static Reading readOwn(Path file) throws IOException, MalformedHistoryException {
+    try (InputStream in = Files.newInputStream(file)) {
+      return readOwn(in, file.toString());
+    }
+  }
+
+  /**
+   * @param name for messages
+   */
+  public static Reading readOwn(InputStream in, String name)
+      throws IOException, MalformedHistoryException {
+    InvalidInputHandler problems = new InvalidInputHandler(name, false);
+    HistoryAssembler columns = JsonLinesReader.load(in, problems, FieldNames.USUAL);
+    History history = HistoryPostProcessor.asRecorded(columns, problems).history();
+    return new Reading(history, problems.warnings());
+  }
+
   /** Reads a file as ops. */
-  public static JsonLines.Reading read(Path file) throws IOException, MalformedHistoryException {
+  public static Reading read(Path file) throws IOException, MalformedHistoryException {
     try (InputStream in =
         MemoryLimitedInputStream.of(
             Files.newInputStream(file), file.toString(), Files.size(file))) {
@@ -38,11 +64,11 @@ public final class HistoryReader {
    * @param name for messages
    * @throws HistoryTooLongException if it does not fit in memory
    */
-  public static JsonLines.Reading read(InputStream in, String name)
+  public static Reading read(InputStream in, String name)
       throws IOException, MalformedHistoryException {
     LoadedHistory loaded = load(in, name, false);
     try {
-      return new JsonLines.Reading(loaded.columns().history(), loaded.warnings());
+      return new Reading(loaded.columns().history(), loaded.warnings());
     } catch (OutOfMemoryError e) {
       throw new HistoryTooLongException(name, e);
     }
@@ -145,7 +171,7 @@ public final class HistoryReader {
     }
     Optional<CsvHeader> table = CsvHeader.find(begin, names);
     HistoryFormat format = table.isPresent() ? HistoryFormat.CSV : format(begin);
-    ColumnsBuilder columns =
+    HistoryAssembler columns =
         switch (format) {
           case JSON_LINES -> loadJson(in, JsonShape.of(begin, names), problems, names);
           case EDN, KV -> EdnHistoryReader.load(in, problems, names, notes);
@@ -156,7 +182,7 @@ public final class HistoryReader {
   }
 
   private static LoadedHistory loaded(
-      ColumnsBuilder columns,
+      HistoryAssembler columns,
       HistoryFormat format,
       InvalidInputHandler problems,
       List<String> notes) {
@@ -169,11 +195,11 @@ public final class HistoryReader {
         List.copyOf(notes));
   }
 
-  private static ColumnsBuilder loadJson(
+  private static HistoryAssembler loadJson(
       InputStream in, JsonShape shape, InvalidInputHandler problems, FieldNames names)
       throws IOException, MalformedHistoryException {
     return switch (shape.kind()) {
-      case LINES, NONE -> JsonLines.load(in, problems, names);
+      case LINES, NONE -> JsonLinesReader.load(in, problems, names);
       case EVENTS -> JsonDocumentReader.events(in, shape, problems, names);
       case OPERATIONS -> JsonDocumentReader.operations(in, shape, problems, names);
       case SESSIONS -> JsonDocumentReader.sessions(in, shape, problems);

@@ -9,9 +9,6 @@ import org.jspecify.annotations.Nullable;
  * Splits the values {@code [key, value]} of Jepsen's independent workloads into keys and values.
  */
 public final class IndependentTuples {
-  /** The note that {@link #takeApart} adds for the user. */
-  static final String TAKEN_APART = "values [key value] were split: one object for each key";
-
   /** First elements of operations within transactions, such as {@code [:append x 1]}. */
   private static final Set<String> STEPS =
       Set.of("r", "w", "read", "write", "append", "send", "poll");

@@ -79,7 +79,7 @@ final class InvalidInputHandler {
    *
    * @param columns that rejected it
    */
-  void reportOutOfOrder(long line, long column, String what, ColumnsBuilder columns)
+  void reportOutOfOrder(long line, long column, String what, HistoryAssembler columns)
       throws MalformedHistoryException {
     if (isRemark(columns)) {
       return;
@@ -117,24 +117,20 @@ final class InvalidInputHandler {
    * Whether the rejected event is a remark of a client: an {@code info} without a value, under a
    * name that no operation has. Warns of the first one of each name.
    */
-  private boolean isRemark(ColumnsBuilder columns) {
-    RejectedEvent event = columns.refused;
-    if (event == null
-        || event.type() != Op.Type.INFO
-        || event.value() != Values.NIL
-        || columns.fs.find(event.name()) >= 0) {
-      return false;
-    }
-    String name = String.valueOf(columns.values.get(event.name()));
-    if (FieldNames.OPERATIONS.contains(name)) {
-      return false;
-    }
-    if (remarks.add(name)) {
+  private boolean isRemark(HistoryAssembler columns) {
+    Optional<String> found =
+        columns
+            .refused()
+            .filter(op -> op.type() == Op.Type.INFO && op.value() == null)
+            .map(Op::f)
+            .filter(name ->
+                !FieldNames.OPERATIONS.contains(name) && !columns.builder().hasOperation(name));
+    if (found.isPresent() && remarks.add(found.get())) {
       warn(
           "the info events of %s have no invocation and no value, so they were left out"
-              .formatted(TextExcerpt.of(name)));
+              .formatted(TextExcerpt.of(found.get())));
     }
-    return true;
+    return found.isPresent();
   }
 
   /**

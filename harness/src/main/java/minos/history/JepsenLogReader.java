@@ -39,9 +39,9 @@ final class JepsenLogReader implements LineReader.LineConsumer {
 
   private static final Pattern COMMENT = Pattern.compile("#|;|//");
 
-  private final ColumnsBuilder columns = new ColumnsBuilder();
-  private final EdnNameConflicts spellings = new EdnNameConflicts(columns.values);
-  private final EdnValueConverter values = new EdnValueConverter(columns.values, spellings);
+  private final HistoryAssembler columns = new HistoryAssembler();
+  private final EdnNameConflicts spellings = new EdnNameConflicts(columns.values());
+  private final EdnValueConverter values = new EdnValueConverter(columns.values(), spellings);
   private final FastJepsenLogParser plain = new FastJepsenLogParser(columns, spellings);
   private final InvalidInputHandler problems;
   private final FieldNames names;
@@ -80,7 +80,7 @@ final class JepsenLogReader implements LineReader.LineConsumer {
     this.problems = problems;
   }
 
-  static ColumnsBuilder load(
+  static HistoryAssembler load(
       InputStream in, InvalidInputHandler problems, FieldNames names, List<String> notes)
       throws IOException, MalformedHistoryException {
     JepsenLogReader log = new JepsenLogReader(problems, names);
@@ -113,9 +113,11 @@ final class JepsenLogReader implements LineReader.LineConsumer {
   public void last(byte[] bytes, int from, int length)
       throws IOException, MalformedHistoryException {
     mayBeCutShort = !columns.isEmpty();
-    long before = columns.nextIndex();
+    long before = columns.numbering().nextIndex();
     whole(bytes, from, length);
-    if (mayBeCutShort && columns.nextIndex() > before && !isClosed(bytes[from + length - 1])) {
+    if (mayBeCutShort
+        && columns.numbering().nextIndex() > before
+        && !isClosed(bytes[from + length - 1])) {
       problems.mayBeCutShort(line);
     }
   }
@@ -134,7 +136,7 @@ final class JepsenLogReader implements LineReader.LineConsumer {
 
   private void read(byte[] bytes, int start, int all)
       throws IOException, MalformedHistoryException {
-    if (JsonLines.isBlank(bytes, start, all)) {
+    if (LineReader.isBlank(bytes, start, all)) {
       return;
     }
     int from = start;
@@ -149,9 +151,9 @@ final class JepsenLogReader implements LineReader.LineConsumer {
           TYPE.matcher(new String(bytes, from, length, StandardCharsets.UTF_8)).find() ? 1 : 0;
       return;
     }
-    long before = columns.nextIndex();
+    long before = columns.numbering().nextIndex();
     parse(bytes, from, length, prefix);
-    boolean isEvent = columns.nextIndex() > before;
+    boolean isEvent = columns.numbering().nextIndex() > before;
     hadPrefix = isEvent ? prefix.length() > 0 : hadPrefix;
     isReport = !isEvent && hadPrefix && isLog;
   }
@@ -180,7 +182,7 @@ final class JepsenLogReader implements LineReader.LineConsumer {
     String whole = new String(bytes, from, length, StandardCharsets.UTF_8);
     isLog |= (prefix.length() == 0 || columns.isEmpty()) && LOG_LEVEL.matcher(whole).find();
     boolean belongs = text.startsWith(":nemesis") || text.matches("\\d+\\s+:\\w.*");
-    boolean isBeforeEvents = columns.isEmpty() && columns.early.isEmpty();
+    boolean isBeforeEvents = columns.isEmpty() && !columns.hasEarlyCompletions();
     if (belongs || !(isLog || hadError || isBeforeEvents || COMMENT.matcher(text).lookingAt())) {
       malformed(new MalformedHistoryException(problems.file(), line, 1, EXPECTED), text);
     } else if (notAnEvent == 0) {
@@ -258,7 +260,7 @@ final class JepsenLogReader implements LineReader.LineConsumer {
       @Nullable Object value,
       @Nullable String error) {
     return new Op(
-        columns.nextIndex(),
+        columns.numbering().nextIndex(),
         time(prefix),
         process,
         type,
@@ -316,10 +318,10 @@ final class JepsenLogReader implements LineReader.LineConsumer {
 
   private long time(JepsenLogPrefix prefix) {
     if (prefix.nanos() == JepsenLogPrefix.UNDATED) {
-      return columns.nextTime();
+      return columns.numbering().nextTime();
     }
     begin = begin == JepsenLogPrefix.UNDATED ? prefix.nanos() : begin;
-    return columns.timeFrom(Math.max(0, prefix.nanos() - begin));
+    return columns.numbering().timeFrom(Math.max(0, prefix.nanos() - begin));
   }
 
   private Op.Type type(@Nullable Object form) throws MalformedHistoryException {

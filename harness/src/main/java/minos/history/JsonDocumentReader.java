@@ -39,11 +39,11 @@ final class JsonDocumentReader {
   }
 
   /** Reads events; each is an object. */
-  static ColumnsBuilder events(
+  static HistoryAssembler events(
       InputStream in, JsonShape shape, InvalidInputHandler problems, FieldNames names)
       throws IOException, MalformedHistoryException {
-    ColumnsBuilder columns = new ColumnsBuilder();
-    EventFieldsParser events = new EventFieldsParser(names, columns);
+    HistoryAssembler columns = new HistoryAssembler();
+    EventFieldsParser events = new EventFieldsParser(names, columns.numbering());
     JsonOpParser parser = new JsonOpParser(events);
     new JsonDocumentReader(
             problems,
@@ -57,18 +57,18 @@ final class JsonDocumentReader {
               }
             })
         .read(in, shape.within());
-    columns.hasKeys |= events.hasKeys;
+    columns.noteKeys(events.hasKeys);
     events.finish(problems);
     return columns;
   }
 
   /** Reads whole operations; each is an object. */
-  static ColumnsBuilder operations(
+  static HistoryAssembler operations(
       InputStream in, JsonShape shape, InvalidInputHandler problems, FieldNames names)
       throws IOException, MalformedHistoryException {
     OperationHistoryBuilder records = new OperationHistoryBuilder();
     OperationRecordParser fields = new OperationRecordParser(names, records);
-    JsonOpParser parser = new JsonOpParser(new EventFieldsParser(names, new ColumnsBuilder()));
+    JsonOpParser parser = new JsonOpParser(new EventFieldsParser(names, new EventNumbering()));
     new JsonDocumentReader(problems, json -> fields.add(parser.object(json)))
         .read(in, shape.within());
     fields.finish(problems);
@@ -76,7 +76,7 @@ final class JsonDocumentReader {
   }
 
   /** Reads the whole operations in the HTML page of porcupine. */
-  static ColumnsBuilder page(InputStream in, InvalidInputHandler problems, FieldNames names)
+  static HistoryAssembler page(InputStream in, InvalidInputHandler problems, FieldNames names)
       throws IOException, MalformedHistoryException {
     String page = new String(in.readAllBytes(), StandardCharsets.UTF_8);
     int start =
@@ -108,7 +108,7 @@ final class JsonDocumentReader {
   }
 
   /** Reads sessions of transactions; each is an array. */
-  static ColumnsBuilder sessions(InputStream in, JsonShape shape, InvalidInputHandler problems)
+  static HistoryAssembler sessions(InputStream in, JsonShape shape, InvalidInputHandler problems)
       throws IOException, MalformedHistoryException {
     SessionHistoryBuilder transactions = new SessionHistoryBuilder();
     SessionJsonReader sessions = new SessionJsonReader(transactions);

@@ -77,4 +77,12 @@ final class LineReader {
           name, lines + 1, 1, InputLimits.exceeded("a line of more than 50 MB"));
     }
   }
+
+  static boolean isBlank(byte[] bytes, int from, int length) {
+    int at = from;
+    while (at < from + length && (bytes[at] == ' ' || bytes[at] == '\t' || bytes[at] == '\r')) {
+      at++;
+    }
+    return at == from + length;
+  }
 }

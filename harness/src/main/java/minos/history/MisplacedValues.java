@@ -24,7 +24,7 @@ final class MisplacedValues {
     this.columns = columns;
     view = columns.columns();
     writes =
-        IntStream.range(0, columns.size).filter(operation -> isWrite(view, operation)).toArray();
+        IntStream.range(0, view.size()).filter(operation -> isWrite(view, operation)).toArray();
   }
 
   private static boolean isWrite(Columns view, int operation) {
@@ -35,7 +35,7 @@ final class MisplacedValues {
   static Optional<String> find(ColumnsBuilder columns) {
     Columns view = columns.columns();
     boolean hasValue =
-        IntStream.range(0, columns.size)
+        IntStream.range(0, view.size())
             .anyMatch(
                 operation -> view.argument(operation) != Values.NIL && isWrite(view, operation));
     if (hasValue) {
@@ -50,7 +50,7 @@ final class MisplacedValues {
   /** The field of the value is one that each write begins with, and no read. */
   private Optional<String> inField() {
     Set<String> names = new TreeSet<>(set(view.invoked(writes[0])));
-    for (int operation = 0; operation < columns.size && !names.isEmpty(); operation++) {
+    for (int operation = 0; operation < view.size() && !names.isEmpty(); operation++) {
       if (isWrite(view, operation)) {
         names.retainAll(set(view.invoked(operation)));
       } else if (Set.of("read", "get", "dequeue", "pop").contains(view.fAt(view.f(operation)))) {
@@ -61,11 +61,12 @@ final class MisplacedValues {
       return Optional.empty();
     }
     String name = names.iterator().next();
-    for (int event = 0; event < columns.eventCount; event++) {
-      int[] values = (columns.events[event] & 1) == 0 ? columns.argument : columns.result;
-      int operation = columns.events[event] >> 1;
-      if (values[operation] == Values.NIL) {
-        values[operation] = columns.values.of(view.furtherFields(event).get(name));
+    for (int event = 0; event < view.events(); event++) {
+      int operation = view.event(event) >> 1;
+      int value =
+          event == view.invoked(operation) ? view.argument(operation) : view.result(operation);
+      if (value == Values.NIL) {
+        columns.setValue(event, view.values().of(view.furtherFields(event).get(name)));
       }
     }
     return Optional.of(
@@ -90,7 +91,8 @@ final class MisplacedValues {
     if (!areValues) {
       return Optional.empty();
     }
-    Arrays.stream(writes).forEach(write -> columns.argument[write] = view.result(write));
+    Arrays.stream(writes)
+        .forEach(write -> columns.setValue(view.invoked(write), view.result(write)));
     return Optional.of("writes begin without a value; Minos took that of their completions");
   }
 }

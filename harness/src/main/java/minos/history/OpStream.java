@@ -11,15 +11,14 @@ import java.util.Optional;
 /**
  * Reads a history in JSON lines while it is being written, one op at a time, without storing it.
  */
-public final class OpStream implements EventNumbering {
+public final class OpStream {
   private final BufferedInputStream in;
   private final InvalidInputHandler problems;
+  private final EventNumbering numbering = new EventNumbering();
   private final JsonOpParser parser =
-      new JsonOpParser(new EventFieldsParser(FieldNames.USUAL, this));
+      new JsonOpParser(new EventFieldsParser(FieldNames.USUAL, numbering));
   private final WellFormednessCheck wellFormed = new WellFormednessCheck();
   private long line;
-  private long lastIndex = -1;
-  private final EventTimeCorrection clock = new EventTimeCorrection();
 
   /**
    * @param name for messages
@@ -46,23 +45,8 @@ public final class OpStream implements EventNumbering {
       bytes = read.toByteArray();
       isLast = next < 0;
       line++;
-    } while (!isLast && JsonLines.isBlank(bytes, 0, bytes.length));
-    return JsonLines.isBlank(bytes, 0, bytes.length) ? Optional.empty() : op(bytes, isLast);
-  }
-
-  @Override
-  public long nextIndex() {
-    return lastIndex + 1;
-  }
-
-  @Override
-  public long nextTime() {
-    return clock.last + 1;
-  }
-
-  @Override
-  public long orderedTimeFrom(long told) {
-    return clock.orderedFrom(told);
+    } while (!isLast && LineReader.isBlank(bytes, 0, bytes.length));
+    return LineReader.isBlank(bytes, 0, bytes.length) ? Optional.empty() : op(bytes, isLast);
   }
 
   /** Describes what was skipped and why. */
@@ -74,8 +58,7 @@ public final class OpStream implements EventNumbering {
       throws IOException, MalformedHistoryException {
     try {
       Op op = parser.parse(bytes, 0, bytes.length);
-      lastIndex = op.index();
-      clock.last = op.time();
+      numbering.advanceTo(op.index(), op.time());
       Optional<String> objection = wellFormed.objection(op);
       if (objection.isPresent()) {
         problems.report(line, 1, objection.get(), MissingEventKind.UNREADABLE);
@@ -85,7 +68,7 @@ public final class OpStream implements EventNumbering {
       if (isLast) {
         problems.cutShort(line);
       } else {
-        JsonLines.notJson(problems, line, e, MissingEventKind.UNREADABLE);
+        JsonLinesReader.notJson(problems, line, e, MissingEventKind.UNREADABLE);
       }
       return Optional.empty();
     } catch (IllegalArgumentException e) {

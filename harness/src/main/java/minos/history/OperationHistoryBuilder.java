@@ -16,12 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class OperationHistoryBuilder {
   /**
-   * The amount by which the number of a process is increased until no process has several
-   * operations open at once.
-   */
-  private static final int STEP = 1_000_000;
-
-  /**
    * In nanoseconds since 1970, this is after the year 2250; recorders take about 2^63 for "never".
    */
   static final long END_OF_TIME = 9_000_000_000_000_000_000L;
@@ -32,23 +26,27 @@ final class OperationHistoryBuilder {
   private final List<Recorded> operations = new ArrayList<>();
 
   /**
-   * An operation with its start and end time.
+   * What a client asked and what came of it.
    *
    * @param type how it ended; nothing is known of the end of an {@link Op.Type#INFO}
+   */
+  record Exchange(String f, @Nullable Object argument, @Nullable Object result, Op.Type type) {}
+
+  /**
+   * An operation with its start and end time.
+   *
    * @param further fields without a known meaning; the invocation keeps them
    */
   record Recorded(
       int process,
-      String f,
       @Nullable Object key,
-      @Nullable Object argument,
-      @Nullable Object result,
-      Op.Type type,
+      Exchange said,
       long call,
       long end,
       Map<String, Object> further) {
     Recorded {
-      if (type != Op.Type.INFO && end < call) {
+      String f = said.f();
+      if (said.type() != Op.Type.INFO && end < call) {
         throw new IllegalArgumentException(
             "%s ends at %d, before it begins at %d".formatted(f, end, call));
       }
@@ -58,8 +56,12 @@ final class OperationHistoryBuilder {
       }
       // Fails here, where the place in the file is known, and not when the ops are created.
       key = JsonValueNormalizer.canonical(key);
-      argument = JsonValueNormalizer.canonical(argument);
-      result = JsonValueNormalizer.canonical(result);
+      said =
+          new Exchange(
+              f,
+              JsonValueNormalizer.canonical(said.argument()),
+              JsonValueNormalizer.canonical(said.result()),
+              said.type());
       further = JsonValueNormalizer.canonicalFields(further);
     }
   }
@@ -81,11 +83,8 @@ final class OperationHistoryBuilder {
         number,
         new Recorded(
             was.process(),
-            was.f(),
             was.key(),
-            was.argument(),
-            null,
-            Op.Type.INFO,
+            new Exchange(was.said().f(), was.said().argument(), null, Op.Type.INFO),
             was.call(),
             was.call(),
             was.further()));
@@ -100,23 +99,20 @@ final class OperationHistoryBuilder {
     operations.replaceAll(operation ->
         new Recorded(
             operation.process(),
-            operation.f(),
             operation.key(),
-            operation.argument(),
-            operation.result(),
-            operation.type(),
+            operation.said(),
             Math.multiplyExact(operation.call(), factor),
             Math.multiplyExact(operation.end(), factor),
             operation.further()));
   }
 
   /** Returns the history, with its events ordered by time. */
-  ColumnsBuilder columns() {
+  HistoryAssembler columns() {
     List<Event> events = new ArrayList<>();
     for (int i = 0; i < operations.size(); i++) {
       Recorded operation = operations.get(i);
       events.add(new Event(operation.call(), false, i));
-      if (operation.type() != Op.Type.INFO) {
+      if (operation.said().type() != Op.Type.INFO) {
         events.add(new Event(operation.end(), true, i));
       }
     }
@@ -124,34 +120,24 @@ final class OperationHistoryBuilder {
         Comparator.comparingLong(Event::time)
             .thenComparing(Event::ends)
             .thenComparingInt(Event::operation));
-    ColumnsBuilder columns = new ColumnsBuilder();
-    columns.hasKeys = operations.stream().anyMatch(operation -> operation.key() != null);
+    HistoryAssembler columns = new HistoryAssembler();
+    columns.noteKeys(operations.stream().anyMatch(operation -> operation.key() != null));
     long begin = events.isEmpty() ? 0 : events.getFirst().time();
     int[] processes = processes(events);
     for (Event event : events) {
       Recorded operation = operations.get(event.operation());
-      add(
-          columns,
+      columns.addInOrder(
           new Op(
-              columns.nextIndex(),
+              columns.numbering().nextIndex(),
               event.time() - begin,
               processes[event.operation()],
-              event.ends() ? operation.type() : Op.Type.INVOKE,
-              operation.f(),
+              event.ends() ? operation.said().type() : Op.Type.INVOKE,
+              operation.said().f(),
               operation.key(),
-              event.ends() ? operation.result() : operation.argument(),
+              event.ends() ? operation.said().result() : operation.said().argument(),
               event.ends() ? Map.of() : operation.further()));
     }
     return columns;
-  }
-
-  /** Adds an op to columns whose events the caller has put in a valid order. */
-  static void add(ColumnsBuilder columns, Op op) {
-    columns
-        .add(op)
-        .ifPresent(objection -> {
-          throw new IllegalStateException(op + " " + objection);
-        });
   }
 
   /**
@@ -169,7 +155,7 @@ final class OperationHistoryBuilder {
       }
       int process = open.contains(by) ? last.getOrDefault(by, by) : by;
       while (!open.add(process)) {
-        process = (process + STEP) & Integer.MAX_VALUE;
+        process = HistoryAssembler.nextProcess(process);
       }
       last.put(by, process);
       processes[event.operation()] = process;

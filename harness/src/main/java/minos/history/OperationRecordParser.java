@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import minos.history.OperationHistoryBuilder.Exchange;
 import minos.history.OperationHistoryBuilder.Recorded;
 import minos.history.porcupine.RecordedOutput;
 import org.jspecify.annotations.Nullable;
@@ -104,15 +105,7 @@ final class OperationRecordParser {
       Exchange said = exchange(name(parts.get("f"), record), parts, further, type);
       records.add(
           new Recorded(
-              process,
-              said.f(),
-              parts.get("key"),
-              said.argument(),
-              said.result(),
-              said.type(),
-              call,
-              end,
-              RecordedOutput.withoutZeros(further)));
+              process, parts.get("key"), said, call, end, RecordedOutput.withoutZeros(further)));
       return;
     }
     etcd.operation(parts.get("input"), parts.get("output"))
@@ -120,19 +113,16 @@ final class OperationRecordParser {
             records.add(
                 new Recorded(
                     process,
-                    operation.f(),
                     null,
-                    operation.argument(),
-                    operation.result(),
-                    returned == null ? Op.Type.INFO : operation.type(),
+                    new Exchange(
+                        operation.f(),
+                        operation.argument(),
+                        operation.result(),
+                        returned == null ? Op.Type.INFO : operation.type()),
                     call,
                     end,
                     Map.of())));
   }
-
-  /** What a client asked and what came of it. */
-  private record Exchange(
-      String f, @Nullable Object argument, @Nullable Object result, Op.Type type) {}
 
   private String name(@Nullable Object f, Map<String, @Nullable Object> record) {
     return names

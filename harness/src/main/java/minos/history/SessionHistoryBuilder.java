@@ -54,9 +54,9 @@ final class SessionHistoryBuilder {
     return sessions.values().stream().mapToInt(List::size).sum();
   }
 
-  ColumnsBuilder columns() {
-    ColumnsBuilder columns = new ColumnsBuilder();
-    columns.hasRealTime = false;
+  HistoryAssembler columns() {
+    HistoryAssembler columns = new HistoryAssembler();
+    columns.builder().markWithoutRealTime();
     int longest = sessions.values().stream().mapToInt(List::size).max().orElse(0);
     for (int place = 0; place < longest; place++) {
       int process = 0;
@@ -72,12 +72,12 @@ final class SessionHistoryBuilder {
     return columns;
   }
 
-  private static void add(ColumnsBuilder columns, int process, Op.Type type, Recorded transaction) {
-    OperationHistoryBuilder.add(
-        columns,
+  private static void add(
+      HistoryAssembler columns, int process, Op.Type type, Recorded transaction) {
+    columns.addInOrder(
         new Op(
-            columns.nextIndex(),
-            columns.nextTime(),
+            columns.numbering().nextIndex(),
+            columns.numbering().nextTime(),
             process,
             type,
             "txn",

@@ -52,7 +52,7 @@ final class SessionTextReader {
         || (TRANSACTION.matcher(first).lookingAt() && STEP.matcher(first).find());
   }
 
-  static ColumnsBuilder load(InputStream in, InvalidInputHandler problems)
+  static HistoryAssembler load(InputStream in, InvalidInputHandler problems)
       throws IOException, MalformedHistoryException {
     SessionTextReader reader = new SessionTextReader(problems);
     BufferedReader lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));

@@ -12,7 +12,7 @@ import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.linear.Linearizability;
 import minos.history.History;
-import minos.history.JsonLines;
+import minos.history.HistoryReader;
 import minos.model.Model;
 import minos.model.Models;
 import minos.report.CheckReportText;
@@ -93,7 +93,7 @@ public final class Minos {
     }
     Verdict verdict =
         new TimedCheck(Limits.DEFAULT)
-            .check(new JsonLines.Reading(recorded, List.of()), new Linearizability(model))
+            .check(new HistoryReader.Reading(recorded, List.of()), new Linearizability(model))
             .verdict();
     if (verdict.validity() != Validity.VALID) {
       throw new AssertionError(

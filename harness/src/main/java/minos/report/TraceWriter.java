@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cluster.Traced;
-import minos.history.JsonLines;
+import minos.history.HistoryReader;
 import minos.history.MalformedHistoryException;
 import minos.report.html.TraceFocus;
 import minos.report.html.TracePage;
@@ -164,7 +164,7 @@ public final class TraceWriter {
       return List.of();
     }
     try {
-      return OperationSpan.of(JsonLines.read(file).history());
+      return OperationSpan.of(HistoryReader.readOwn(file).history());
     } catch (IOException e) {
       throw FileAccessException.reading(file, e);
     } catch (MalformedHistoryException e) {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import minos.history.HistoryReader;
 import minos.history.JsonLines;
 import minos.history.MalformedHistoryException;
 import minos.history.Op;
@@ -49,7 +50,7 @@ final class OpScriptJson {
     for (JsonNode each : array) {
       byte[] line = each.toString().getBytes(StandardCharsets.UTF_8);
       try {
-        ops.addAll(JsonLines.read(new ByteArrayInputStream(line), "ops").history().ops());
+        ops.addAll(HistoryReader.readOwn(new ByteArrayInputStream(line), "ops").history().ops());
       } catch (IOException | MalformedHistoryException e) {
         throw new IllegalArgumentException("not an operation: " + each + ": " + e.getMessage(), e);
       }

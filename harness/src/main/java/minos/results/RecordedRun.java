@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.util.List;
 import minos.fault.FaultScript;
 import minos.history.History;
-import minos.history.JsonLines;
+import minos.history.HistoryReader;
 import minos.history.MalformedHistoryException;
 import minos.run.Test;
 
@@ -31,7 +31,7 @@ public record RecordedRun(
     }
     try {
       return new RecordedRun(
-          folder, info, JsonLines.read(folder.history()).history(), faults(folder, info));
+          folder, info, HistoryReader.readOwn(folder.history()).history(), faults(folder, info));
     } catch (IOException e) {
       throw FileAccessException.reading(folder.history(), e);
     } catch (MalformedHistoryException e) {

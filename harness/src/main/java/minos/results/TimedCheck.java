@@ -19,7 +19,6 @@ import minos.history.FieldNames;
 import minos.history.History;
 import minos.history.HistoryReader;
 import minos.history.HistoryTooLongException;
-import minos.history.JsonLines;
 import minos.history.LoadedHistory;
 import minos.history.MalformedHistoryException;
 import minos.time.RealTime;
@@ -73,7 +72,7 @@ public final class TimedCheck {
     }
   }
 
-  public CheckedHistory check(JsonLines.Reading reading, Checker checker) {
+  public CheckedHistory check(HistoryReader.Reading reading, Checker checker) {
     long begin = clock.nanos();
     Verdict verdict =
         ComposedChecker.guarded(checker.name(), () -> checker.check(reading.history(), budget()));
@@ -130,7 +129,7 @@ public final class TimedCheck {
     }
   }
 
-  public static JsonLines.Reading read(Path file)
+  public static HistoryReader.Reading read(Path file)
       throws FileAccessException, MalformedHistoryException {
     try {
       return HistoryReader.read(file);

@@ -41,16 +41,16 @@ class ColumnsTest {
 
   @Test
   void gives_equal_values_one_number_and_others_others() {
-    ColumnsBuilder builder = new ColumnsBuilder();
-    List<Integer> numbers = AnyHistory.VALUES.stream().map(builder.values::of).toList();
+    Values values = new Values();
+    List<Integer> numbers = AnyHistory.VALUES.stream().map(values::of).toList();
 
     assertEquals(AnyHistory.VALUES.size(), numbers.stream().distinct().count());
-    assertEquals(numbers, AnyHistory.VALUES.stream().map(builder.values::of).toList());
-    assertEquals(numbers, AnyHistory.VALUES.stream().map(builder.values::find).toList());
-    assertEquals(AnyHistory.VALUES, numbers.stream().map(builder.values::get).toList());
-    assertEquals(Values.NONE, builder.values.find(8L));
-    assertNotEquals(builder.values.ofPair(Values.NIL, 5), builder.values.ofNumber(5));
-    assertEquals(Values.NONE, builder.values.find(List.of(8L, 9L)));
+    assertEquals(numbers, AnyHistory.VALUES.stream().map(values::of).toList());
+    assertEquals(numbers, AnyHistory.VALUES.stream().map(values::find).toList());
+    assertEquals(AnyHistory.VALUES, numbers.stream().map(values::get).toList());
+    assertEquals(Values.NONE, values.find(8L));
+    assertNotEquals(values.ofPair(Values.NIL, 5), values.ofNumber(5));
+    assertEquals(Values.NONE, values.find(List.of(8L, 9L)));
   }
 
   @Test
@@ -120,7 +120,7 @@ class ColumnsTest {
 
   private static Op parsed(String line) throws IOException {
     byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
-    return new JsonOpParser(new EventFieldsParser(FieldNames.USUAL, new ColumnsBuilder()))
+    return new JsonOpParser(new EventFieldsParser(FieldNames.USUAL, new EventNumbering()))
         .parse(bytes, 0, bytes.length);
   }
 

@@ -97,7 +97,7 @@ class JsonLinesTest {
             new Op(3, 7, Op.NEMESIS, Op.Type.INFO, "kill", null, Map.of("a", true), Map.of()),
             new Op(9, 8, 1, Op.Type.FAIL, "read", null, Arrays.asList(1L, null, 1.5), Map.of()));
 
-    JsonLines.Reading reading = read(text(ops));
+    HistoryReader.Reading reading = read(text(ops));
 
     assertEquals(new History(ops), reading.history());
     assertEquals(List.of(), reading.warnings());
@@ -117,7 +117,7 @@ class JsonLinesTest {
 
   @Test
   void may_be_empty() throws Exception {
-    assertEquals(new JsonLines.Reading(new History(List.of()), List.of()), read(""));
+    assertEquals(new HistoryReader.Reading(new History(List.of()), List.of()), read(""));
   }
 
   @Test
@@ -147,7 +147,7 @@ class JsonLinesTest {
   @Test
   void loses_a_last_line_that_was_cut_short_and_says_so() throws Exception {
     for (int cut = 1; cut < OK.length() - 1; cut++) {
-      JsonLines.Reading reading = read(INVOKE + OK.substring(0, cut));
+      HistoryReader.Reading reading = read(INVOKE + OK.substring(0, cut));
 
       assertEquals(1, reading.history().ops().size());
       assertEquals(
@@ -157,7 +157,7 @@ class JsonLinesTest {
 
   @Test
   void keeps_a_last_line_that_lacks_only_its_newline() throws Exception {
-    JsonLines.Reading reading = read(INVOKE + OK.strip());
+    HistoryReader.Reading reading = read(INVOKE + OK.strip());
 
     assertEquals(2, reading.history().ops().size());
     assertEquals(List.of(), reading.warnings());
@@ -280,7 +280,7 @@ class JsonLinesTest {
       writer.append(second);
     }
 
-    assertEquals(List.of(first, second), JsonLines.read(file).history().ops());
+    assertEquals(List.of(first, second), HistoryReader.readOwn(file).history().ops());
   }
 
   @Test
@@ -303,8 +303,9 @@ class JsonLinesTest {
     return out.toString(StandardCharsets.UTF_8);
   }
 
-  private static JsonLines.Reading read(String text) throws IOException, MalformedHistoryException {
-    return JsonLines.read(
+  private static HistoryReader.Reading read(String text)
+      throws IOException, MalformedHistoryException {
+    return HistoryReader.readOwn(
         new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "h.jsonl");
   }
 

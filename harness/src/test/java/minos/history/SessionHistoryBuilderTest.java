@@ -20,7 +20,7 @@ class SessionHistoryBuilderTest {
     sessions.add(7, List.of(), Op.Type.INFO);
     sessions.add(8, List.of(), false);
 
-    assertEquals(3, sessions.columns().columns().size());
+    assertEquals(3, sessions.columns().builder().columns().size());
   }
 
   /** No transaction may be missing from the history without a word. */

@@ -14,7 +14,7 @@ import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.linear.Linearizability;
 import minos.history.History;
-import minos.history.JsonLines;
+import minos.history.HistoryReader;
 import minos.history.Op;
 import minos.model.Register;
 import org.junit.jupiter.api.DisplayName;
@@ -147,7 +147,8 @@ class TerminalReportTest {
     String lines = RunReportWriter.jsonLines(run.contradiction().orElseThrow(), run.spans());
 
     History again =
-        JsonLines.read(new ByteArrayInputStream(lines.getBytes(StandardCharsets.UTF_8)), "core")
+        HistoryReader.readOwn(
+                new ByteArrayInputStream(lines.getBytes(StandardCharsets.UTF_8)), "core")
             .history();
     Verdict verdict =
         new Linearizability(new Register())
