@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.history.Columns;
+import minos.history.MissingEventCounts;
 import minos.time.Durations;
 
 /** Formats the results of {@code minos check} for a terminal. */
@@ -21,20 +22,20 @@ public final class CheckReportText {
    * @param name of the file or folder
    * @param property that a valid history has: {@code linearizable}
    * @param model it was checked against, and where that choice came from
-   * @param skipped number of malformed lines that were ignored
-   * @param omitted operations that those lines held: {@code 2 completions}; may be empty
+   * @param omissions what the malformed lines held that were ignored
    */
   public record Summary(
       String name,
       String property,
       String model,
       OperationCounts counts,
-      long skipped,
-      String omitted,
+      MissingEventCounts omissions,
       Verdict verdict,
       long nanos) {
     /** How the history was checked, and what of it was left out. */
     public String circumstances() {
+      long skipped = omissions.lines();
+      String omitted = omissions.words();
       return model
           + " · "
           + counts

@@ -16,7 +16,7 @@ public final class CoverageText {
 
   /** Empty if no operation succeeded. */
   public static List<String> of(RunReport run) {
-    Coverage coverage = run.coverage();
+    Coverage coverage = run.findings().coverage();
     if (coverage.total().reads() + coverage.total().changes() == 0) {
       return List.of();
     }
@@ -30,8 +30,8 @@ public final class CoverageText {
     if (!events.isEmpty()) {
       lines.add(String.join(" · ", events));
     }
-    if (!run.advice().isEmpty()) {
-      lines.add(String.join(" ", run.advice()));
+    if (!run.findings().advice().isEmpty()) {
+      lines.add(String.join(" ", run.findings().advice()));
     }
     return lines;
   }

@@ -2,7 +2,6 @@ package minos.report;
 
 import java.util.Locale;
 import minos.history.Columns;
-import minos.history.History;
 import minos.history.TransactionSteps;
 
 /**
@@ -18,11 +17,6 @@ public record OperationCounts(long ok, long fail, long info, long keys) {
         columns.count(Columns.FAIL),
         columns.count(Columns.INFO) + columns.count(Columns.OPEN),
         Math.max(columns.keys(), new TransactionSteps(columns).keys()));
-  }
-
-  /** Counts client operations only, not those of the nemesis. */
-  public static OperationCounts of(History history) {
-    return of(Columns.of(history));
   }
 
   public long ops() {

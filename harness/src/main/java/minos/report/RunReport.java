@@ -19,37 +19,57 @@ import minos.run.Test;
 /**
  * Everything that a report shows about a run.
  *
- * @param folder as the user would type it
  * @param spans client operations, ordered by start time
  * @param faultPeriods the faults, ordered by request time
- * @param clockOffsets of nodes with clock faults
- * @param availability of the system to clients, over time
- * @param nodeActivity states and log lines of the nodes
- * @param earlierOccurrences earlier runs with the same anomaly
- * @param coverage what clients have tested
- * @param advice what they have left untested, one sentence each
- * @param checkNanos duration of the check
- * @param files of the run, relative to its folder
  */
 public record RunReport(
     RunInfo info,
-    String folder,
-    Verdict verdict,
+    Findings findings,
     List<OperationSpan> spans,
-    Optional<Contradiction> contradiction,
     List<FaultPeriod> faultPeriods,
-    List<ClockOffsets> clockOffsets,
-    OperationStatistics statistics,
-    ReplicationStatistics replication,
-    Availability availability,
-    NodeActivity nodeActivity,
-    EarlierOccurrences earlierOccurrences,
-    Coverage coverage,
-    List<String> advice,
-    long checkNanos,
-    List<String> files) {
+    Figures figures,
+    Surroundings surroundings) {
   /** The name of the file that describes the contradiction of a run. */
   public static final String COUNTEREXAMPLE = "counterexample.txt";
+
+  /**
+   * What the check found.
+   *
+   * @param coverage what clients have tested
+   * @param advice what they have left untested, one sentence each
+   */
+  public record Findings(
+      Verdict verdict,
+      Optional<Contradiction> contradiction,
+      Coverage coverage,
+      List<String> advice,
+      long checkNanos) {}
+
+  /**
+   * What was measured.
+   *
+   * @param availability of the system to clients, over time
+   * @param clockOffsets of nodes with clock faults
+   */
+  public record Figures(
+      OperationStatistics operations,
+      ReplicationStatistics replication,
+      Availability availability,
+      List<ClockOffsets> clockOffsets) {}
+
+  /**
+   * What the results folder has beside the history.
+   *
+   * @param folder of the run, as the user would type it
+   * @param files of the run, relative to its folder
+   * @param nodeActivity states and log lines of the nodes
+   * @param earlierOccurrences earlier runs with the same anomaly
+   */
+  public record Surroundings(
+      String folder,
+      List<String> files,
+      NodeActivity nodeActivity,
+      EarlierOccurrences earlierOccurrences) {}
 
   public static RunReport of(
       RunInfo info,
@@ -58,71 +78,59 @@ public record RunReport(
       Verdict verdict,
       List<FaultRecord> faults,
       Coverage coverage,
-      long checkNanos,
-      List<String> files) {
+      long checkNanos) {
     List<OperationSpan> spans = OperationSpan.of(history);
     OperationStatistics statistics = OperationStatistics.of(spans);
     long end = history.ops().isEmpty() ? 0 : history.ops().getLast().time();
     List<FaultPeriod> periods = faults.stream().map(fault -> FaultPeriod.of(fault, end)).toList();
     return new RunReport(
         info,
-        folder,
-        verdict,
+        new Findings(
+            verdict, Contradiction.of(verdict), coverage, coverage.advice(faults), checkNanos),
         spans,
-        Contradiction.of(verdict),
         periods,
-        ClockOffsets.of(history),
-        statistics,
-        ReplicationStatistics.of(info, statistics, spans),
-        Availability.of(spans, periods),
-        NodeActivity.NONE,
-        EarlierOccurrences.NONE,
-        coverage,
-        coverage.advice(faults),
-        checkNanos,
-        files);
+        new Figures(
+            statistics,
+            ReplicationStatistics.of(info, statistics, spans),
+            Availability.of(spans, periods),
+            ClockOffsets.of(history)),
+        new Surroundings(folder, List.of(), NodeActivity.NONE, EarlierOccurrences.NONE));
   }
 
   /** A copy with links to these files of the run. */
   public RunReport withFiles(List<String> linked) {
-    return new RunReport(
-        info,
-        folder,
-        verdict,
-        spans,
-        contradiction,
-        faultPeriods,
-        clockOffsets,
-        statistics,
-        replication,
-        availability,
-        nodeActivity,
-        earlierOccurrences,
-        coverage,
-        advice,
-        checkNanos,
-        linked);
+    return with(
+        new Surroundings(
+            folder(), linked, surroundings.nodeActivity(), surroundings.earlierOccurrences()));
   }
 
   /** A copy with the activity of the nodes and earlier occurrences. */
   public RunReport withContext(NodeActivity activity, EarlierOccurrences seen) {
-    return new RunReport(
-        info,
-        folder,
-        verdict,
-        spans,
-        contradiction,
-        faultPeriods,
-        clockOffsets,
-        statistics,
-        replication,
-        availability,
-        activity,
-        seen,
-        coverage,
-        advice,
-        checkNanos,
-        files);
+    return with(new Surroundings(folder(), surroundings.files(), activity, seen));
+  }
+
+  private RunReport with(Surroundings others) {
+    return new RunReport(info, findings, spans, faultPeriods, figures, others);
+  }
+
+  public String folder() {
+    return surroundings.folder();
+  }
+
+  public Verdict verdict() {
+    return findings.verdict();
+  }
+
+  public Optional<Contradiction> contradiction() {
+    return findings.contradiction();
+  }
+
+  public OperationStatistics statistics() {
+    return figures.operations();
+  }
+
+  public Availability availability() {
+    return figures.availability();
   }
 
   public Test test() {
@@ -131,7 +139,7 @@ public record RunReport(
 
   /** The reasons for the verdict in whole sentences, the most important first. */
   public List<String> why() {
-    return VerdictReasons.of(verdict, contradiction, "verdict.json").stream()
+    return VerdictReasons.of(verdict(), contradiction(), "verdict.json").stream()
         .map(this::timed)
         .toList();
   }
@@ -141,11 +149,11 @@ public record RunReport(
    * evidence, failed servers, an overloaded machine. They do not explain the violation.
    */
   public List<String> doubts() {
-    if (verdict.validity() != Validity.INVALID) {
+    if (verdict().validity() != Validity.INVALID) {
       return List.of();
     }
     Set<String> ofRun =
-        verdict.parts().stream()
+        verdict().parts().stream()
             .filter(part -> part.checker().equals(RunExecution.RUN))
             .filter(part -> part.validity() == Validity.UNKNOWN)
             .flatMap(part -> part.reasons().stream())
@@ -167,7 +175,7 @@ public record RunReport(
    */
   public Optional<String> undetectedFlaw() {
     OptionalLong deviations = info.flawDeviations();
-    if (deviations.isEmpty() || verdict.validity() == Validity.INVALID) {
+    if (deviations.isEmpty() || verdict().validity() == Validity.INVALID) {
       return Optional.empty();
     }
     String flaw = String.join(", ", test().deployment().flaws());
@@ -180,16 +188,16 @@ public record RunReport(
 
   /** How the verdict of Knossos compares, if it checked the history, too. */
   public Optional<String> secondOpinion() {
-    return SecondOpinion.in(verdict).map(opinion -> opinion.comparison().words());
+    return SecondOpinion.in(verdict()).map(opinion -> opinion.comparison().words());
   }
 
   /** What charts show of this run. */
   public Timeline timeline() {
     return new Timeline(
         spans,
-        contradiction,
+        contradiction(),
         faultPeriods,
-        nodeActivity.nodes(),
+        surroundings.nodeActivity().nodes(),
         test().clients().concurrency(),
         StoreFailureTrace.startNanos(this));
   }

@@ -65,8 +65,7 @@ public final class RunReportWriter {
         outcome.verdict(),
         outcome.faults(),
         outcome.coverage(),
-        outcome.checkNanos(),
-        List.of());
+        outcome.checkNanos());
   }
 
   /**

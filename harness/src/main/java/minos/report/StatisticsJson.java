@@ -21,7 +21,7 @@ final class StatisticsJson {
         .put("rate", figures.rate());
     put(root, run.availability().share(0, run.end()));
     root.put("p50Nanos", figures.all().p50()).put("p99Nanos", figures.all().p99());
-    ReplicationStatistics replication = run.replication();
+    ReplicationStatistics replication = run.figures().replication();
     root.put("okShare", replication.okShare());
     replication.messages().ifPresent(number -> root.put("messages", number));
     replication.perOperation().ifPresent(number -> root.put("messagesPerOp", number));

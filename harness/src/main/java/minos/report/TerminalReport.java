@@ -42,7 +42,8 @@ public final class TerminalReport {
     lines.addAll(labelled("ops", List.of(StatisticsText.operations(run.statistics())), columns));
     run.secondOpinion()
         .ifPresent(words -> lines.addAll(labelled("checker", List.of(words), columns)));
-    run.replication()
+    run.figures()
+        .replication()
         .lines()
         .forEach((label, line) -> lines.addAll(labelled(label, List.of(line), columns)));
     lines.addAll(labelled("faults", StatisticsText.faults(run), columns));

@@ -235,14 +235,14 @@ public final class SampleReports {
   private static RunReport report(
       RunInfo info, History history, Verdict verdict, List<FaultRecord> faults) {
     return RunReport.of(
-        info,
-        "results/raft-kv-register/20261121T070000.000",
-        history,
-        verdict,
-        faults,
-        Coverage.NONE,
-        12 * MILLI,
-        List.of("history.jsonl", "nodes/n1/node.log"));
+            info,
+            "results/raft-kv-register/20261121T070000.000",
+            history,
+            verdict,
+            faults,
+            Coverage.NONE,
+            12 * MILLI)
+        .withFiles(List.of("history.jsonl", "nodes/n1/node.log"));
   }
 
   static FaultRecord partition() {

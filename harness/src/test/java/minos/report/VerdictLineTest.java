@@ -38,8 +38,7 @@ class VerdictLineTest {
     RunInfo info = SampleReports.INFO.of(test).ofStore(store);
     Verdict valid = Verdict.valid("linearizable");
     return VerdictLine.of(
-        RunReport.of(
-            info, "", new History(List.of()), valid, List.of(), Coverage.NONE, 0, List.of()));
+        RunReport.of(info, "", new History(List.of()), valid, List.of(), Coverage.NONE, 0));
   }
 
   @Test

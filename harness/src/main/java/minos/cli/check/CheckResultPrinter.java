@@ -1,5 +1,6 @@
 package minos.cli.check;
 
+import java.util.List;
 import java.util.Optional;
 import minos.check.Verdict;
 import minos.cli.Console;
@@ -21,12 +22,13 @@ import minos.results.VerdictJson;
  * @param json whether to print JSON instead of text
  * @param explain whether to explain violations step by step
  * @param page also written if the user asked for it
+ * @param alone whether it is the only history, so that there is room for details
  */
-record CheckResultPrinter(Console console, boolean json, boolean explain, PageOption page) {
+record CheckResultPrinter(
+    Console console, boolean json, boolean explain, PageOption page, boolean alone) {
 
   /**
    * @param columns the history; empty if it is not in memory
-   * @param alone whether it is the only history, so that there is room for details
    */
   int print(
       String name,
@@ -34,8 +36,7 @@ record CheckResultPrinter(Console console, boolean json, boolean explain, PageOp
       OperationCounts counts,
       Optional<Columns> columns,
       MissingEventCounts omissions,
-      HistoryChecker.CheckResult checkResult,
-      boolean alone)
+      HistoryChecker.CheckResult checkResult)
       throws FileAccessException {
     Verdict verdict = checkResult.verdict();
     boolean ofRun = verdict.checker().equals(RunExecution.RUN);
@@ -45,12 +46,11 @@ record CheckResultPrinter(Console console, boolean json, boolean explain, PageOp
             ofRun ? VerdictLine.property(RunExecution.RUN) : choice.property(),
             choice.model().label() + checkResult.notes(),
             counts,
-            omissions.lines(),
-            omissions.words(),
+            omissions,
             checkResult.hinted(),
             checkResult.nanos());
     if (json) {
-      console.print(json(summary, choice.model(), omissions, checkResult));
+      console.print(json(summary, choice.model(), checkResult));
     } else {
       Paint paint = console.paint();
       console.print(CheckReportText.line(summary, paint));
@@ -69,10 +69,7 @@ record CheckResultPrinter(Console console, boolean json, boolean explain, PageOp
   }
 
   private static String json(
-      CheckReportText.Summary summary,
-      AssumedModel model,
-      MissingEventCounts omissions,
-      HistoryChecker.CheckResult checkResult) {
+      CheckReportText.Summary summary, AssumedModel model, HistoryChecker.CheckResult checkResult) {
     VerdictJson.Subject subject =
         new VerdictJson.Subject(
             summary.name(),
@@ -80,7 +77,7 @@ record CheckResultPrinter(Console console, boolean json, boolean explain, PageOp
             model.source().label(),
             summary.counts().ops(),
             summary.counts().keys(),
-            omissions,
+            summary.omissions(),
             checkResult.jepsen());
     return VerdictJson.line(subject, checkResult.hinted(), checkResult.nanos());
   }
@@ -101,5 +98,16 @@ record CheckResultPrinter(Console console, boolean json, boolean explain, PageOp
       console.print(VerdictJson.disagreementLine(name, failure.opinion()));
     }
     return ExitCode.FAILED;
+  }
+
+  /**
+   * Whether the output has more than the verdict's line, so that explanations are worth their time.
+   */
+  boolean showsDetails() {
+    return alone || json;
+  }
+
+  void warn(List<String> warnings) {
+    warnings.forEach(warning -> console.complain("warning: " + warning));
   }
 }

@@ -16,7 +16,7 @@ final class ConfigurationSection {
     HtmlReport.rows(markup, settings(run));
     markup.leaf("h2", "Files of this run");
     markup.open("ul");
-    for (String file : run.files()) {
+    for (String file : run.surroundings().files()) {
       markup.open("li").leaf("a", file, "href", "./" + UrlPath.encode(file)).close();
     }
     markup.close();

@@ -18,7 +18,8 @@ public final class HtmlReport {
     head(markup, VerdictLine.verdict(run) + " · " + run.test().name());
     VerdictSection.write(markup, run);
     Timeline timeline = run.timeline();
-    Optional<String> file = Optional.of(RunReport.COUNTEREXAMPLE).filter(run.files()::contains);
+    Optional<String> file =
+        Optional.of(RunReport.COUNTEREXAMPLE).filter(run.surroundings().files()::contains);
     run.contradiction()
         .ifPresent(found -> ContradictionSection.write(markup, timeline, found, file));
     if (ZoomWindow.isAtFailure(timeline)) {
@@ -51,13 +52,13 @@ public final class HtmlReport {
   }
 
   private static void clocks(MarkupWriter markup, RunReport run) {
-    if (run.clockOffsets().isEmpty()) {
+    if (run.figures().clockOffsets().isEmpty()) {
       return;
     }
     TimeAxis axis = TimeAxis.whole(0, run.end(), ChartFrame.LEFT, ChartFrame.RIGHT);
     markup.leaf("h2", "Clocks");
     markup.open("div", "class", "scroll");
-    new ClockChart(run.clockOffsets(), run.faultPeriods(), axis).draw(markup);
+    new ClockChart(run.figures().clockOffsets(), run.faultPeriods(), axis).draw(markup);
     markup.close();
     markup.leaf(
         "p",
@@ -85,9 +86,9 @@ public final class HtmlReport {
   }
 
   private static void replication(MarkupWriter markup, RunReport run) {
-    if (!run.replication().lines().isEmpty()) {
+    if (!run.figures().replication().lines().isEmpty()) {
       markup.leaf("h2", "Replication");
-      rows(markup, run.replication().lines());
+      rows(markup, run.figures().replication().lines());
     }
   }
 

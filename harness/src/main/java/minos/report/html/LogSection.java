@@ -9,7 +9,7 @@ final class LogSection {
   private LogSection() {}
 
   static void write(MarkupWriter markup, RunReport run) {
-    NodeActivity inside = run.nodeActivity();
+    NodeActivity inside = run.surroundings().nodeActivity();
     if (inside.log().isEmpty()) {
       return;
     }

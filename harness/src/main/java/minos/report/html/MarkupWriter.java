@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import minos.text.Markup;
 
 /**
  * Writes HTML and SVG. Text and attribute values are always escaped, names of elements and
@@ -45,7 +46,7 @@ public final class MarkupWriter {
   }
 
   public MarkupWriter text(Object text) {
-    escape(text.toString());
+    out.append(Markup.escaped(text.toString()));
     return this;
   }
 
@@ -78,7 +79,7 @@ public final class MarkupWriter {
     out.append('<').append(checked(element));
     for (int i = 0; i < attributes.length; i += 2) {
       out.append(' ').append(checked(attributes[i].toString())).append("=\"");
-      escape(value(attributes[i + 1]));
+      out.append(Markup.escaped(value(attributes[i + 1])));
       out.append('"');
     }
   }
@@ -98,23 +99,5 @@ public final class MarkupWriter {
     return number == Math.rint(number)
         ? Long.toString(Math.round(number))
         : String.format(Locale.ROOT, "%.1f", number);
-  }
-
-  private void escape(String text) {
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      switch (c) {
-        case '<' -> out.append("&lt;");
-        case '>' -> out.append("&gt;");
-        case '&' -> out.append("&amp;");
-        case '"' -> out.append("&quot;");
-        case '\'' -> out.append("&#39;");
-        default -> out.append(isControl(c) ? '\uFFFD' : c);
-      }
-    }
-  }
-
-  private static boolean isControl(char c) {
-    return (c < ' ' && c != '\n' && c != '\t') || c == '\u007F';
   }
 }

@@ -36,7 +36,8 @@ final class VerdictSection {
     run.proof().forEach(reason -> markup.leaf("p", reason));
     run.info().knownBug().ifPresent(bug -> knownBug(markup, bug));
     run.info().shrunk().ifPresent(how -> markup.leaf("p", how));
-    run.contradiction().ifPresent(found -> anomaly(markup, found.rule(), run.earlierOccurrences()));
+    run.contradiction()
+        .ifPresent(found -> anomaly(markup, found.rule(), run.surroundings().earlierOccurrences()));
     if (!run.doubts().isEmpty()) {
       markup.leaf("p", "Also: " + String.join(" ", run.doubts()), "class", "quiet");
     }
@@ -57,7 +58,7 @@ final class VerdictSection {
             + " in "
             + run.test().deployment().world().label()
             + ", checked in "
-            + Durations.readable(run.checkNanos())
+            + Durations.readable(run.findings().checkNanos())
             + " (checker: "
             + run.verdict().checker()
             + run.secondOpinion().map("; "::concat).orElse("")

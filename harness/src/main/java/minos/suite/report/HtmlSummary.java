@@ -1,5 +1,7 @@
 package minos.suite.report;
 
+import static minos.text.Markup.escaped;
+
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -75,17 +77,17 @@ public final class HtmlSummary {
 
   private void head() {
     page.append(HEAD);
-    add("<title>%s: %s</title>\n".formatted(text(report.suite()), text(verdict())));
-    add("<h1><span class=\"%s\">%s</span></h1>\n".formatted(colour(), text(verdict())));
+    add("<title>%s: %s</title>\n".formatted(escaped(report.suite()), escaped(verdict())));
+    add("<h1><span class=\"%s\">%s</span></h1>\n".formatted(colour(), escaped(verdict())));
     add(
         "<p>Suite <b>%s</b>: %s.<br><span class=\"soft\">%s, %s%s, Minos %s</span></p>\n"
             .formatted(
-                text(report.suite()),
-                text(report.inWords()),
-                text(report.started().toString().replaceFirst("T(..:..).*", " $1 UTC")),
+                escaped(report.suite()),
+                escaped(report.inWords()),
+                escaped(report.started().toString().replaceFirst("T(..:..).*", " $1 UTC")),
                 readable(report.wall()),
                 report.shard().map(shard -> ", shard " + shard.label()).orElse(""),
-                text(report.versions().getOrDefault("minos", ""))));
+                escaped(report.versions().getOrDefault("minos", ""))));
     add(
         "<p class=\"soft\">Minos runs the store on several nodes, injects faults while clients read"
             + " and write, and checks that every answer could have come from a single correct"
@@ -94,7 +96,7 @@ public final class HtmlSummary {
       add("<section class=\"doubt\">The suite was interrupted before it finished.</section>\n");
     }
     for (String finding : report.findings()) {
-      add("<section class=\"bad\">%s</section>\n".formatted(text(finding)));
+      add("<section class=\"bad\">%s</section>\n".formatted(escaped(finding)));
     }
   }
 
@@ -139,23 +141,23 @@ public final class HtmlSummary {
     add("<section class=\"%s\">\n".formatted(colour));
     add(
         "<h3>%s: %s</h3>\n"
-            .formatted(text(each.testCase().store()), text(each.testCase().title())));
+            .formatted(escaped(each.testCase().store()), escaped(each.testCase().title())));
     add("<p><b class=\"%s\">%s</b></p>\n".formatted(colour, meaning(each)));
-    each.why().stream().limit(WHY_MAX).forEach(why -> add("<p>%s</p>\n".formatted(text(why))));
+    each.why().stream().limit(WHY_MAX).forEach(why -> add("<p>%s</p>\n".formatted(escaped(why))));
     each.last()
         .flatMap(CaseRunResult::finding)
         .ifPresent(finding ->
             add(
                 "<p class=\"soft\">%s</p>\n"
-                    .formatted(text(CaseReportDetails.knownSince(finding)))));
+                    .formatted(escaped(CaseReportDetails.knownSince(finding)))));
     Optional<String> folder = each.last().flatMap(CaseRunResult::folder);
     folder.ifPresent(run ->
         add(
             "<p><a href=\"%s\">Report: what the clients saw, and the faults</a></p>\n"
-                .formatted(text(runs + run + "/report.html"))));
+                .formatted(escaped(runs + run + "/report.html"))));
     add(
         "<p class=\"soft\">To repeat it:</p>\n<pre>%s</pre>\n"
-            .formatted(text(each.testCase().command())));
+            .formatted(escaped(each.testCase().command())));
     add("</section>\n");
   }
 
@@ -209,11 +211,11 @@ public final class HtmlSummary {
         add(
             "<tr><td>%s<td>%s<td>%d of %d<td>%s<td>%d of %d</tr>\n"
                 .formatted(
-                    text(row.store()),
-                    text(row.title()),
+                    escaped(row.store()),
+                    escaped(row.title()),
                     row.passed(),
                     row.ran(),
-                    text(row.otherwise()),
+                    escaped(row.otherwise()),
                     row.faults().proven(),
                     row.faults().begun()));
       }
@@ -232,7 +234,7 @@ public final class HtmlSummary {
     }
     add("<details><summary>%d not run</summary>\n<ul>\n".formatted(left.size()));
     for (CaseReport each : left.subList(0, Math.min(SHOWN_MAX, left.size()))) {
-      add("<li>%s: %s</li>\n".formatted(text(each.testCase().title()), text(each.reason())));
+      add("<li>%s: %s</li>\n".formatted(escaped(each.testCase().title()), escaped(each.reason())));
     }
     add("</ul></details>\n");
   }
@@ -243,14 +245,5 @@ public final class HtmlSummary {
 
   private static String readable(Duration time) {
     return String.format(Locale.ROOT, "%d min %02d s", time.toMinutes(), time.toSecondsPart());
-  }
-
-  /** Escapes markup in values, which may come from histories. */
-  private static String text(String value) {
-    return value
-        .replace("&", "&amp;")
-        .replace("<", "&lt;")
-        .replace(">", "&gt;")
-        .replace("\"", "&quot;");
   }
 }

@@ -1,0 +1,178 @@
+package minos.cli.check;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import minos.check.Checker;
+import minos.check.Verdict;
+import minos.cli.BadArguments;
+import minos.cli.InstalledExtensions;
+import minos.cli.ResultsOption;
+import minos.cli.check.infer.JepsenTest;
+import minos.cli.check.infer.UnusedInput;
+import minos.history.Columns;
+import minos.history.LoadedHistory;
+import minos.history.TransactionSteps;
+import minos.report.OperationCounts;
+import minos.results.FileAccessException;
+import minos.results.RunExecution;
+import minos.results.RunFolder;
+import minos.results.RunInfo;
+import minos.results.RunVerdicts;
+import minos.results.TimedCheck;
+import minos.results.VerdictJson;
+import minos.run.RunChecker;
+import minos.run.SuccessRate;
+import minos.run.Workload;
+
+/** Checks one input of {@code minos check}, a recorded history or a run, and prints the verdict. */
+record InputCheck(
+    InstalledExtensions catalogue,
+    ResultsOption results,
+    HistoryLoader histories,
+    HistoryChecker checkers,
+    WitnessOption witness,
+    CheckResultPrinter printer) {
+
+  /** Returns the exit code for this input. */
+  int check(CheckInput target)
+      throws BadArguments, FileAccessException, HistoryChecker.CheckersDisagree {
+    return switch (target) {
+      case CheckInput.RecordedRun run -> checkRun(RunFolder.open(results.folder(), run.name()));
+      case CheckInput.HistoryFile recorded -> {
+        if (!Files.exists(recorded.file())) {
+          throw new BadArguments("cannot read " + recorded.file() + ": no such file");
+        }
+        Optional<Path> whole = FilePerClientFolder.wholeOf(recorded.file());
+        if (whole.isPresent()) {
+          throw new BadArguments(
+              "%s has the operations of one client only; check the clients together: %s"
+                  .formatted(recorded.file(), whole.get()));
+        }
+        yield checkLoaded(target, histories.load(recorded.file()));
+      }
+      case CheckInput.ClientFiles clients -> checkLoaded(target, histories.load(clients));
+      case CheckInput.StandardInput input -> checkLoaded(input, histories.loadInput());
+    };
+  }
+
+  private int checkLoaded(CheckInput input, LoadedHistory loaded)
+      throws BadArguments, FileAccessException, HistoryChecker.CheckersDisagree {
+    String name = input.name();
+    printer.warn(loaded.warnings());
+    Columns columns = loaded.columns();
+    Optional<String> lack = UnusedInput.noValues(columns);
+    if (lack.isPresent()) {
+      throw new BadArguments(name + ": " + lack.get());
+    }
+    UnusedInput.fields(columns, histories.names())
+        .ifPresent(unused -> warn(name, Stream.of(unused)));
+    JepsenTest test =
+        input instanceof CheckInput.HistoryFile recorded
+            ? JepsenTest.beside(recorded.file())
+            : JepsenTest.NONE;
+    List<ChosenChecker> choices = checkers.options().checkersForHistory(name, columns, test);
+    if (!printer.showsDetails()) {
+      choices = choices.stream().map(ChosenChecker::brief).toList();
+    }
+    AmbiguousModelCheck.Result decision =
+        AmbiguousModelCheck.check(choices, choice -> checkers.check(name, columns, choice));
+    if (decision.isDecided()) {
+      writeWitness(columns, decision.choice().checker(), decision.checkResult().verdict());
+    } else if (witness.isSet()) {
+      printer.console().complain("--witness needs --model, since several models fit");
+    }
+    SuccessRate successes = SuccessRate.of(columns);
+    warn(name, successes.neverSucceeded());
+    AssumedModel model = decision.choice().model();
+    warn(name, UnusedInput.ofModel(columns, model.name()).stream());
+    boolean countsEnds =
+        checkers.options().needsCompletions() || model.source() == AssumedModel.Source.WORKLOAD;
+    TransactionSteps steps = new TransactionSteps(columns);
+    HistoryChecker.CheckResult checkResult =
+        hinted(decision, columns, test)
+            .with(verdict -> HistoryTrustCheck.of(verdict, successes))
+            .with(verdict -> HistoryTrustCheck.ofSteps(verdict, steps))
+            .with(verdict -> HistoryTrustCheck.without(loaded.omissions(), verdict, countsEnds));
+    return printer.print(
+        name,
+        decision.choice(),
+        OperationCounts.of(columns),
+        Optional.of(columns),
+        loaded.omissions(),
+        checkResult.beside(test.results()));
+  }
+
+  /** Adds hints to a violation, unless they would not be shown. */
+  private HistoryChecker.CheckResult hinted(
+      AmbiguousModelCheck.Result decision, Columns columns, JepsenTest test) {
+    return printer.showsDetails()
+        ? new ViolationHints(columns, decision.choice(), test, checkers.options().limits())
+            .addTo(decision.checkResult())
+        : decision.checkResult();
+  }
+
+  private int checkRun(RunFolder folder)
+      throws BadArguments, FileAccessException, HistoryChecker.CheckersDisagree {
+    RunInfo info = RunInfo.read(folder);
+    if (!Files.exists(folder.history())) {
+      throw new BadArguments(
+          folder.path()
+              + " has no history, since --runs keeps none for valid runs; reproduce it with "
+              + info.repeatCommand(folder.path().toString()));
+    }
+    LoadedHistory loaded = histories.load(folder.history());
+    printer.warn(loaded.warnings());
+    String name = folder.path().toString();
+    Workload workload = catalogue.workload(info.test().clients().workload());
+    Checker own = RunChecker.of(workload, RunExecution.options(info.test()));
+    ChosenChecker choice = ChosenChecker.ofRun(workload, own);
+    HistoryChecker.CheckResult checkResult;
+    if (checkers.options().overridesRun() || checkers.usesKnossos()) {
+      AmbiguousModelCheck.Result decision =
+          AmbiguousModelCheck.check(
+              checkers.options().checkersForRun(name, loaded.columns(), own),
+              each -> checkers.check(name, loaded.columns(), each));
+      choice = decision.choice();
+      checkResult = hinted(decision, loaded.columns(), JepsenTest.NONE);
+    } else {
+      checkResult = checkers.check(loaded, choice.checker());
+    }
+    writeWitness(loaded.columns(), choice.checker(), checkResult.verdict());
+    Verdict ofRun =
+        VerdictJson.ofRun(folder, RunExecution.RUN)
+            .orElseGet(() ->
+                Verdict.unknown(
+                    RunExecution.RUN,
+                    "The run was aborted before its verdict, so it is unknown whether its faults "
+                        + "took effect."));
+    HistoryChecker.CheckResult whole =
+        checkResult
+            .with(verdict ->
+                HistoryTrustCheck.without(
+                    loaded.omissions(), verdict, checkers.options().needsCompletions()))
+            .with(verdict -> RunVerdicts.combine(verdict, ofRun));
+    return printer.print(
+        name,
+        choice,
+        OperationCounts.of(loaded.columns()),
+        Optional.of(loaded.columns()),
+        loaded.omissions(),
+        whole);
+  }
+
+  private void writeWitness(Columns columns, Checker checker, Verdict verdict)
+      throws BadArguments, FileAccessException {
+    if (witness.isSet()) {
+      witness
+          .write(columns, checker, verdict, new TimedCheck(checkers.options().limits()))
+          .forEach(printer.console()::complain);
+    }
+  }
+
+  private void warn(String history, Stream<String> warnings) {
+    printer.warn(warnings.map(warning -> history + ": " + warning).toList());
+  }
+}
