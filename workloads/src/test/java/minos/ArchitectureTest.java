@@ -194,6 +194,19 @@ class ArchitectureTest {
           .because("the client over sockets stands above the wire, the pure one below it");
 
   @ArchTest
+  void the_parts_of_histories_checkers_and_reports_import_each_other_one_way(JavaClasses code) {
+    JavaClasses parts =
+        code.that(
+            resideInAnyPackage(
+                "minos.history..",
+                "minos.check.anomaly..",
+                "minos.check.special..",
+                "minos.report..",
+                "minos.cli.check.."));
+    slices().matching("minos.(**)").should().beFreeOfCycles().check(parts);
+  }
+
+  @ArchTest
   void the_parts_of_the_checkers_stand_on_each_other_in_one_order(JavaClasses code) {
     List<String> order =
         List.of("proof", "calls", "search", "refute", "special", "linear", "online", "weaker");
@@ -201,24 +214,26 @@ class ArchitectureTest {
       List<String> above = order.subList(part + 1, order.size());
       noClasses()
           .that()
-          .resideInAPackage("minos.check." + order.get(part))
+          .resideInAPackage("minos.check." + order.get(part) + "..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
-              above.stream().map(one -> "minos.check." + one).toArray(String[]::new))
+              above.stream().map(one -> "minos.check." + one + "..").toArray(String[]::new))
           .because("a part of the checkers is understood without those that use it")
           .check(code);
     }
     noClasses()
         .that()
-        .resideInAnyPackage("minos.check.anomaly", "minos.check.aggregate")
+        .resideInAnyPackage("minos.check.anomaly..", "minos.check.aggregate")
         .should()
         .dependOnClassesThat(
-            resideInAPackage("minos.check.*")
+            resideInAPackage("minos.check.*..")
                 .and(
                     not(
                         resideInAnyPackage(
-                            "minos.check.anomaly", "minos.check.aggregate", "minos.check.proof"))))
+                            "minos.check.anomaly..",
+                            "minos.check.aggregate..",
+                            "minos.check.proof"))))
         .because("what is not about linearizability stands on the ports of checkers alone")
         .check(code);
     noClasses()

@@ -1,9 +1,9 @@
 package minos.cli;
 
 import minos.cluster.ClusterFailed;
-import minos.report.RunReport;
-import minos.report.RunReportWriter;
-import minos.report.TerminalReport;
+import minos.report.file.RunReportWriter;
+import minos.report.run.RunReport;
+import minos.report.terminal.TerminalReport;
 import minos.results.FileAccessException;
 import minos.results.RunExecution;
 import minos.time.RealTime;

@@ -1,6 +1,6 @@
 package minos.cli;
 
-import minos.history.FieldNames;
+import minos.history.format.FieldNames;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import minos.check.Validity;
-import minos.history.JepsenResults;
+import minos.history.read.jepsen.JepsenResults;
 import minos.results.VerdictJson;
 
 /**

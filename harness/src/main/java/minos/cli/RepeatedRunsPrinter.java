@@ -4,8 +4,8 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import minos.check.Validity;
-import minos.report.TerminalReport;
-import minos.report.VerdictLine;
+import minos.report.terminal.TerminalReport;
+import minos.report.terminal.VerdictLine;
 import minos.run.PartSeeds;
 import minos.time.Durations;
 

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import minos.check.Validity;
 import minos.report.Paint;
-import minos.report.RunTable;
+import minos.report.terminal.RunTable;
 import minos.results.FileAccessException;
 import minos.results.runs.RunIndex;
 import minos.results.runs.RunQuery;

@@ -10,7 +10,7 @@ import java.util.function.LongConsumer;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Traced;
 import minos.cluster.World;
-import minos.report.TraceWriter;
+import minos.report.file.TraceWriter;
 import minos.results.FileAccessException;
 import minos.results.RecordedRun;
 import minos.results.RunFolder;

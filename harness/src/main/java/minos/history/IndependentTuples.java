@@ -20,7 +20,7 @@ public final class IndependentTuples {
    *
    * @return whether they were split
    */
-  static boolean takeApart(ColumnsBuilder columns) {
+  public static boolean takeApart(ColumnsBuilder columns) {
     if (!areIn(columns)) {
       return false;
     }
@@ -63,7 +63,7 @@ public final class IndependentTuples {
   }
 
   /** Whether the value of an invocation without a key has the form {@code [key, value]}. */
-  static boolean isLikeTuple(Op op) {
+  public static boolean isLikeTuple(Op op) {
     return op.type() == Op.Type.INVOKE
         && op.key() == null
         && op.value() instanceof List<?> pair

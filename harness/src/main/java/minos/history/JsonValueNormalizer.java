@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Converts Java values so that equal JSON values are also equal in Java; for example, an int
  * becomes a long.
  */
-final class JsonValueNormalizer {
+public final class JsonValueNormalizer {
   private static final BigInteger LONG_MIN = BigInteger.valueOf(Long.MIN_VALUE);
   private static final BigInteger LONG_MAX = BigInteger.valueOf(Long.MAX_VALUE);
 
@@ -21,7 +21,7 @@ final class JsonValueNormalizer {
   /**
    * @throws IllegalArgumentException if JSON has no such value
    */
-  static @Nullable Object canonical(@Nullable Object value) {
+  public static @Nullable Object canonical(@Nullable Object value) {
     return switch (value) {
       case null -> null;
       case Long number -> number;
@@ -40,7 +40,7 @@ final class JsonValueNormalizer {
     };
   }
 
-  static Map<String, Object> canonicalFields(Map<String, Object> fields) {
+  public static Map<String, Object> canonicalFields(Map<String, Object> fields) {
     return fields.isEmpty() ? Map.of() : canonicalMap(fields);
   }
 

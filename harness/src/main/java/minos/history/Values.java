@@ -148,7 +148,7 @@ public final class Values {
     return forms[value] == PAIR ? (int) contents[value] : NONE;
   }
 
-  int ofNumber(long number) {
+  public int ofNumber(long number) {
     return of(NUMBER, number);
   }
 
@@ -157,7 +157,7 @@ public final class Values {
   }
 
   /** The number of the list whose elements are in a part of an array. */
-  int ofList(int[] elements, int from, int to) {
+  public int ofList(int[] elements, int from, int to) {
     if (to - from < 2) {
       int empty = of(LIST, EMPTY);
       return from == to ? empty : of(LIST, ((long) empty << 32) | elements[from]);

@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
  * Checks the rules that every history must follow: indices increase, and each process has at most
  * one open operation.
  */
-final class WellFormednessCheck {
+public final class WellFormednessCheck {
   private final Map<Integer, Op> open = new HashMap<>();
   private final Set<Integer> gone = new HashSet<>();
   private @Nullable Op last;
 
   /** Returns what is wrong with the next op and what to do; empty if it follows the rules. */
-  Optional<String> objection(Op op) {
+  public Optional<String> objection(Op op) {
     Optional<String> objection = outOfOrder(op);
     if (objection.isEmpty() && !op.isByNemesis()) {
       objection = op.type() == Op.Type.INVOKE ? invoked(op) : completed(op);

@@ -12,12 +12,12 @@ import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.linear.Linearizability;
 import minos.history.History;
-import minos.history.HistoryReader;
+import minos.history.read.HistoryReader;
 import minos.model.Model;
 import minos.model.Models;
-import minos.report.CheckReportText;
 import minos.report.Paint;
-import minos.report.VerdictLine;
+import minos.report.terminal.CheckReportText;
+import minos.report.terminal.VerdictLine;
 import minos.results.TimedCheck;
 
 /** Records concurrent calls on a Java object and checks whether they are linearizable. */

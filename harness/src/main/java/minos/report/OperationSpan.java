@@ -24,11 +24,11 @@ public record OperationSpan(Op invoked, @Nullable Op ended) {
     return history.operations().stream().map(OperationSpan::of).toList();
   }
 
-  static OperationSpan of(Operation operation) {
+  public static OperationSpan of(Operation operation) {
     return new OperationSpan(operation.invocation(), operation.completion().orElse(null));
   }
 
-  Operation operation() {
+  public Operation operation() {
     return new Operation(invoked, Optional.ofNullable(ended));
   }
 

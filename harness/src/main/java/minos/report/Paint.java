@@ -8,7 +8,7 @@ public enum Paint {
   NONE,
   ANSI;
 
-  String verdict(Validity validity, String text) {
+  public String verdict(Validity validity, String text) {
     return switch (validity) {
       case VALID -> in("1;32", text);
       case UNKNOWN -> in("1;33", text);
@@ -16,11 +16,11 @@ public enum Paint {
     };
   }
 
-  String refused(String text) {
+  public String refused(String text) {
     return in("31", text);
   }
 
-  String quiet(String text) {
+  public String quiet(String text) {
     return in("2", text);
   }
 

@@ -10,29 +10,29 @@ import minos.history.Op;
  * @param zero the recorded time that is shown as 0
  * @param apart nanoseconds between two events if the history has no times to show; otherwise 0
  */
-record RecordedTimes(long zero, long apart) {
+public record RecordedTimes(long zero, long apart) {
   /** Reports show milliseconds. */
   private static final long SHOWN_NANOS = 1_000_000;
 
   private static final long DAY_NANOS = 86_400_000_000_000L;
 
-  static RecordedTimes of(Columns history) {
+  public static RecordedTimes of(Columns history) {
     long first = history.events() == 0 ? 0 : history.time(0);
     return new RecordedTimes(first < DAY_NANOS ? 0 : first, 0);
   }
 
   /** The times for charts, which also need a place for the events of a history without times. */
-  static RecordedTimes drawn(Columns history) {
+  public static RecordedTimes drawn(Columns history) {
     return isTimed(history) ? of(history) : new RecordedTimes(0, SHOWN_NANOS);
   }
 
   /** Whether reports can tell the events apart by their times. */
-  static boolean isTimed(Columns history) {
+  public static boolean isTimed(Columns history) {
     return history.events() == 0
         || history.time(history.events() - 1) - history.time(0) >= SHOWN_NANOS;
   }
 
-  Contradiction of(Contradiction recorded) {
+  public Contradiction of(Contradiction recorded) {
     return new Contradiction(
         recorded.key(),
         recorded.core().stream().map(this::of).toList(),
@@ -43,7 +43,7 @@ record RecordedTimes(long zero, long apart) {
         recorded.order());
   }
 
-  OperationSpan of(OperationSpan recorded) {
+  public OperationSpan of(OperationSpan recorded) {
     Op ended = recorded.ended();
     return new OperationSpan(of(recorded.invoked()), ended == null ? null : of(ended));
   }

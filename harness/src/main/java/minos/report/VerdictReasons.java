@@ -10,7 +10,7 @@ import minos.check.Verdict;
  * Lists the reasons for a verdict: first the contradiction that the report shows, then all others
  * in short form.
  */
-final class VerdictReasons {
+public final class VerdictReasons {
   private static final int REASONS_MAX = 6;
   private static final int KEYS_MAX = 12;
 
@@ -21,7 +21,7 @@ final class VerdictReasons {
    *
    * @param whole the file or option that lists all reasons
    */
-  static List<String> of(Verdict verdict, Optional<Contradiction> shown, String whole) {
+  public static List<String> of(Verdict verdict, Optional<Contradiction> shown, String whole) {
     List<Contradiction> all = Contradiction.all(verdict);
     List<String> lines = new ArrayList<>();
     shown.ifPresent(found -> {

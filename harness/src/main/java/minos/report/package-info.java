@@ -1,6 +1,8 @@
 /**
- * Reports of runs for the terminal and as HTML. Imports {@code store}, {@code check} and what they
- * import.
+ * What all reports for people are made of: operations and faults with their times, a contradiction,
+ * colours. Below it, each knowing only those before: {@code statistics}, {@code run} (all that is
+ * shown of a run), {@code terminal}, {@code html} and {@code file}. Read {@link
+ * minos.report.Contradiction} first.
  */
 @NullMarked
 package minos.report;

@@ -7,7 +7,7 @@ import minos.check.Verdict;
 import minos.check.knossos.SecondOpinionChecker;
 import minos.cluster.ServerLogFormat;
 import minos.history.History;
-import minos.history.HistoryTooLongException;
+import minos.history.format.HistoryTooLongException;
 import minos.results.RunExecution.Outcome;
 import minos.run.RunChecker;
 import org.slf4j.Logger;

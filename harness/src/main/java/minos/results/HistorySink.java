@@ -2,8 +2,8 @@ package minos.results;
 
 import java.io.IOException;
 import java.util.function.Consumer;
-import minos.history.HistoryWriter;
 import minos.history.Op;
+import minos.history.write.HistoryWriter;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the operations of a run to its history file, and remembers the first failure. */

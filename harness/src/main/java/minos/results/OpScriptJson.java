@@ -9,10 +9,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import minos.history.HistoryReader;
-import minos.history.JsonLines;
-import minos.history.MalformedHistoryException;
 import minos.history.Op;
+import minos.history.format.MalformedHistoryException;
+import minos.history.read.HistoryReader;
+import minos.history.write.JsonLines;
 import minos.run.OpScript;
 
 /** Reads and writes the scripts of operations in {@code run.json}, in the format of the history. */

@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.util.List;
 import minos.fault.FaultScript;
 import minos.history.History;
-import minos.history.HistoryReader;
-import minos.history.MalformedHistoryException;
+import minos.history.format.MalformedHistoryException;
+import minos.history.read.HistoryReader;
 import minos.run.Test;
 
 /**

@@ -15,12 +15,12 @@ import minos.check.knossos.KnossosModel;
 import minos.check.linear.Linearizability;
 import minos.check.proof.Witness;
 import minos.history.Columns;
-import minos.history.FieldNames;
 import minos.history.History;
-import minos.history.HistoryReader;
-import minos.history.HistoryTooLongException;
-import minos.history.LoadedHistory;
-import minos.history.MalformedHistoryException;
+import minos.history.format.FieldNames;
+import minos.history.format.HistoryTooLongException;
+import minos.history.format.MalformedHistoryException;
+import minos.history.read.HistoryReader;
+import minos.history.read.LoadedHistory;
 import minos.time.RealTime;
 
 /**

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import minos.report.RunTable;
-import minos.report.html.MarkupWriter;
+import minos.report.html.markup.MarkupWriter;
+import minos.report.terminal.RunTable;
 import minos.schema.StoredJsonFormat;
 import minos.text.UrlPath;
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import minos.report.html.MarkupWriter;
+import minos.report.html.markup.MarkupWriter;
 import minos.text.UrlPath;
 
 /** Serves files, lists folders, and packs folders as zip files. */

@@ -2,8 +2,8 @@ package minos.serve;
 
 import java.util.List;
 import java.util.Map;
-import minos.report.html.MarkupWriter;
-import minos.report.html.StyleSheet;
+import minos.report.html.markup.MarkupWriter;
+import minos.report.html.markup.StyleSheet;
 
 /** The header, navigation and search form that all pages share. */
 final class PageLayout {

@@ -4,8 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import minos.report.RunTable;
-import minos.report.html.MarkupWriter;
+import minos.report.html.markup.MarkupWriter;
+import minos.report.terminal.RunTable;
 import minos.results.runs.RunSummary;
 import minos.text.UrlPath;
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import minos.report.html.MarkupWriter;
+import minos.report.html.markup.MarkupWriter;
 import minos.suite.CaseStatus;
 import minos.text.MinosCommandName;
 import minos.text.UrlPath;

@@ -3,7 +3,7 @@ package minos.serve;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
-import minos.report.html.MarkupWriter;
+import minos.report.html.markup.MarkupWriter;
 import minos.results.runs.RunSummary;
 import minos.text.UrlPath;
 

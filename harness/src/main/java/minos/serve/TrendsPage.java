@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import minos.report.RunTable;
-import minos.report.html.MarkupWriter;
+import minos.report.html.markup.MarkupWriter;
+import minos.report.terminal.RunTable;
 import minos.results.runs.RunSummary;
 import org.jspecify.annotations.Nullable;
 

@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import minos.cluster.Traced;
-import minos.history.JsonLines;
 import minos.history.Op;
+import minos.history.write.JsonLines;
 
 /**
  * Writes a trace as JSON lines {@code {"time":...,"what":...}}, ordered by time. {@code what} is

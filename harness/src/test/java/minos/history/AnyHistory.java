@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Generates histories with every feature that a history can have. */
 public final class AnyHistory {
   private static final List<Op.Type> ENDS = List.of(Op.Type.OK, Op.Type.FAIL, Op.Type.INFO);
-  static final List<@Nullable Object> VALUES =
+  public static final List<@Nullable Object> VALUES =
       Arrays.asList(
           null,
           true,

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import minos.cluster.Deployment;
 import minos.cluster.World;
 import minos.fault.FaultTiming;
-import minos.report.SampleReports;
+import minos.report.run.SampleReports;
 import minos.run.FaultPlan;
 import minos.run.PartSeeds;
 import minos.run.PartSeeds.Part;

@@ -13,7 +13,7 @@ import minos.fault.BuiltInFaultType;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
 import minos.fault.SchedulePattern;
-import minos.report.SampleReports;
+import minos.report.run.SampleReports;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;

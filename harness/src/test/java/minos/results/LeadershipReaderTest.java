@@ -9,7 +9,7 @@ import java.util.Map;
 import minos.cluster.Traced;
 import minos.history.History;
 import minos.history.Op;
-import minos.report.SampleReports;
+import minos.report.run.SampleReports;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;

@@ -11,10 +11,10 @@ import minos.check.Validity;
 import minos.cli.Console;
 import minos.course.CourseTestRunner.Done;
 import minos.report.Paint;
-import minos.report.RunReport;
-import minos.report.RunReportWriter;
-import minos.report.TerminalReport;
-import minos.report.VerdictLine;
+import minos.report.file.RunReportWriter;
+import minos.report.run.RunReport;
+import minos.report.terminal.TerminalReport;
+import minos.report.terminal.VerdictLine;
 import minos.results.FileAccessException;
 import minos.text.TextTable;
 

@@ -3,7 +3,7 @@ package minos.workload;
 import java.util.Map;
 import minos.check.Checker;
 import minos.check.anomaly.Isolation;
-import minos.check.anomaly.IsolationChecker;
+import minos.check.anomaly.checker.IsolationChecker;
 import minos.generate.Generator;
 import minos.run.Workload;
 import minos.run.WorkloadSettings;

@@ -9,7 +9,7 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.Deployment;
 import minos.cluster.World;
 import minos.fault.FaultTiming;
-import minos.history.JsonLines;
+import minos.history.write.JsonLines;
 import minos.run.ClientPlan;
 import minos.run.FaultPlan;
 import minos.run.SimulatedRun;

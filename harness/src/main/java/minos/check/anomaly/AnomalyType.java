@@ -11,13 +11,13 @@ import minos.check.anomaly.Isolation.Order;
  *
  * @param order an order besides the dependencies that the cycle needs
  */
-record AnomalyType(Kind kind, Order order) {
+public record AnomalyType(Kind kind, Order order) {
 
   /**
    * Kinds of anomalies, with the names of Adya, Elle and others, and the weakest level that forbids
    * each.
    */
-  enum Kind {
+  public enum Kind {
     GARBAGE_READ("garbage-read", Level.READ_UNCOMMITTED),
     DUPLICATE_ELEMENTS("duplicate-elements", Level.READ_UNCOMMITTED),
     /** A read shows only some appends of a transaction, or shows them in another order. */
@@ -89,7 +89,7 @@ record AnomalyType(Kind kind, Order order) {
    * The name of the anomaly, with the order of its cycle if it has one, such as {@code
    * G1c-realtime}.
    */
-  String name() {
+  public String name() {
     return switch (kind == Kind.CAUSALITY_VIOLATION ? Order.NONE : order) {
       case NONE -> kind.label;
       case SESSION -> kind.label + "-process";
@@ -105,12 +105,12 @@ record AnomalyType(Kind kind, Order order) {
         .toList();
   }
 
-  boolean breaks(Isolation isolation) {
+  public boolean breaks(Isolation isolation) {
     return weakestBroken().stream().anyMatch(isolation::isAtLeast);
   }
 
   /** Whether this anomaly violates all models that the other one violates. */
-  boolean covers(AnomalyType other) {
+  public boolean covers(AnomalyType other) {
     return other.weakestBroken().stream().allMatch(this::breaks);
   }
 
@@ -118,7 +118,7 @@ record AnomalyType(Kind kind, Order order) {
    * The violated models, such as {@code violates snapshot-isolation, repeatable-read and all
    * stronger models}.
    */
-  String verdict() {
+  public String verdict() {
     return "violates "
         + weakestBroken().stream().map(Isolation::name).collect(Collectors.joining(", "))
         + " and all stronger models";

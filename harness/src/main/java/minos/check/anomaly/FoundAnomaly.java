@@ -10,16 +10,17 @@ import java.util.stream.Stream;
  * @param unexplained the one of them that fits no order with the others; reports mark it
  * @param words what they did, as a sentence without a full stop
  */
-record FoundAnomaly(
+public record FoundAnomaly(
     AnomalyType anomaly, List<Integer> transactions, int unexplained, String words) {
 
-  static FoundAnomaly of(AnomalyType.Kind kind, String words, int unexplained, Integer... others) {
+  public static FoundAnomaly of(
+      AnomalyType.Kind kind, String words, int unexplained, Integer... others) {
     List<Integer> all =
         Stream.concat(Stream.of(unexplained), Stream.of(others)).distinct().toList();
     return new FoundAnomaly(AnomalyType.of(kind), all, unexplained, words);
   }
 
-  FoundAnomaly withWords(String other) {
+  public FoundAnomaly withWords(String other) {
     return new FoundAnomaly(anomaly, transactions, unexplained, other);
   }
 }

@@ -45,7 +45,7 @@ public record Isolation(Level level, Order order) {
      * isolation and repeatable read, and for cursor stability and the levels that allow lost
      * updates.
      */
-    boolean isAtLeast(Level other) {
+    public boolean isAtLeast(Level other) {
       boolean allowsLostUpdates = isOfVisibility() || this == PREFIX;
       return compareTo(other) >= 0
           && !(this == REPEATABLE_READ && other == SNAPSHOT_ISOLATION)
@@ -53,17 +53,17 @@ public record Isolation(Level level, Order order) {
     }
 
     /** Whether the level says only which transactions each one must see. */
-    boolean isOfVisibility() {
+    public boolean isOfVisibility() {
       return this == READ_ATOMIC || this == CAUSAL;
     }
 
     /** Whether a transaction reads at one moment and commits at a later one. */
-    boolean hasSnapshots() {
+    public boolean hasSnapshots() {
       return this == PREFIX || this == SNAPSHOT_ISOLATION;
     }
 
     /** Whether reads may find any committed version. */
-    boolean readsAnyVersion() {
+    public boolean readsAnyVersion() {
       return this == READ_COMMITTED || this == CURSOR_STABILITY;
     }
 
@@ -155,7 +155,7 @@ public record Isolation(Level level, Order order) {
   }
 
   /** Whether this model is at least as strong as the other. */
-  boolean isAtLeast(Isolation other) {
+  public boolean isAtLeast(Isolation other) {
     return level.isAtLeast(other.level) && order.compareTo(other.order) >= 0;
   }
 }

@@ -1,8 +1,8 @@
 /**
- * Checks transactions against isolation levels: finds the anomalies of list-append and read-write
- * registers as cycles of dependencies (Adya 1999; Kingsbury and Alvaro 2020), or an order in which
- * all can have committed. Pure; imports {@code check}, {@code history}, {@code model}. Read {@link
- * minos.check.anomaly.IsolationChecker} first, then {@code UniqueValueHistoryChecker}.
+ * Isolation levels of transactions, and the anomalies that they forbid (Adya 1999; Kingsbury and
+ * Alvaro 2020). The check is below it, each part knowing only those before: {@code transaction},
+ * {@code serial}, {@code graph}, {@code dependency}, {@code order}, and {@code checker}, which is
+ * its entry. Pure. Read {@link minos.check.anomaly.Isolation} first.
  */
 @NullMarked
 package minos.check.anomaly;

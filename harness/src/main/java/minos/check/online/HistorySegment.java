@@ -20,7 +20,7 @@ import minos.check.search.ResumeState;
 import minos.check.search.SearchBudget;
 import minos.check.search.SearchResult;
 import minos.check.search.SegmentSearchResult;
-import minos.check.special.ZoneCheck;
+import minos.check.special.register.ZoneCheck;
 import minos.history.Columns;
 import minos.history.ColumnsBuilder;
 import minos.history.Op;

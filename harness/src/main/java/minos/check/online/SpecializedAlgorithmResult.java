@@ -5,11 +5,11 @@ import java.util.function.IntFunction;
 import minos.check.calls.Calls;
 import minos.check.calls.CallsByObject;
 import minos.check.calls.RegisterCalls;
+import minos.check.linear.SpecializedAlgorithms;
 import minos.check.search.SearchBudget;
-import minos.check.special.ElementwiseSetSearch;
 import minos.check.special.SpecializedAlgorithm;
-import minos.check.special.SpecializedAlgorithms;
-import minos.check.special.ZoneCheck;
+import minos.check.special.collection.ElementwiseSetSearch;
+import minos.check.special.register.ZoneCheck;
 import minos.model.Elements;
 import minos.model.OneValue;
 

@@ -6,11 +6,11 @@ import java.util.stream.IntStream;
 import minos.check.calls.Calls;
 
 /** Sorts calls and merges them into orders that agree with real time. */
-final class CallSorting {
+public final class CallSorting {
   private CallSorting() {}
 
   /** Sorts calls by a key, and by invocation if keys are equal. */
-  static int[] sorted(int[] some, IntToLongFunction by) {
+  public static int[] sorted(int[] some, IntToLongFunction by) {
     long[] keys =
         IntStream.of(some).mapToLong(call -> by.applyAsLong(call) << 32 | call).sorted().toArray();
     return Arrays.stream(keys).mapToInt(key -> (int) key).toArray();
@@ -25,7 +25,7 @@ final class CallSorting {
    * @param after for each of those, a call of the order that must come before it, or {@link
    *     SpecializedAlgorithm#NO_CALL}
    */
-  static int[] insert(Calls calls, int[] order, int[] others, int[] after) {
+  public static int[] insert(Calls calls, int[] order, int[] others, int[] after) {
     int[] moment = new int[calls.size()];
     long[] keys = new long[order.length + others.length];
     int latest = 0;
@@ -47,7 +47,7 @@ final class CallSorting {
   }
 
   /** Inserts calls that may take effect at any position that real time allows. */
-  static int[] insert(Calls calls, int[] order, int[] others) {
+  public static int[] insert(Calls calls, int[] order, int[] others) {
     int[] after = new int[others.length];
     Arrays.fill(after, SpecializedAlgorithm.NO_CALL);
     return insert(calls, order, others, after);

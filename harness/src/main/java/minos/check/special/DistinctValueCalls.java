@@ -21,7 +21,8 @@ import minos.history.Values;
  *     is none
  * @param puts which calls put values in
  */
-@SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
+@SuppressWarnings("ArrayRecordComponent")
+public // internal to the checkers, never compared
 record DistinctValueCalls(Calls calls, int[] value, int[] put, BitSet puts) {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
 
@@ -31,7 +32,7 @@ record DistinctValueCalls(Calls calls, int[] value, int[] put, BitSet puts) {
    * @param putName the operation that puts a value in, such as {@code push}
    * @param takeName the operation that takes one out, such as {@code pop}
    */
-  static Optional<DistinctValueCalls> of(Calls calls, String putName, String takeName) {
+  public static Optional<DistinctValueCalls> of(Calls calls, String putName, String takeName) {
     Columns columns = calls.columns();
     DenseNumbering numbers = new DenseNumbering();
     int[] value = new int[calls.size()];
@@ -60,7 +61,7 @@ record DistinctValueCalls(Calls calls, int[] value, int[] put, BitSet puts) {
   }
 
   /** Whether the result of some completed call depends on the state. */
-  boolean observes() {
+  public boolean observes() {
     for (int call = 0; call < value.length; call++) {
       if (!puts.get(call) && !calls.isCrashed(call)) {
         return true;
@@ -70,7 +71,7 @@ record DistinctValueCalls(Calls calls, int[] value, int[] put, BitSet puts) {
   }
 
   /** The calls that may have taken any value, since their outcome is unknown. */
-  int[] unknownTakes() {
+  public int[] unknownTakes() {
     BitSet unknown = new BitSet();
     for (int call = 0; call < value.length; call++) {
       unknown.set(call, !puts.get(call) && calls.isCrashed(call));
@@ -84,7 +85,7 @@ record DistinctValueCalls(Calls calls, int[] value, int[] put, BitSet puts) {
    *
    * @param rank of an event: calls that began before it have returned or never will
    */
-  SpecializedAlgorithm.Forgettable forgettable(int rank) {
+  public SpecializedAlgorithm.Forgettable forgettable(int rank) {
     int open = 0;
     int inside = 0;
     int past = 0;
@@ -111,7 +112,7 @@ record DistinctValueCalls(Calls calls, int[] value, int[] put, BitSet puts) {
   }
 
   /** Creates the contradiction that a call took a value that had not been put in by then. */
-  Contradiction unfounded(int take) {
+  public Contradiction unfounded(int take) {
     int source = put[value[take]];
     Operation taker = calls.operation(take);
     List<Operation> late = source == NONE ? List.of() : List.of(calls.operation(source));
@@ -122,7 +123,7 @@ record DistinctValueCalls(Calls calls, int[] value, int[] put, BitSet puts) {
   }
 
   /** Creates the contradiction that two calls took the same value. */
-  Contradiction takenTwice(int first, int again) {
+  public Contradiction takenTwice(int first, int again) {
     Operation source = calls.operation(put[value[first]]);
     Certificate twice =
         new Certificate.TakenTwice(

@@ -21,7 +21,7 @@ public interface SpecializedAlgorithm {
     /**
      * @param some the calls; {@link #NO_CALL} is ignored
      */
-    static Contradiction of(Certificate certificate, int... some) {
+    public static Contradiction of(Certificate certificate, int... some) {
       BitSet core = new BitSet();
       for (int call : some) {
         if (call != NO_CALL) {

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import minos.check.Budget;
 import minos.check.Verdict;
 import minos.check.anomaly.Isolation;
-import minos.check.anomaly.IsolationChecker;
+import minos.check.anomaly.checker.IsolationChecker;
 import minos.history.Columns;
 import minos.history.ColumnsBuilder;
 import minos.history.Op;

@@ -16,12 +16,12 @@ import minos.check.hard.HistoryShape.Kind;
 import minos.cli.Console;
 import minos.history.Columns;
 import minos.history.ColumnsBuilder;
-import minos.history.HistoryFormat;
-import minos.history.HistoryReader;
-import minos.history.MalformedHistoryException;
 import minos.history.Op;
 import minos.history.convert.HistoryConverter;
 import minos.history.convert.NotRepresentableException;
+import minos.history.format.HistoryFormat;
+import minos.history.format.MalformedHistoryException;
+import minos.history.read.HistoryReader;
 import minos.time.RealTime;
 
 /** Measures how long Minos takes to read a history in each format, and how much memory it needs. */

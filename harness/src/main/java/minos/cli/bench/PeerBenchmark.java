@@ -18,11 +18,11 @@ import minos.check.hard.HistoryShape.Kind;
 import minos.check.linear.Linearizability;
 import minos.cli.BadArguments;
 import minos.cli.Console;
-import minos.history.HistoryFormat;
-import minos.history.HistoryReader;
-import minos.history.MalformedHistoryException;
 import minos.history.convert.HistoryConverter;
 import minos.history.convert.NotRepresentableException;
+import minos.history.format.HistoryFormat;
+import minos.history.format.MalformedHistoryException;
+import minos.history.read.HistoryReader;
 import minos.time.RealTime;
 
 /** Checks the same files with Minos and with another checker, a program that the user provides. */

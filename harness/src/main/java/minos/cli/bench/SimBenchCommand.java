@@ -28,7 +28,7 @@ import minos.cli.TestOptions;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
-import minos.history.JsonLines;
+import minos.history.write.JsonLines;
 import minos.results.FileAccessException;
 import minos.results.RunExecution;
 import minos.results.RunListener;

@@ -1,7 +1,8 @@
 /**
- * {@code minos check}: chooses models and checkers for recorded histories, checks them with Minos
- * or Knossos, and decides whether the verdict can be trusted. Uses only the public types of {@link
- * minos.cli}. Start reading at {@link minos.cli.check.CheckCommand}.
+ * {@code minos check}: {@code input} finds and loads the histories, {@code choice} chooses their
+ * checkers with the help of {@code infer}, and {@code verdict} runs them; {@code InputCheck} has
+ * these steps. Uses only the public types of {@link minos.cli}. Read {@link
+ * minos.cli.check.CheckCommand} first.
  */
 @NullMarked
 package minos.cli.check;

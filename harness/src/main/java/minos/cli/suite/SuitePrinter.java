@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import minos.cli.Console;
 import minos.report.Paint;
-import minos.report.TerminalReport;
+import minos.report.terminal.TerminalReport;
 import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
 import minos.suite.CaseStatus;

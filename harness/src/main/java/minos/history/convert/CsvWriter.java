@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
 import minos.history.Columns;
-import minos.history.CsvSyntax;
-import minos.history.JsonLines;
 import minos.history.Op;
+import minos.history.format.CsvSyntax;
+import minos.history.write.JsonLines;
 import org.jspecify.annotations.Nullable;
 
 /**

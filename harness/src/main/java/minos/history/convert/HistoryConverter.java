@@ -5,8 +5,8 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.util.List;
 import minos.history.Columns;
-import minos.history.HistoryFormat;
-import minos.history.JsonLines;
+import minos.history.format.HistoryFormat;
+import minos.history.write.JsonLines;
 
 /** Writes histories in any format, and returns notes about what the format cannot express. */
 public final class HistoryConverter {

@@ -2,7 +2,8 @@ package minos.report.html;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import minos.report.RunReport;
+import minos.report.html.markup.MarkupWriter;
+import minos.report.run.RunReport;
 import minos.run.Test;
 import minos.text.UrlPath;
 import minos.time.Durations;

@@ -7,8 +7,10 @@ import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import minos.report.Contradiction;
 import minos.report.OperationSpan;
-import minos.report.RunReport;
-import minos.report.Timeline;
+import minos.report.html.chart.ContradictionChart;
+import minos.report.html.markup.MarkupWriter;
+import minos.report.run.RunReport;
+import minos.report.run.Timeline;
 
 /** Shows the smallest contradiction as a table, a chart and an explanation. */
 final class ContradictionSection {

@@ -1,9 +1,10 @@
 package minos.report.html;
 
 import java.util.List;
-import minos.report.FaultImpact;
 import minos.report.FaultPeriod;
-import minos.report.RunReport;
+import minos.report.html.markup.MarkupWriter;
+import minos.report.run.RunReport;
+import minos.report.statistics.FaultImpact;
 
 /** Lists each fault with its evidence and its impact on clients. */
 final class FaultSection {

@@ -3,10 +3,11 @@ package minos.report.html;
 import java.util.Locale;
 import java.util.Optional;
 import minos.check.Validity;
-import minos.report.CheckReportText.Summary;
-import minos.report.HistoryReport;
-import minos.report.Timeline;
-import minos.report.VerdictLine;
+import minos.report.html.markup.MarkupWriter;
+import minos.report.html.markup.PageScript;
+import minos.report.run.Timeline;
+import minos.report.terminal.CheckReportText.Summary;
+import minos.report.terminal.VerdictLine;
 
 /** Writes the page of a recorded history: its verdict, the contradiction, and all operations. */
 public final class HistoryPage {

@@ -1,7 +1,8 @@
 package minos.report.html;
 
-import minos.report.NodeActivity;
-import minos.report.RunReport;
+import minos.report.html.markup.MarkupWriter;
+import minos.report.run.NodeActivity;
+import minos.report.run.RunReport;
 import minos.results.NodeLogMerger;
 
 /** Shows the log lines of all nodes around the contradiction or the end of the run. */

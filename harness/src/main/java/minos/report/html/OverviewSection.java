@@ -1,6 +1,8 @@
 package minos.report.html;
 
-import minos.report.Timeline;
+import minos.report.html.chart.OverviewChart;
+import minos.report.html.markup.MarkupWriter;
+import minos.report.run.Timeline;
 
 /** Shows latencies, outcomes and faults over the whole timeline. */
 final class OverviewSection {

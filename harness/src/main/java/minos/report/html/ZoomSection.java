@@ -1,7 +1,9 @@
 package minos.report.html;
 
 import java.util.List;
-import minos.report.Timeline;
+import minos.report.html.chart.ZoomChart;
+import minos.report.html.markup.MarkupWriter;
+import minos.report.run.Timeline;
 
 /** Shows one object in detail, with buttons to zoom and scroll. */
 final class ZoomSection {

@@ -1,7 +1,6 @@
 /**
- * {@code report.html}: one file, offline, readable without JavaScript. All data passes through
- * {@link minos.report.html.MarkupWriter}, which escapes it. Read {@link
- * minos.report.html.HtmlReport} first.
+ * {@code report.html}, the page of a checked history, and their sections: one file each, offline,
+ * readable without JavaScript. Read {@link minos.report.html.HtmlReport} first.
  */
 @NullMarked
 package minos.report.html;

@@ -19,7 +19,7 @@ import minos.check.Verdict;
 import minos.check.aggregate.RandomAnswers.Does;
 import minos.check.linear.Linearizability;
 import minos.history.History;
-import minos.history.JsonLines;
+import minos.history.write.JsonLines;
 import minos.model.Counter;
 import minos.model.GrowOnlySet;
 import minos.model.Model;

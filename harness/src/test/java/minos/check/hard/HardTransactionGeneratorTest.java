@@ -9,7 +9,7 @@ import minos.check.Budget;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.anomaly.Isolation;
-import minos.check.anomaly.IsolationChecker;
+import minos.check.anomaly.checker.IsolationChecker;
 import minos.history.Columns;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;

@@ -15,7 +15,7 @@ import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.online.LinearizabilityMonitor;
 import minos.history.History;
-import minos.history.HistoryReader;
+import minos.history.read.HistoryReader;
 import minos.model.Model;
 import minos.model.Models;
 import minos.model.NilReads;

@@ -17,7 +17,7 @@ import minos.check.search.SearchOptimizations;
 import minos.check.search.SearchResult;
 import minos.history.Columns;
 import minos.history.History;
-import minos.history.JsonLines;
+import minos.history.write.JsonLines;
 import minos.model.Model;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;

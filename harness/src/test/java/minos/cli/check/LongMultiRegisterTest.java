@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import minos.check.hard.HardTransactionGenerator;
 import minos.cli.TestCommandLine;
-import minos.history.JsonLines;
+import minos.history.write.JsonLines;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;

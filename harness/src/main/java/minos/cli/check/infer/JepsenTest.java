@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import minos.check.anomaly.Isolation;
 import minos.cli.JepsenRunFolder;
-import minos.history.JepsenResults;
+import minos.history.read.jepsen.JepsenResults;
 
 /**
  * What the folder of a run says about the test that Jepsen or Maelstrom ran. A history alone does

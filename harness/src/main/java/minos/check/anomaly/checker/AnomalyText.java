@@ -1,0 +1,180 @@
+package minos.check.anomaly.checker;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import minos.check.anomaly.graph.Cycle;
+import minos.check.anomaly.graph.DependencyGraph;
+import minos.check.anomaly.order.OrderSearch;
+import minos.check.anomaly.transaction.MicroOp;
+import minos.check.anomaly.transaction.StepColumns;
+import minos.check.anomaly.transaction.TransactionKeyEffect;
+import minos.check.anomaly.transaction.Transactions;
+import org.jspecify.annotations.Nullable;
+
+/** Explains an anomaly in sentences: why each transaction of a cycle must come before the next. */
+record AnomalyText(Transactions transactions) {
+
+  /**
+   * Explains a cycle: {@code T1 < T2, because T2 read x as [1], with 1 that T1 appended; ...},
+   * followed by the transactions. Ends without a full stop.
+   */
+  String of(Cycle cycle) {
+    List<Cycle.Link> links = cycle.links();
+    int size = links.size();
+    String order =
+        IntStream.range(0, size)
+            .mapToObj(at -> {
+              String one = "T" + (at + 1);
+              String other = "T" + ((at + 1) % size + 1);
+              int next = links.get((at + 1) % size).transaction();
+              return "%s%s < %s, because %s"
+                  .formatted(
+                      at == size - 1 ? "but " : "",
+                      one,
+                      other,
+                      because(links.get(at), next, one, other));
+            })
+            .collect(Collectors.joining("; "));
+    String names =
+        IntStream.range(0, size)
+            .mapToObj(at ->
+                "T%d is %s".formatted(at + 1, transactions.describe(links.get(at).transaction())))
+            .collect(Collectors.joining(", "));
+    return order + ". " + names;
+  }
+
+  /** Explains why the versions of a key have no order. Ends without a full stop. */
+  String of(OrderSearch.Contradiction why) {
+    OrderSearch.OrderConflict misfit = why.misfit();
+    String key = String.valueOf(transactions.key(misfit.key()));
+    String writer = transactions.describe(misfit.writer());
+    String other = transactions.describe(misfit.other());
+    String words =
+        misfit.reader() < 0
+            ? ("%s and %s both wrote %s, so one of them must have committed before the other began,"
+                    + " but the reads rule out both orders")
+                .formatted(writer, other, key)
+            : ("%s read %s as %s wrote it; %s also wrote %s, but the reads rule out that it did so"
+                    + " before that write or after that read")
+                .formatted(transactions.describe(misfit.reader()), key, writer, other, key);
+    List<Integer> more = new ArrayList<>(why.transactions());
+    more.removeAll(List.of(misfit.writer(), misfit.other(), misfit.reader()));
+    return more.isEmpty()
+        ? words
+        : words
+            + ", as these show: "
+            + more.stream().map(transactions::describe).collect(Collectors.joining(", "));
+  }
+
+  /**
+   * Explains that a read lacks the write of a transaction that it had seen. Ends without a full
+   * stop.
+   */
+  String ofMissed(int read, int seen, String how) {
+    StepColumns steps = transactions.steps();
+    return "%s read %s as %s, without the write of %s, %s"
+        .formatted(
+            transactions.describe(steps.transaction(read)),
+            transactions.key(steps.key(read)),
+            value(transactions.values().get(steps.value(read))),
+            transactions.describe(seen),
+            how);
+  }
+
+  private String because(Cycle.Link link, int next, String one, String other) {
+    if (link.kinds() == DependencyGraph.SEEN) {
+      StepColumns steps = transactions.steps();
+      return "%s had seen %s, but read %s as %s, which %s wrote, although both wrote that key"
+          .formatted(
+              transactions.describe(steps.transaction(link.key())),
+              one,
+              transactions.key(steps.key(link.key())),
+              value(transactions.values().get(steps.value(link.key()))),
+              other);
+    }
+    if ((link.kinds() & (DependencyGraph.WW | DependencyGraph.WR | DependencyGraph.RW)) == 0) {
+      return (link.kinds() & DependencyGraph.REALTIME) != 0
+          ? "%s had completed before %s began".formatted(one, other)
+          : "%s was before %s in process %d"
+              .formatted(one, other, transactions.get(next).process());
+    }
+    TransactionKeyEffect first = access(link.transaction(), link.key());
+    TransactionKeyEffect second = access(next, link.key());
+    String key = String.valueOf(transactions.key(link.key()));
+    if ((link.kinds() & DependencyGraph.WW) == 0 && (link.kinds() & DependencyGraph.WR) != 0) {
+      return wr(link, next, one, other);
+    }
+    return (link.kinds() & DependencyGraph.RW) != 0
+        ? rw(key, first, second, one, other)
+        : ww(key, first, second, one, other, (link.kinds() & DependencyGraph.REALTIME) != 0);
+  }
+
+  private TransactionKeyEffect access(int transaction, int key) {
+    return TransactionKeyEffect.of(transactions.get(transaction), transactions.areLists()).stream()
+        .filter(access -> access.key() == key)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private String wr(Cycle.Link link, int reader, String one, String other) {
+    String key = String.valueOf(transactions.key(link.key()));
+    for (MicroOp step : transactions.get(reader).steps()) {
+      boolean isRead = step.reads() && step.key() == link.key();
+      List<?> found =
+          transactions.areLists() ? step.list() : Collections.singletonList(step.value());
+      for (Object value : isRead ? found.reversed() : List.of()) {
+        if (transactions
+            .writer(link.key(), value)
+            .filter(write -> write.transaction() == link.transaction())
+            .isPresent()) {
+          return transactions.areLists()
+              ? "%s read %s as %s, with %s, which %s appended"
+                  .formatted(other, key, found, value, one)
+              : "%s read %s as %s, which %s wrote".formatted(other, key, value(value), one);
+        }
+      }
+    }
+    throw new IllegalStateException("a dependency without its read");
+  }
+
+  private String rw(
+      String key,
+      TransactionKeyEffect reader,
+      TransactionKeyEffect writer,
+      String one,
+      String other) {
+    if (!transactions.areLists()) {
+      return "%s read %s as %s, before %s wrote %s"
+          .formatted(one, key, value(reader.found()), other, value(writer.written().getLast()));
+    }
+    Object missing =
+        writer.written().stream()
+            .filter(element -> !reader.foundList().contains(element))
+            .findFirst()
+            .orElse(writer.written().getFirst());
+    return "%s read %s as %s, without %s, which %s appended"
+        .formatted(one, key, reader.foundList(), missing, other);
+  }
+
+  private String ww(
+      String key,
+      TransactionKeyEffect first,
+      TransactionKeyEffect second,
+      String one,
+      String other,
+      boolean byTime) {
+    if (byTime) {
+      return "%s wrote %s to %s and completed before %s began and wrote %s"
+          .formatted(one, first.written().getLast(), key, other, second.written().getLast());
+    }
+    return "%s appended %s to %s before %s, which %s appended"
+        .formatted(one, first.written().getLast(), key, second.written().getFirst(), other);
+  }
+
+  private static String value(@Nullable Object value) {
+    return value == null ? "nil" : value.toString();
+  }
+}

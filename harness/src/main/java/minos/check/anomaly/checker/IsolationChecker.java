@@ -1,0 +1,158 @@
+package minos.check.anomaly.checker;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import minos.check.Budget;
+import minos.check.Checker;
+import minos.check.Counterexample;
+import minos.check.Validity;
+import minos.check.Verdict;
+import minos.check.anomaly.FoundAnomaly;
+import minos.check.anomaly.Isolation;
+import minos.check.anomaly.transaction.InitialValues;
+import minos.check.anomaly.transaction.RecordedTransaction;
+import minos.check.anomaly.transaction.TransactionParser;
+import minos.check.anomaly.transaction.Transactions;
+import minos.check.proof.Certificate;
+import minos.history.Columns;
+import minos.history.Operation;
+import minos.model.NilReads;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks whether a history of transactions satisfies an isolation level. Cycles of dependencies
+ * show most anomalies (Adya 1999; Kingsbury and Alvaro, "Elle", VLDB 2020). If there are none, a
+ * history is valid only if an order of commits is found in which every transaction passes the
+ * commit test of the level (Crooks et al. 2017). Takes about linear time for histories of ordinary
+ * databases.
+ */
+public final class IsolationChecker implements Checker {
+  private final Isolation isolation;
+  private final InitialValues beginning;
+
+  public IsolationChecker(Isolation isolation) {
+    this(isolation, null, NilReads.ABSENT);
+  }
+
+  /**
+   * @param initial the initial value of each register; null for nil; or a map of values by register
+   *     name
+   */
+  public IsolationChecker(Isolation isolation, @Nullable Object initial, NilReads nilReads) {
+    this.isolation = isolation;
+    beginning = new InitialValues(initial, nilReads);
+  }
+
+  @Override
+  public String name() {
+    return isolation.name();
+  }
+
+  /** Returns a copy of this checker for registers with the given initial value. */
+  public IsolationChecker startingWith(Object value) {
+    return new IsolationChecker(isolation, value, beginning.nilReads());
+  }
+
+  /** Checks each database separately, if the keys of the operations name several databases. */
+  @Override
+  public Verdict check(Columns columns, Budget budget) {
+    long begun = budget.nanoClock().getAsLong();
+    BooleanSupplier isOver =
+        () -> budget.nanoClock().getAsLong() - begun >= budget.time().toNanos();
+    Columns.ByKey byKey = columns.byKey();
+    List<Verdict> parts = new ArrayList<>();
+    for (int key = 0; key < columns.keys(); key++) {
+      Object name = columns.keyAt(key);
+      IntStream operations =
+          IntStream.range(byKey.starts()[key], byKey.starts()[key + 1])
+              .map(at -> byKey.events()[at])
+              .filter(event -> (event & 1) == 0)
+              .map(event -> event >> 1);
+      String which = name == null ? name() : name() + " key " + name;
+      parts.add(isOver.getAsBoolean() ? late(which) : judge(which, columns, operations, isOver));
+    }
+    return parts.size() == 1 ? parts.getFirst() : Verdict.of(name(), parts);
+  }
+
+  private static Verdict late(String name) {
+    return Verdict.unknown(name, UniqueValueHistoryChecker.LATE);
+  }
+
+  private Verdict judge(
+      String name, Columns columns, IntStream operations, BooleanSupplier isOver) {
+    try {
+      return judge(name, TransactionParser.parse(columns, operations, beginning), isOver);
+    } catch (IllegalArgumentException e) {
+      return Verdict.unknown(name, "Not checked: %s.".formatted(e.getMessage()));
+    }
+  }
+
+  private Verdict judge(String name, Transactions transactions, BooleanSupplier isOver) {
+    if (!transactions.read()) {
+      return Verdict.unknown(name, "Not checked: no committed transaction reads.");
+    }
+    IsolationResult outcome =
+        transactions.hasRepeated()
+            ? RepeatedValueHistoryChecker.check(transactions, isolation, isOver)
+            : UniqueValueHistoryChecker.of(transactions, isolation, isOver);
+    return switch (outcome) {
+      case IsolationResult.Valid valid -> Verdict.valid(name);
+      case IsolationResult.Broken broken ->
+          new Invalid(name, transactions, broken.anomalies()).verdict();
+      case IsolationResult.Undecided undecided -> Verdict.unknown(name, undecided.reason());
+    };
+  }
+
+  /** Explains how a history violates the isolation level. */
+  private record Invalid(String name, Transactions transactions, List<FoundAnomaly> broken) {
+
+    Verdict verdict() {
+      FoundAnomaly worst = broken.getFirst();
+      List<String> reasons = new ArrayList<>(broken.stream().map(Invalid::sentence).toList());
+      reasons.add(summary());
+      return new Verdict(
+          Validity.INVALID, name, List.copyOf(reasons), List.of(), Optional.of(shown(worst)));
+    }
+
+    private static String sentence(FoundAnomaly found) {
+      return "%s: %s. This %s."
+          .formatted(found.anomaly().name(), found.words(), found.anomaly().verdict());
+    }
+
+    private String summary() {
+      String weakest =
+          Isolation.all().stream()
+              .filter(model -> broken.stream().anyMatch(one -> one.anomaly().breaks(model)))
+              .filter(model -> isWeakest(model))
+              .map(Isolation::name)
+              .collect(Collectors.joining(", "));
+      return "The history violates " + weakest + " and all stronger models.";
+    }
+
+    private boolean isWeakest(Isolation model) {
+      return Isolation.all().stream()
+          .filter(weaker -> !weaker.equals(model) && model.isAtLeast(weaker))
+          .noneMatch(weaker -> broken.stream().anyMatch(one -> one.anomaly().breaks(weaker)));
+    }
+
+    private Counterexample shown(FoundAnomaly found) {
+      List<Operation> core =
+          found.transactions().stream()
+              .sorted()
+              .map(number -> operation(transactions.get(number)))
+              .toList();
+      return new Counterexample(
+          operation(transactions.get(found.unexplained())),
+          List.of(),
+          new Certificate.Told(found.anomaly().name(), core, sentence(found)));
+    }
+
+    private Operation operation(RecordedTransaction transaction) {
+      return transactions.operation(transaction.number());
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package minos.check.anomaly.checker;
+
+import java.util.List;
+import minos.check.anomaly.FoundAnomaly;
+
+/** The result of checking a history against one isolation level. */
+sealed interface IsolationResult {
+
+  /** Every transaction passes the commit test in some order. */
+  record Valid() implements IsolationResult {}
+
+  /**
+   * The history violates the level.
+   *
+   * @param anomalies the worst first; at least one
+   */
+  record Broken(List<FoundAnomaly> anomalies) implements IsolationResult {}
+
+  /**
+   * The check could not decide.
+   *
+   * @param reason a whole sentence
+   */
+  record Undecided(String reason) implements IsolationResult {}
+}

@@ -1,0 +1,173 @@
+package minos.check.anomaly.checker;
+
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.stream.IntStream;
+import minos.check.anomaly.transaction.StepColumns;
+import minos.check.anomaly.transaction.StepsByKey;
+import minos.check.anomaly.transaction.Transactions;
+import minos.history.Values;
+
+/**
+ * Finds, in columns, from which transaction each read has its value. Each value must have been
+ * written to its key only once.
+ */
+final class ReadSources {
+  /** The source of a read that found the initial value or an empty list. */
+  static final int INITIAL = -1;
+
+  /** The source of a step that is not the first read of what others wrote to a key. */
+  static final int NONE = -2;
+
+  /** The version of an append that nobody read. */
+  static final int UNREAD = Integer.MAX_VALUE;
+
+  private final Transactions transactions;
+  private final StepColumns steps;
+  private final int[] sources;
+
+  /** The appends that were read, key after key, each key in the order of its longest read. */
+  private final int[] appends;
+
+  /** For each key, where its appends begin. */
+  private final int[] starts;
+
+  /** For an append, its index in {@link #appends}; for a read, that of the first one it lacks. */
+  private final int[] versions;
+
+  /** The transactions that committed, or whose writes were read. */
+  private final BitSet happened = new BitSet();
+
+  /** For each value, the step that wrote it to the current key. */
+  private final int[] writes;
+
+  private boolean isRegular = true;
+
+  ReadSources(Transactions transactions) {
+    this.transactions = transactions;
+    steps = transactions.steps();
+    sources = new int[steps.size()];
+    appends = new int[transactions.areLists() ? steps.size() : 0];
+    versions = new int[appends.length];
+    starts = new int[transactions.keys() + 1];
+    writes = new int[transactions.values().size()];
+    Arrays.fill(sources, NONE);
+    Arrays.fill(versions, UNREAD);
+    IntStream.range(0, transactions.size())
+        .filter(transactions::isCommitted)
+        .forEach(happened::set);
+    int[] lengths = transactions.areLists() ? transactions.values().lengths() : new int[0];
+    for (int key = 0; key < transactions.keys() && isRegular; key++) {
+      findWrites(key, lengths);
+      findSources(key, lengths);
+    }
+  }
+
+  private void findWrites(int key, int[] lengths) {
+    StepsByKey byKey = transactions.byKey();
+    int longest = Values.NIL;
+    for (int at = byKey.start(key); at < byKey.start(key + 1); at++) {
+      int value = steps.value(byKey.step(at));
+      if (!steps.reads(byKey.step(at))) {
+        writes[value] = byKey.step(at);
+      } else if (transactions.areLists() && lengths[value] > lengths[longest]) {
+        longest = value;
+      }
+    }
+    int next = starts[key];
+    for (int element :
+        longest == Values.NIL ? new int[0] : transactions.values().elements(longest)) {
+      int append = write(key, element);
+      isRegular &= append != NONE && versions[append] == UNREAD;
+      if (isRegular) {
+        versions[append] = next;
+        appends[next++] = append;
+      }
+    }
+    starts[key + 1] = next;
+  }
+
+  /** The step that wrote a value which was read; {@link #NONE} unless it may have committed. */
+  private int write(int key, int value) {
+    int step = writes[value];
+    if (steps.value(step) != value
+        || !steps.writes(step, key)
+        || transactions.isAborted(steps.transaction(step))) {
+      return NONE;
+    }
+    happened.set(steps.transaction(step));
+    return step;
+  }
+
+  private void findSources(int key, int[] lengths) {
+    StepsByKey byKey = transactions.byKey();
+    int initial = transactions.areLists() ? Values.NONE : transactions.initial(key);
+    int transaction = NONE;
+    int own = 0;
+    int lastWrite = NONE;
+    int firstRead = NONE;
+    for (int at = byKey.start(key); at < byKey.start(key + 1) && isRegular; at++) {
+      int step = byKey.step(at);
+      if (steps.transaction(step) != transaction) {
+        transaction = steps.transaction(step);
+        own = 0;
+        firstRead = NONE;
+      }
+      int value = steps.value(step);
+      if (!steps.reads(step)) {
+        own++;
+        lastWrite = step;
+      } else if (transactions.areLists()) {
+        versions[step] = starts[key] + lengths[value] - own;
+        isRegular =
+            versions[step] >= starts[key]
+                && (own == 0 || versions[lastWrite] == versions[step] + own - 1)
+                && (firstRead == NONE || versions[firstRead] == versions[step]);
+        if (isRegular && firstRead == NONE) {
+          firstRead = step;
+          sources[step] = versions[step] == starts[key] ? INITIAL : appender(versions[step] - 1);
+        }
+      } else if (own > 0 || firstRead != NONE) {
+        isRegular = value == steps.value(own > 0 ? lastWrite : firstRead);
+      } else {
+        firstRead = step;
+        int write = value == initial ? INITIAL : write(key, value);
+        isRegular = write != NONE;
+        sources[step] = write < 0 ? write : steps.transaction(write);
+      }
+    }
+  }
+
+  /**
+   * Whether each read has a source that did not abort, and agrees with the earlier steps of its
+   * transaction. If not, the other methods must not be used.
+   */
+  boolean isRegular() {
+    return isRegular;
+  }
+
+  boolean happened(int transaction) {
+    return happened.get(transaction);
+  }
+
+  /** The transaction that wrote the value, or the last element that others appended. */
+  int source(int step) {
+    return sources[step];
+  }
+
+  /**
+   * For an append its number among those that were read; for a read that of the first one it lacks.
+   */
+  int version(int step) {
+    return versions[step];
+  }
+
+  /** The number of a key's first append; its last one precedes the first one of the next key. */
+  int firstVersion(int key) {
+    return starts[key];
+  }
+
+  int appender(int version) {
+    return steps.transaction(appends[version]);
+  }
+}

@@ -1,0 +1,305 @@
+package minos.check.anomaly.checker;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import minos.check.anomaly.Isolation;
+import minos.check.anomaly.transaction.MicroOp;
+import minos.check.anomaly.transaction.RecordedTransaction;
+import minos.check.anomaly.transaction.Transactions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists the ways to assign reads of repeated values to the writes that they may have seen. Each
+ * write of such a value gets its own number, and each read one of these.
+ */
+final class ReadToWriteAssignments {
+  private final Transactions transactions;
+  private final RepeatedValueNumbering writes;
+  private final List<Slot> slots = new ArrayList<>();
+  private final List<Reading> readings = new ArrayList<>();
+
+  /**
+   * Whether no assignment is possible; then an impossible one is used, since it shows what is
+   * wrong.
+   */
+  private boolean isImpossible;
+
+  /** A value that was read, and the writes that it may come from. */
+  private static final class Slot {
+    private final List<@Nullable Object> names;
+
+    /**
+     * The writes that are already assigned to equal elements of the same list, and so cannot be
+     * assigned again.
+     */
+    private final Set<@Nullable Object> taken;
+
+    /** Whether a write is compatible with the previous choices. */
+    private final Predicate<@Nullable Object> fits;
+
+    private int chosen = -1;
+
+    private Slot(
+        List<@Nullable Object> names,
+        Set<@Nullable Object> taken,
+        Predicate<@Nullable Object> fits) {
+      this.names = names;
+      this.taken = taken;
+      this.fits = fits;
+    }
+
+    @Nullable Object name() {
+      return names.get(chosen);
+    }
+
+    /** Chooses the next possible write for a read; returns false if there is none. */
+    boolean next() {
+      reset(chosen);
+      do {
+        chosen++;
+      } while (chosen < names.size()
+          && (!fits.test(names.get(chosen)) || !taken.add(names.get(chosen))));
+      return chosen < names.size();
+    }
+
+    void reset(int to) {
+      if (chosen >= 0 && chosen < names.size()) {
+        taken.remove(names.get(chosen));
+      }
+      chosen = to;
+    }
+  }
+
+  /**
+   * A read that found repeated values.
+   *
+   * @param step its position in the transaction
+   * @param slots by position in the list that was read; a register has only one
+   */
+  private record Reading(int transaction, int step, Map<Integer, Slot> slots) {
+    boolean isDoubtful() {
+      return slots.values().stream().anyMatch(slot -> slot.names.size() > 1);
+    }
+  }
+
+  ReadToWriteAssignments(Transactions transactions, Isolation isolation) {
+    this.transactions = transactions;
+    writes = new RepeatedValueNumbering(transactions, isolation);
+    if (transactions.areLists()) {
+      matchLists(isolation.level() == Isolation.Level.READ_UNCOMMITTED);
+    } else {
+      transactions.all().forEach(one -> matchRegisters(one, isolation));
+    }
+    if (!settle(0)) {
+      isImpossible = true;
+      boolean unused = settle(0);
+    }
+  }
+
+  private Slot slot(List<@Nullable Object> names) {
+    return slot(new Slot(names, new HashSet<>(), name -> true));
+  }
+
+  private Slot slot(Slot slot) {
+    slots.add(slot);
+    return slot;
+  }
+
+  private void matchRegisters(RecordedTransaction transaction, Isolation isolation) {
+    boolean readsOneVersion = isolation.level().isAtLeast(Isolation.Level.READ_ATOMIC);
+    Map<MicroOp, Slot> earlier = new HashMap<>();
+    List<MicroOp> steps = transaction.steps();
+    for (int at = 0; at < steps.size(); at++) {
+      MicroOp step = steps.get(at);
+      if (!step.reads() || !transactions.isRepeated(step.key(), step.value())) {
+        continue;
+      }
+      int place = at;
+      boolean isOwn = steps.subList(0, at).stream().anyMatch(one -> one.writes(step.key()));
+      Slot slot =
+          readsOneVersion && !isOwn && earlier.containsKey(step)
+              ? earlier.get(step)
+              : slot(writes.names(transaction, place));
+      earlier.putIfAbsent(step, slot);
+      readings.add(new Reading(transaction.number(), at, Map.of(0, slot)));
+    }
+  }
+
+  /**
+   * The value that was read from one key.
+   *
+   * @param isWhole whether the elements are all that had been appended, in order
+   */
+  private record Line(int key, List<?> list, boolean isWhole) {}
+
+  /**
+   * @param isDirty whether lists may have aborted elements and need not be prefixes of each other
+   */
+  private void matchLists(boolean isDirty) {
+    Map<Integer, List<?>> longest = new HashMap<>();
+    for (RecordedTransaction transaction : transactions.all()) {
+      for (MicroOp step : transaction.steps()) {
+        if (step.reads()) {
+          longest.merge(step.key(), step.list(), (one, two) -> two.size() > one.size() ? two : one);
+        }
+      }
+    }
+    Map<Line, Map<Integer, Slot>> lines = new HashMap<>();
+    for (RecordedTransaction transaction : transactions.all()) {
+      for (int at = 0; at < transaction.steps().size(); at++) {
+        MicroOp step = transaction.steps().get(at);
+        if (!step.reads()
+            || step.list().stream().noneMatch(one -> transactions.isRepeated(step.key(), one))) {
+          continue;
+        }
+        List<?> most = longest.getOrDefault(step.key(), List.of());
+        boolean isWhole = !isDirty && step.list().equals(most.subList(0, step.list().size()));
+        Line line = new Line(step.key(), isWhole ? most : step.list(), isWhole);
+        Map<Integer, Slot> own =
+            new HashMap<>(lines.computeIfAbsent(line, one -> slots(one, isDirty)));
+        own.keySet().removeIf(place -> place >= step.list().size());
+        readings.add(new Reading(transaction.number(), at, own));
+      }
+    }
+  }
+
+  private Map<Integer, Slot> slots(Line line, boolean isDirty) {
+    Map<Integer, Slot> all = new HashMap<>();
+    Map<Object, Set<@Nullable Object>> taken = new HashMap<>();
+    Map<Object, Integer> seen = new HashMap<>();
+    for (int place = 0; place < line.list().size(); place++) {
+      Object element = line.list().get(place);
+      if (!transactions.isRepeated(line.key(), element)) {
+        continue;
+      }
+      List<@Nullable Object> names = writes.names(line.key(), element);
+      long needed = line.list().stream().filter(element::equals).count();
+      int before = seen.merge(element, 1, Integer::sum) - 1;
+      if (needed > names.size() || !(line.isWhole() || isDirty)) {
+        // wrong under any name
+        int any = Math.min(before, names.size() - 1);
+        all.put(place, slot(names.subList(any, any + 1)));
+        continue;
+      }
+      int here = place;
+      Predicate<@Nullable Object> fits =
+          name ->
+              !line.isWhole()
+                  || isImpossible
+                  || writes.follow(line.key(), here == 0 ? null : name(line, all, here - 1), name);
+      all.put(
+          place,
+          slot(new Slot(names, taken.computeIfAbsent(element, none -> new HashSet<>()), fits)));
+    }
+    return all;
+  }
+
+  private static Object name(Line line, Map<Integer, Slot> slots, int place) {
+    Slot slot = slots.get(place);
+    return Objects.requireNonNull(slot == null ? line.list().get(place) : slot.name());
+  }
+
+  /**
+   * Chooses a write for each slot from an index on, and changes earlier choices if needed; returns
+   * false if no choice is left.
+   */
+  private boolean settle(int from) {
+    int at = from;
+    while (at >= 0 && at < slots.size()) {
+      if (slots.get(at).next()) {
+        at++;
+      } else {
+        slots.get(at).reset(-1);
+        at--;
+      }
+    }
+    return at >= 0;
+  }
+
+  /** Advances to the next assignment; returns false if there is none. */
+  boolean next() {
+    return !isImpossible && settle(slots.size() - 1);
+  }
+
+  /** Whether there is only one possible assignment. */
+  boolean areCertain() {
+    return readings.stream().noneMatch(Reading::isDoubtful);
+  }
+
+  /** The transactions under the current assignment: each read returns the value of its write. */
+  Transactions current() {
+    List<List<MicroOp>> steps = writes.steps();
+    for (Reading reading : readings) {
+      MicroOp step = transactions.get(reading.transaction()).steps().get(reading.step());
+      steps.get(reading.transaction()).set(reading.step(), step.with(named(step, reading)));
+    }
+    return transactions.with(steps);
+  }
+
+  private @Nullable Object named(MicroOp step, Reading reading) {
+    if (!transactions.areLists()) {
+      return reading.slots().values().iterator().next().name();
+    }
+    List<@Nullable Object> list = new ArrayList<>(step.list());
+    reading.slots().forEach((place, slot) -> list.set(place, slot.name()));
+    return list;
+  }
+
+  /** The transactions without those reads that may have seen several writes. */
+  Transactions withoutDoubtfulReads() {
+    return without(current(), readings.stream().filter(Reading::isDoubtful).toList());
+  }
+
+  /**
+   * For each read that may have seen several writes, the transactions without all other reads of
+   * that kind.
+   */
+  Stream<Transactions> withOneDoubtfulRead() {
+    List<Reading> doubtful = readings.stream().filter(Reading::isDoubtful).toList();
+    return doubtful.stream()
+        .map(one ->
+            without(transactions, doubtful.stream().filter(two -> !two.equals(one)).toList()));
+  }
+
+  private static Transactions without(Transactions transactions, List<Reading> readings) {
+    Map<Integer, Set<Integer>> left = new HashMap<>();
+    for (Reading reading : readings) {
+      left.computeIfAbsent(reading.transaction(), none -> new HashSet<>()).add(reading.step());
+    }
+    List<List<MicroOp>> steps = new ArrayList<>();
+    for (RecordedTransaction transaction : transactions.all()) {
+      Set<Integer> without = left.getOrDefault(transaction.number(), Set.of());
+      List<MicroOp> all = transaction.steps();
+      steps.add(
+          without.isEmpty()
+              ? all
+              : IntStream.range(0, all.size())
+                  .filter(at -> !without.contains(at))
+                  .mapToObj(all::get)
+                  .toList());
+    }
+    return transactions.with(steps);
+  }
+
+  /** Explains in one sentence why not everything could be checked. */
+  String doubt() {
+    Reading reading = readings.stream().filter(Reading::isDoubtful).findFirst().orElseThrow();
+    MicroOp step = transactions.get(reading.transaction()).steps().get(reading.step());
+    Object value =
+        transactions.areLists()
+            ? step.list().stream()
+                .filter(one -> transactions.isRepeated(step.key(), one))
+                .findFirst()
+                .orElseThrow()
+            : step.value();
+    return writes.doubt(step.key(), value);
+  }
+}

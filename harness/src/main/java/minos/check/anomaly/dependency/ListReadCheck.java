@@ -1,0 +1,142 @@
+package minos.check.anomaly.dependency;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import minos.check.anomaly.AnomalyType.Kind;
+import minos.check.anomaly.FoundAnomaly;
+import minos.check.anomaly.transaction.Transactions;
+import minos.check.anomaly.transaction.Transactions.Write;
+
+/** Reports the reads of a list that no order of its appends explains. */
+final class ListReadCheck {
+  static final int NOBODY = -1;
+
+  private final DependencyFinder finder;
+  private final Transactions transactions;
+
+  /**
+   * @param finder receives the anomalies
+   */
+  ListReadCheck(DependencyFinder finder) {
+    this.finder = finder;
+    transactions = finder.transactions;
+  }
+
+  /** The transaction that appended an element, or {@link #NOBODY}. */
+  int writer(int key, Object element) {
+    return transactions.writer(key, element).map(Write::transaction).orElse(NOBODY);
+  }
+
+  boolean isCommitted(int transaction) {
+    return transactions.get(transaction).isCommitted();
+  }
+
+  /** Whether a list has an element that was never appended, or one twice. */
+  boolean isImpossible(int number, ListRead read) {
+    Set<Object> once = new HashSet<>();
+    for (Object element : read.list()) {
+      boolean unknown = writer(number, element) == NOBODY;
+      if (!unknown && once.add(element)) {
+        continue;
+      }
+      String words =
+          unknown
+              ? "%s read %s as %s, but nobody ever appended %s"
+              : "%s read %s as %s, with %s more often than it was appended";
+      finder.found.add(
+          FoundAnomaly.of(
+              unknown ? Kind.GARBAGE_READ : Kind.DUPLICATE_ELEMENTS,
+              words.formatted(
+                  finder.where(read.transaction()), finder.keyName(number), read.list(), element),
+              read.transaction()));
+      return true;
+    }
+    return false;
+  }
+
+  /** Whether all reads are prefixes of the longest one. */
+  boolean areOneOrder(int number, List<ListRead> reads, Kind otherwise) {
+    ListRead longest = ListRead.longest(reads);
+    Optional<ListRead> odd =
+        reads.stream().filter(read -> !read.isBeginningOf(longest)).findFirst();
+    odd.ifPresent(read ->
+        finder.found.add(
+            FoundAnomaly.of(
+                otherwise,
+                "%s read %s as %s, and %s as %s: neither is a prefix of the other"
+                    .formatted(
+                        finder.where(read.transaction()),
+                        finder.keyName(number),
+                        read.list(),
+                        finder.where(longest.transaction()),
+                        longest.list()),
+                read.transaction(),
+                longest.transaction())));
+    return odd.isEmpty();
+  }
+
+  /** Whether a transaction read an aborted append. */
+  boolean aborted(int number, List<ListRead> reads) {
+    for (ListRead read : reads) {
+      for (int at = 0; at < read.list().size(); at++) {
+        Object element = read.list().get(at);
+        int abortedWriter = writer(number, element);
+        if (transactions.get(abortedWriter).isAborted()) {
+          finder.found.add(
+              FoundAnomaly.of(
+                  Kind.G1A,
+                  "%s read %s as %s, with %s, which %s appended"
+                      .formatted(
+                          finder.where(read.transaction()),
+                          finder.keyName(number),
+                          read.list(),
+                          element,
+                          finder.where(abortedWriter)),
+                  read.transaction(),
+                  abortedWriter));
+          updated(number, read.list().subList(at + 1, read.list().size()), element, abortedWriter);
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Reports a committed append that follows an aborted one. */
+  private void updated(int number, List<?> later, Object element, int abortedWriter) {
+    Stream<?> committed = later.stream().filter(above -> isCommitted(writer(number, above)));
+    committed
+        .findFirst()
+        .ifPresent(above ->
+            finder.found.add(
+                FoundAnomaly.of(
+                    Kind.DIRTY_UPDATE,
+                    "%s appended %s to %s after %s, which %s had appended"
+                        .formatted(
+                            finder.where(writer(number, above)),
+                            above,
+                            finder.keyName(number),
+                            element,
+                            finder.where(abortedWriter)),
+                    writer(number, above),
+                    abortedWriter)));
+  }
+
+  void torn(int key, int writer, ListRead read) {
+    finder.found.add(
+        FoundAnomaly.of(
+            isCommitted(writer) ? Kind.TORN_WRITE : Kind.TORN_WRITE_IN_DOUBT,
+            "%s appended %s to %s, but %s read %s"
+                .formatted(
+                    finder.where(writer),
+                    finder.access(writer, key).written(),
+                    finder.keyName(key),
+                    finder.where(read.transaction()),
+                    read.list()),
+            read.transaction(),
+            writer));
+  }
+}

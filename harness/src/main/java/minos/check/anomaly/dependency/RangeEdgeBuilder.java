@@ -1,0 +1,58 @@
+package minos.check.anomaly.dependency;
+
+import java.util.Arrays;
+import minos.check.anomaly.graph.DependencyGraph;
+
+/**
+ * Adds edges from one transaction to a range of others; needs only few edges, since it uses a
+ * binary tree of auxiliary nodes.
+ */
+final class RangeEdgeBuilder {
+  private final DependencyGraph.Builder graph;
+  private final int[] targets;
+
+  /**
+   * Binary tree in an array: the children of i are 2i and 2i + 1, and the leaves are the targets.
+   */
+  private final int[] tree;
+
+  /**
+   * @param targets in ascending order
+   */
+  RangeEdgeBuilder(DependencyGraph.Builder graph, int[] targets) {
+    this.graph = graph;
+    this.targets = targets;
+    int size = targets.length;
+    tree = new int[2 * size];
+    System.arraycopy(targets, 0, tree, size, size);
+    for (int at = size - 1; at >= 1; at--) {
+      tree[at] = graph.joint();
+      graph.edge(tree[at], tree[2 * at], 0, 0);
+      graph.edge(tree[at], tree[2 * at + 1], 0, 0);
+    }
+  }
+
+  /** Adds edges from the source to all targets at or after an index, except to itself. */
+  void edges(int source, int from, int kinds, int key) {
+    int self = Arrays.binarySearch(targets, from, targets.length, source);
+    edges(source, from, self < 0 ? targets.length : self, kinds, key);
+    if (self >= 0) {
+      edges(source, self + 1, targets.length, kinds, key);
+    }
+  }
+
+  private void edges(int source, int from, int to, int kinds, int key) {
+    int low = from + targets.length;
+    int high = to + targets.length;
+    while (low < high) {
+      if ((low & 1) == 1) {
+        graph.edge(source, tree[low++], kinds, key);
+      }
+      if ((high & 1) == 1) {
+        graph.edge(source, tree[--high], kinds, key);
+      }
+      low >>= 1;
+      high >>= 1;
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package minos.check.anomaly.graph;
+
+import java.util.ArrayList;
+import java.util.List;
+import minos.check.anomaly.AnomalyType;
+import minos.check.anomaly.Isolation.Order;
+
+/** A cycle of transactions: each of them must come before the next, which is a contradiction. */
+public record Cycle(List<Link> links) {
+
+  /**
+   * A transaction of the cycle, and the reason why it must come before the next.
+   *
+   * @param kinds of the dependency, as in {@link DependencyGraph}
+   * @param key that the dependency is about, if any
+   */
+  public record Link(int transaction, int kinds, int key) {
+    public boolean isRw() {
+      return (kinds & DependencyGraph.RW) != 0;
+    }
+  }
+
+  public Cycle {
+    links = List.copyOf(links);
+  }
+
+  public List<Integer> transactions() {
+    return links.stream().map(Link::transaction).toList();
+  }
+
+  /** The transactions whose reads are reasons for the cycle. */
+  public List<Integer> readers() {
+    List<Integer> readers = new ArrayList<>();
+    for (int at = 0; at < links.size(); at++) {
+      if (links.get(at).isRw()) {
+        readers.add(links.get(at).transaction());
+      }
+      if ((links.get(at).kinds() & DependencyGraph.WR) != 0) {
+        readers.add(links.get((at + 1) % links.size()).transaction());
+      }
+    }
+    return readers;
+  }
+
+  /**
+   * Returns a part of this cycle that contains each transaction only once. It has no two adjacent
+   * anti-dependencies if the longer one has none.
+   */
+  Cycle simple() {
+    for (int from = 0; from < links.size(); from++) {
+      for (int to = from + 1; to < links.size(); to++) {
+        if (links.get(from).transaction() == links.get(to).transaction()) {
+          Cycle inner = new Cycle(links.subList(from, to));
+          List<Link> rest = new ArrayList<>(links.subList(0, from));
+          rest.addAll(links.subList(to, links.size()));
+          Cycle outer = new Cycle(rest);
+          return (inner.isApart() || !outer.isApart() ? inner : outer).simple();
+        }
+      }
+    }
+    return this;
+  }
+
+  private boolean isApart() {
+    for (int at = 0; at < links.size(); at++) {
+      if (links.get(at).isRw() && links.get((at + 1) % links.size()).isRw()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  public AnomalyType anomaly() {
+    int all = links.stream().mapToInt(Link::kinds).reduce(0, (a, b) -> a | b);
+    Order order =
+        (all & DependencyGraph.REALTIME) != 0
+            ? Order.REALTIME
+            : (all & DependencyGraph.PROCESS) != 0 ? Order.SESSION : Order.NONE;
+    return new AnomalyType(kind(all), order);
+  }
+
+  private AnomalyType.Kind kind(int all) {
+    long rw = links.stream().filter(Link::isRw).count();
+    if (rw == 0) {
+      return (all & DependencyGraph.WR) != 0 ? AnomalyType.Kind.G1C : AnomalyType.Kind.G0;
+    }
+    if (rw == 1) {
+      return AnomalyType.Kind.G_SINGLE;
+    }
+    return isApart() ? AnomalyType.Kind.G_NONADJACENT : AnomalyType.Kind.G2_ITEM;
+  }
+}

@@ -1,0 +1,172 @@
+package minos.check.anomaly.serial;
+
+import java.util.Arrays;
+import minos.check.anomaly.transaction.StepColumns;
+import minos.check.anomaly.transaction.StepsByKey;
+import minos.check.anomaly.transaction.Transactions;
+import minos.history.Values;
+
+/**
+ * The lists of a store that runs one transaction after another. The longest read of a list shows
+ * the order of its appends; those that nobody read came later. All versions of all lists are
+ * numbered: for each key first the empty list, and at last the one with appends that nobody read.
+ */
+final class ListStoreState implements SerialOrderSearch.StoreState {
+  private final Transactions transactions;
+  private final StepColumns steps;
+
+  /**
+   * For each step, the version that it read or appended to, without the transaction's own appends.
+   * An append that nobody read belongs to the longest version that was read.
+   */
+  private final int[] versions;
+
+  /** For each version, the transaction whose append created it; {@link Values#NONE} if unknown. */
+  private final int[] writers;
+
+  /** For each key, its version after the transactions that are already placed. */
+  private final int[] current;
+
+  /** For each version, the steps that read it. */
+  private final OpenSteps readers;
+
+  private int size;
+
+  /** Whether some read fits no order at all. */
+  private boolean isImpossible;
+
+  ListStoreState(Transactions transactions) {
+    this.transactions = transactions;
+    steps = transactions.steps();
+    int keys = transactions.keys();
+    versions = new int[steps.size()];
+    writers = new int[steps.size() + 2 * keys];
+    current = new int[keys];
+    Arrays.fill(writers, Values.NONE);
+    int[] lengths = transactions.values().lengths();
+    int[] appends = new int[lengths.length];
+    for (int key = 0; key < keys && !isImpossible; key++) {
+      number(key, lengths, appends);
+    }
+    readers = new OpenSteps(steps.size(), size);
+    for (int step = 0; step < versions.length && !isImpossible; step++) {
+      if (steps.reads(step)) {
+        readers.add(versions[step], step);
+      }
+    }
+  }
+
+  /**
+   * Numbers the versions of a list.
+   *
+   * @param lengths of lists, by value
+   * @param appends space for the steps that append each value
+   */
+  private void number(int key, int[] lengths, int[] appends) {
+    StepsByKey byKey = transactions.byKey();
+    int end = byKey.start(key + 1);
+    int longest = Values.NIL;
+    for (int at = byKey.start(key); at < end; at++) {
+      int value = steps.value(byKey.step(at));
+      if (!steps.reads(byKey.step(at))) {
+        appends[value] = byKey.step(at);
+      } else if (lengths[value] > lengths[longest]) {
+        longest = value;
+      }
+    }
+    if (lengths[longest] > end - byKey.start(key)) {
+      isImpossible = true; // more elements than appends, and more versions than there is space for
+      return;
+    }
+    int empty = size;
+    size += lengths[longest] + 2;
+    for (int at = byKey.start(key); at < end; at++) {
+      int step = byKey.step(at);
+      int length = lengths[longest];
+      if (steps.reads(step)) {
+        length = lengths[steps.value(step)] - steps.writesBefore(step);
+      }
+      isImpossible |= length < 0;
+      versions[step] = empty + Math.max(0, length);
+    }
+    current[key] = empty;
+    if (lengths[longest] > 0) {
+      order(key, transactions.values().elements(longest), appends);
+    }
+  }
+
+  /** Notes the versions that the appends to a key created, from the longest read. */
+  private void order(int key, int[] longest, int[] appends) {
+    int version = current[key];
+    for (int element : longest) {
+      int append = appends[element];
+      if (steps.value(append) != element || !steps.writes(append, key)) {
+        isImpossible = true;
+        return;
+      }
+      versions[append] = version++;
+      writers[version] = steps.transaction(append);
+    }
+  }
+
+  @Override
+  public int blocker(int transaction, int now) {
+    if (isImpossible) {
+      return IMPOSSIBLE;
+    }
+    int end = steps.start(transaction + 1);
+    for (int step = steps.start(transaction); step < end; step++) {
+      int blocker = steps.reads(step) ? blockerOfRead(step) : blockerOfAppend(step, transaction);
+      if (blocker != READY) {
+        return blocker;
+      }
+    }
+    return READY;
+  }
+
+  private int blockerOfRead(int step) {
+    int now = current[steps.key(step)];
+    int version = versions[step];
+    return now == version ? READY : now > version ? IMPOSSIBLE : writers[version];
+  }
+
+  private int blockerOfAppend(int step, int transaction) {
+    int now = current[steps.key(step)];
+    int version = versions[step];
+    if (now < version) {
+      // an earlier append of the transaction itself is no obstacle
+      return writers[version] == transaction ? READY : writers[version];
+    }
+    if (now > version) {
+      boolean isUnread = writers[version + 1] == Values.NONE;
+      return isUnread ? READY : IMPOSSIBLE;
+    }
+    int reader = readers.first(version);
+    while (readers.isStep(reader) && steps.transaction(reader) == transaction) {
+      reader = readers.after(reader);
+    }
+    return readers.isStep(reader) ? steps.transaction(reader) : READY;
+  }
+
+  @Override
+  public void apply(int transaction) {
+    for (int step = steps.start(transaction); step < steps.start(transaction + 1); step++) {
+      if (steps.reads(step)) {
+        readers.remove(step);
+      } else {
+        current[steps.key(step)] = versions[step] + 1;
+      }
+    }
+  }
+
+  /** The reads show the order of the appends, so that there is no choice. */
+  @Override
+  public int alternative(int transaction, int blocker) {
+    return IMPOSSIBLE;
+  }
+
+  @Override
+  public void undo(int transaction) {
+    throw new IllegalStateException("there is no choice to take back");
+  }
+}

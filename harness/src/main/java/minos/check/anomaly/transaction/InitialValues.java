@@ -1,0 +1,22 @@
+package minos.check.anomaly.transaction;
+
+import java.util.Map;
+import minos.model.NilReads;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Initial values of registers, and how to interpret a read that returned nil.
+ *
+ * @param initial the value of every register; null for nil; or a map of values by register name
+ */
+public record InitialValues(@Nullable Object initial, NilReads nilReads) {
+  public static final InitialValues NIL = new InitialValues(null, NilReads.ABSENT);
+
+  @Nullable Object of(Object key) {
+    return initial instanceof Map<?, ?> byName ? byName.get(String.valueOf(key)) : initial;
+  }
+
+  boolean isNil() {
+    return initial == null;
+  }
+}

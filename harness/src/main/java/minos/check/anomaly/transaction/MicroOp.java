@@ -1,0 +1,37 @@
+package minos.check.anomaly.transaction;
+
+import java.util.List;
+import minos.history.Values;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An operation within a transaction: read, write or append.
+ *
+ * @param key by number
+ * @param number of the value; {@link Values#NONE} if it is not known yet
+ * @param value what was read (null for nil), written or appended
+ */
+public record MicroOp(Kind kind, int key, int number, @Nullable Object value) {
+  enum Kind {
+    READ,
+    WRITE,
+    APPEND
+  }
+
+  public boolean reads() {
+    return kind == Kind.READ;
+  }
+
+  public boolean writes(int toKey) {
+    return kind != Kind.READ && key == toKey;
+  }
+
+  /** The list that a read returned; nil counts as an empty list. */
+  public List<?> list() {
+    return value instanceof List<?> found ? found : List.of();
+  }
+
+  public MicroOp with(@Nullable Object other) {
+    return new MicroOp(kind, key, Values.NONE, other);
+  }
+}

@@ -1,0 +1,31 @@
+package minos.check.anomaly.transaction;
+
+import java.util.List;
+
+/**
+ * A transaction as its client recorded it.
+ *
+ * @param number from 0, in order of invocation
+ * @param invoked its place among all events
+ * @param completed likewise; {@link #NEVER} unless it committed
+ * @param steps with results if it committed; otherwise only its writes
+ */
+public record RecordedTransaction(
+    int number, Fate fate, int process, int invoked, int completed, List<MicroOp> steps) {
+
+  public static final int NEVER = Integer.MAX_VALUE;
+
+  enum Fate {
+    COMMITTED,
+    ABORTED,
+    UNKNOWN
+  }
+
+  public boolean isCommitted() {
+    return fate == Fate.COMMITTED;
+  }
+
+  public boolean isAborted() {
+    return fate == Fate.ABORTED;
+  }
+}

@@ -1,0 +1,143 @@
+package minos.check.anomaly.transaction;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The effect of a transaction on one key: the value before its own writes, and the values that it
+ * wrote.
+ */
+public final class TransactionKeyEffect {
+  private final int key;
+  private final List<@Nullable Object> written = new ArrayList<>();
+  private boolean foundKnown;
+  private @Nullable Object found;
+  private boolean nowKnown;
+  private @Nullable Object now;
+  private int writtenSince;
+  private @Nullable String contradiction;
+  private boolean changedBeforeWrite;
+
+  private TransactionKeyEffect(int key) {
+    this.key = key;
+  }
+
+  /** Returns the effects of a transaction, one for each key. */
+  public static Collection<TransactionKeyEffect> of(
+      RecordedTransaction transaction, boolean lists) {
+    Map<Integer, TransactionKeyEffect> accesses = new LinkedHashMap<>();
+    for (MicroOp step : transaction.steps()) {
+      TransactionKeyEffect access = accesses.computeIfAbsent(step.key(), TransactionKeyEffect::new);
+      if (!step.reads()) {
+        access.write(step.value());
+      } else if (transaction.isCommitted()) {
+        access.read(lists ? step.list() : step.value(), lists);
+      }
+    }
+    return List.copyOf(accesses.values()); // the map would need much more memory
+  }
+
+  private void write(@Nullable Object value) {
+    written.add(value);
+    writtenSince++;
+  }
+
+  private void read(@Nullable Object value, boolean lists) {
+    if (lists && value instanceof List<?> list) {
+      readList(list);
+    } else {
+      readRegister(value);
+    }
+    now = value;
+    nowKnown = true;
+    writtenSince = 0;
+  }
+
+  private void readRegister(@Nullable Object value) {
+    if (writtenSince > 0 || nowKnown) {
+      Object expected = writtenSince > 0 ? written.getLast() : now;
+      if (!Objects.equals(expected, value)) {
+        contradict(value, String.valueOf(expected));
+      }
+      return;
+    }
+    found = value;
+    foundKnown = true;
+  }
+
+  private void readList(List<?> list) {
+    List<@Nullable Object> own = written.subList(written.size() - writtenSince, written.size());
+    int before = list.size() - own.size();
+    boolean endsWithOwn = before >= 0 && list.subList(before, list.size()).equals(own);
+    if (nowKnown) {
+      List<?> base = (List<?>) Objects.requireNonNull(now);
+      if (!endsWithOwn || !list.subList(0, before).equals(base)) {
+        contradict(list, own.isEmpty() ? base.toString() : base + " followed by " + own);
+      }
+    } else if (endsWithOwn) {
+      found = list.subList(0, before);
+      foundKnown = true;
+    } else {
+      contradict(list, "a list that ends with " + own);
+    }
+  }
+
+  private void contradict(@Nullable Object read, String expected) {
+    changedBeforeWrite |= written.isEmpty();
+    if (contradiction == null) {
+      contradiction =
+          "read %s as %s, but its own earlier reads and writes imply %s"
+              .formatted("%s", read == null ? "nil" : read, expected);
+    }
+  }
+
+  public int key() {
+    return key;
+  }
+
+  /** Whether the transaction read a value that existed before its own writes. */
+  public boolean finds() {
+    return foundKnown;
+  }
+
+  /**
+   * The value before the transaction's own writes: null if there was none, a list if the key has
+   * lists.
+   */
+  public @Nullable Object found() {
+    return found;
+  }
+
+  /** The list before the transaction's own writes. */
+  public List<?> foundList() {
+    return found instanceof List<?> list ? list : List.of();
+  }
+
+  /** The values that the transaction wrote to the key, in order. */
+  public List<@Nullable Object> written() {
+    return written;
+  }
+
+  public boolean writes() {
+    return !written.isEmpty();
+  }
+
+  /** Whether the transaction read two values of the key and then wrote it. */
+  public boolean updatesTwoVersions() {
+    return changedBeforeWrite && writes();
+  }
+
+  /**
+   * Describes how the transaction's reads contradict its own writes, with %s for the name of the
+   * key; empty if they do not.
+   */
+  public Optional<String> contradiction() {
+    return Optional.ofNullable(contradiction);
+  }
+}

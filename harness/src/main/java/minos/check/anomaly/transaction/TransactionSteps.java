@@ -1,0 +1,91 @@
+package minos.check.anomaly.transaction;
+
+import java.util.Optional;
+import minos.history.Columns;
+import minos.history.DenseNumbering;
+import minos.history.Values;
+import minos.history.write.JsonLines;
+
+/** Looks at the steps of transactions, such as {@code ["r", "x", 3]}, across a whole history. */
+public final class TransactionSteps {
+  private final Columns columns;
+  private final Values values;
+  private final int[] reads;
+  private final int[] writes;
+
+  public TransactionSteps(Columns columns) {
+    this.columns = columns;
+    values = columns.values();
+    reads = new int[] {values.find("r"), values.find("read")};
+    writes = new int[] {values.find("w"), values.find("write"), values.find("append")};
+  }
+
+  /** The number of different keys that steps name; 0 if there are no transactions. */
+  public int keys() {
+    DenseNumbering keys = new DenseNumbering();
+    for (int operation = 0; operation < columns.size(); operation++) {
+      for (int step : steps(columns.argument(operation))) {
+        keys.of((long) columns.key(operation) << 32 | values.second(access(step)));
+      }
+    }
+    return keys.size();
+  }
+
+  /** Describes the first committed transaction whose completion lacks a step of its invocation. */
+  public Optional<String> firstIncomplete() {
+    for (int operation = 0; operation < columns.size(); operation++) {
+      int[] asked = columns.isOk(operation) ? steps(columns.argument(operation)) : new int[0];
+      int[] answered = asked.length == 0 ? asked : steps(columns.result(operation));
+      for (int at = 0; at < asked.length; at++) {
+        if (!take(asked[at], answered, at)) {
+          return Optional.of(
+              "the completion at index %d lacks the step %s of its invocation"
+                  .formatted(
+                      columns.operation(operation).completion().orElseThrow().index(),
+                      JsonLines.value(values.get(asked[at]))));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Moves the answer to a step to its place, if it is there or after it. */
+  private boolean take(int asked, int[] answered, int place) {
+    for (int at = place; at < answered.length; at++) {
+      int step = answered[at];
+      if (isRead(asked) == isRead(step)
+          && values.second(access(asked)) == values.second(access(step))
+          && (isRead(asked) || values.last(asked) == values.last(step))) {
+        answered[at] = answered[place];
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The steps in a value; none unless it is a transaction. */
+  private int[] steps(int value) {
+    int[] steps = values.isList(value) ? values.elements(value) : new int[0];
+    for (int step : steps) {
+      int access = access(step);
+      if (access == Values.NONE || !(isRead(step) || isAmong(values.first(access), writes))) {
+        return new int[0];
+      }
+    }
+    return steps;
+  }
+
+  /** The pair of a step's name and key; {@link Values#NONE} if it has none. */
+  private int access(int step) {
+    int pair = values.first(step) == Values.NONE ? values.withoutLast(step) : step;
+    return pair == Values.NONE || values.first(pair) == Values.NONE ? Values.NONE : pair;
+  }
+
+  private boolean isRead(int step) {
+    return isAmong(values.first(access(step)), reads);
+  }
+
+  private static boolean isAmong(int name, int[] names) {
+    return name == names[0] || name == names[1] || name == names[names.length - 1];
+  }
+}

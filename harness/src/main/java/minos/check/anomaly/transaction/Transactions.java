@@ -1,0 +1,246 @@
+package minos.check.anomaly.transaction;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import minos.history.Columns;
+import minos.history.DenseNumbering;
+import minos.history.Operation;
+import minos.history.Values;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The transactions of one database, numbered from 0 in order of invocation, in columns. Objects for
+ * them are only created where a history needs more than {@link
+ * minos.check.anomaly.serial.SerialOrderSearch}.
+ */
+public final class Transactions {
+  /**
+   * A write of a transaction.
+   *
+   * @param place among the transaction's writes to the key, from 0
+   * @param last whether the transaction did not write the key again
+   */
+  public record Write(int transaction, int place, boolean last) {}
+
+  /**
+   * What the history says about its transactions, apart from their steps.
+   *
+   * @param operations for each transaction, its operation in the columns
+   * @param keys for each key, the number of its name among the values of the columns
+   * @param hasReads whether any committed transaction has a read
+   */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  record Source(
+      Columns columns,
+      InitialValues beginning,
+      int[] operations,
+      DenseNumbering keys,
+      boolean areLists,
+      boolean hasReads) {}
+
+  private final Source source;
+  private final Columns columns;
+  private final int[] operations;
+  private final Values values;
+  private final StepColumns steps;
+  private final StepsByKey byKey;
+  private final WriteIndex writes;
+  private @Nullable List<RecordedTransaction> all;
+
+  /**
+   * @param values with the numbers that the steps use
+   */
+  Transactions(Source source, Values values, StepColumns steps) {
+    this.source = source;
+    columns = source.columns();
+    operations = source.operations();
+    this.values = values;
+    this.steps = steps;
+    byKey = new StepsByKey(steps, source.keys().size());
+    writes = new WriteIndex(this);
+  }
+
+  /**
+   * A copy with other values.
+   *
+   * @param changed the steps of each transaction
+   */
+  public Transactions with(List<List<MicroOp>> changed) {
+    Values more = values.copy();
+    StepColumns others = new StepColumns(size());
+    for (List<MicroOp> transaction : changed) {
+      for (MicroOp step : transaction) {
+        int value = step.number() == Values.NONE ? more.of(step.value()) : step.number();
+        others.add(step.reads(), step.key(), value);
+      }
+      others.end();
+    }
+    return new Transactions(source, more, others);
+  }
+
+  /** Whether the keys have lists; otherwise they are registers. */
+  public boolean areLists() {
+    return source.areLists();
+  }
+
+  /** Whether any committed transaction has a read. */
+  public boolean read() {
+    return source.hasReads();
+  }
+
+  public int size() {
+    return operations.length;
+  }
+
+  public StepColumns steps() {
+    return steps;
+  }
+
+  public StepsByKey byKey() {
+    return byKey;
+  }
+
+  /** The values whose numbers the steps use. */
+  public Values values() {
+    return values;
+  }
+
+  public boolean isCommitted(int transaction) {
+    return columns.isOk(operations[transaction]);
+  }
+
+  public boolean isAborted(int transaction) {
+    return columns.isFailed(operations[transaction]);
+  }
+
+  public int process(int transaction) {
+    return columns.process(operations[transaction]);
+  }
+
+  /** The transaction as the history has it. */
+  public Operation operation(int transaction) {
+    return columns.operation(operations[transaction]);
+  }
+
+  /** The place of a transaction's invocation among all events. */
+  public int invoked(int transaction) {
+    return columns.invoked(operations[transaction]);
+  }
+
+  /**
+   * The place of a transaction's completion among all events; {@link RecordedTransaction#NEVER}
+   * unless it committed.
+   */
+  public int completed(int transaction) {
+    return isCommitted(transaction)
+        ? columns.completed(operations[transaction])
+        : RecordedTransaction.NEVER;
+  }
+
+  /** The committed transactions in order of completion. */
+  public int[] byCompletion() {
+    return IntStream.range(0, size())
+        .filter(this::isCommitted)
+        .mapToLong(number -> (long) completed(number) << 32 | number)
+        .sorted()
+        .mapToInt(one -> (int) one)
+        .toArray();
+  }
+
+  /** All transactions as objects, which need much memory. */
+  public List<RecordedTransaction> all() {
+    if (all == null) {
+      List<RecordedTransaction> created = new ArrayList<>(size());
+      for (int number = 0; number < size(); number++) {
+        created.add(create(number));
+      }
+      all = created;
+    }
+    return all;
+  }
+
+  public RecordedTransaction get(int number) {
+    return all == null ? create(number) : all.get(number);
+  }
+
+  private RecordedTransaction create(int number) {
+    List<MicroOp> own = new ArrayList<>(steps.start(number + 1) - steps.start(number));
+    for (int step = steps.start(number); step < steps.start(number + 1); step++) {
+      MicroOp.Kind kind =
+          steps.reads(step)
+              ? MicroOp.Kind.READ
+              : areLists() ? MicroOp.Kind.APPEND : MicroOp.Kind.WRITE;
+      int value = steps.value(step);
+      own.add(new MicroOp(kind, steps.key(step), value, values.get(value)));
+    }
+    RecordedTransaction.Fate fate =
+        isCommitted(number)
+            ? RecordedTransaction.Fate.COMMITTED
+            : isAborted(number)
+                ? RecordedTransaction.Fate.ABORTED
+                : RecordedTransaction.Fate.UNKNOWN;
+    return new RecordedTransaction(
+        number, fate, process(number), invoked(number), completed(number), own);
+  }
+
+  public int keys() {
+    return source.keys().size();
+  }
+
+  public Object key(int number) {
+    return Objects.requireNonNull(columns.values().get((int) source.keys().key(number)));
+  }
+
+  Columns columns() {
+    return columns;
+  }
+
+  /** The number of a register's initial value; {@link Values#NONE} if it does not occur. */
+  public int initial(int key) {
+    return values.find(source.beginning().of(key(key)));
+  }
+
+  /** Whether the value is the initial value of a register. */
+  public boolean isInitial(int key, @Nullable Object value) {
+    return !areLists() && Objects.equals(value, source.beginning().of(key(key)));
+  }
+
+  /** The last write of a value to a key; empty if there is none. */
+  public Optional<Write> writer(int key, @Nullable Object value) {
+    return writes.writer(key, values.find(value));
+  }
+
+  /**
+   * Whether a value was written several times, or is also the initial value, so that a read may
+   * have seen any of these.
+   */
+  public boolean isRepeated(int key, @Nullable Object value) {
+    return writes.isRepeated(key, values.find(value));
+  }
+
+  public boolean hasRepeated() {
+    return writes.hasRepeated();
+  }
+
+  /** The transaction that completed last; one that did not commit counts as of its invocation. */
+  public int lastToEnd(List<Integer> some) {
+    return some.stream()
+        .max(
+            Comparator.comparingInt(
+                number -> isCommitted(number) ? completed(number) : invoked(number)))
+        .orElseThrow();
+  }
+
+  /** Formats a transaction, such as {@code process 3's txn (ops 12-17)}. */
+  public String describe(int number) {
+    long begun = operation(number).invocation().index();
+    String end =
+        operation(number).completion().map(completion -> "-" + completion.index()).orElse("");
+    String fate = isCommitted(number) ? "" : isAborted(number) ? ", aborted" : ", outcome unknown";
+    return "process %d's txn (ops %d%s%s)".formatted(process(number), begun, end, fate);
+  }
+}

@@ -1,0 +1,88 @@
+package minos.check.anomaly.transaction;
+
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import minos.check.anomaly.transaction.Transactions.Write;
+import minos.history.DenseNumbering;
+import minos.history.Values;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the write of a value to a key, and the values that were written several times. */
+final class WriteIndex {
+  private final StepColumns steps;
+
+  /** Keys with values that were written several times, or are also the initial value. */
+  private final Set<Long> repeated = new HashSet<>();
+
+  /** Created when somebody asks for a write, since most histories do not need it. */
+  private @Nullable Lookup lookup;
+
+  WriteIndex(Transactions transactions) {
+    steps = transactions.steps();
+    StepsByKey byKey = transactions.byKey();
+    int[] writtenTo = new int[transactions.values().size()];
+    for (int key = 0; key < byKey.keys(); key++) {
+      int initial = transactions.areLists() ? Values.NONE : transactions.initial(key);
+      for (int at = byKey.start(key); at < byKey.start(key + 1); at++) {
+        int step = byKey.step(at);
+        if (!steps.reads(step)) {
+          int value = steps.value(step);
+          if (value == initial || writtenTo[value] == key + 1) {
+            repeated.add(pair(key, value));
+          }
+          writtenTo[value] = key + 1;
+        }
+      }
+    }
+  }
+
+  private static long pair(int key, int value) {
+    return (long) key << 32 | value;
+  }
+
+  boolean hasRepeated() {
+    return !repeated.isEmpty();
+  }
+
+  boolean isRepeated(int key, int value) {
+    return repeated.contains(pair(key, value));
+  }
+
+  /** The last write of a value to a key; empty if there is none. */
+  Optional<Write> writer(int key, int value) {
+    if (value == Values.NONE) {
+      return Optional.empty();
+    }
+    if (lookup == null) {
+      lookup = new Lookup(steps);
+    }
+    int step = lookup.find(pair(key, value));
+    return step < 0 ? Optional.empty() : Optional.of(write(step));
+  }
+
+  /** The latest write of each value to a key. */
+  private static final class Lookup {
+    private final DenseNumbering written = new DenseNumbering();
+    private final int[] latest;
+
+    Lookup(StepColumns steps) {
+      latest = new int[steps.size()];
+      for (int step = 0; step < steps.size(); step++) {
+        if (!steps.reads(step)) {
+          latest[written.of(pair(steps.key(step), steps.value(step)))] = step;
+        }
+      }
+    }
+
+    int find(long write) {
+      int number = written.find(write);
+      return number < 0 ? number : latest[number];
+    }
+  }
+
+  private Write write(int step) {
+    return new Write(
+        steps.transaction(step), steps.writesBefore(step), !steps.isWrittenAgain(step));
+  }
+}

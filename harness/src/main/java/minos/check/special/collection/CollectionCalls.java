@@ -1,0 +1,243 @@
+package minos.check.special.collection;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import minos.check.calls.Calls;
+import minos.check.proof.Certificate;
+import minos.check.special.SpecializedAlgorithm;
+import minos.history.Columns;
+import minos.history.DenseNumbering;
+import minos.history.Operation;
+import minos.history.Values;
+
+/**
+ * The elements that each call added to a grow-only set or list, and those that each read returned.
+ *
+ * @param element what each call added; {@link #NONE} for a read
+ * @param read what each completed read found, in its order; empty for other calls
+ * @param reads the completed reads
+ * @param adders for each element, the calls that added it, in order of invocation
+ */
+@SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
+record CollectionCalls(Calls calls, int[] element, int[][] read, int[] reads, int[][] adders) {
+  static final int NONE = -1;
+  private static final int[] NOTHING = {};
+
+  /**
+   * Collects the calls; empty if some call is of another kind, or if the result of a read is no
+   * list of distinct elements.
+   */
+  static Optional<CollectionCalls> of(Calls calls, String add) {
+    Columns columns = calls.columns();
+    DenseNumbering numbers = new DenseNumbering();
+    int[] element = new int[calls.size()];
+    int[][] read = new int[calls.size()][];
+    int[] reads = new int[calls.size()];
+    int count = 0;
+    for (int call = 0; call < element.length; call++) {
+      int op = calls.op()[call];
+      String f = columns.fAt(columns.f(op));
+      element[call] = NONE;
+      read[call] = NOTHING;
+      if (f.equals(add) && columns.argument(op) != Values.NIL) {
+        element[call] = numbers.of(columns.argument(op));
+      } else if (!f.equals("read")) {
+        return Optional.empty();
+      } else if (!calls.isCrashed(call) && columns.result(op) != Values.NIL) {
+        if (!(columns.values().get(columns.result(op)) instanceof List<?> list)
+            || new HashSet<>(list).size() < list.size()) {
+          return Optional.empty();
+        }
+        read[call] = numbers(columns.values(), list, numbers);
+        reads[count++] = call;
+      }
+    }
+    int[][] adders = adders(element, numbers.size());
+    return Optional.of(
+        new CollectionCalls(calls, element, read, Arrays.copyOf(reads, count), adders));
+  }
+
+  private static int[] numbers(Values values, List<?> list, DenseNumbering numbers) {
+    int[] found = new int[list.size()];
+    for (int i = 0; i < found.length; i++) {
+      int value = values.find(list.get(i));
+      // what nobody ever named has no number: it is told apart from all that have one
+      found[i] = numbers.of(value == Values.NONE ? -1L - i : value);
+    }
+    return found;
+  }
+
+  private static int[][] adders(int[] element, int elements) {
+    int[] count = new int[elements];
+    Arrays.stream(element).filter(is -> is != NONE).forEach(is -> count[is]++);
+    int[][] adders = new int[elements][];
+    for (int is = 0; is < elements; is++) {
+      adders[is] = count[is] == 0 ? NOTHING : new int[count[is]];
+    }
+    for (int call = element.length - 1; call >= 0; call--) {
+      if (element[call] != NONE) {
+        adders[element[call]][--count[element[call]]] = call;
+      }
+    }
+    return adders;
+  }
+
+  /** The reads that returned before an event, the shortest result first. */
+  List<Integer> shortestFirst(int limit) {
+    List<Integer> sorted = new ArrayList<>();
+    for (int call : reads) {
+      if (calls.returned()[call] <= limit) {
+        sorted.add(call);
+      }
+    }
+    sorted.sort((one, other) -> Integer.compare(read[one].length, read[other].length));
+    return sorted;
+  }
+
+  /** An element that a read found before its addition had begun; {@link #NONE} if there is none. */
+  int unfounded(int call, int limit) {
+    for (int is : read[call]) {
+      if (adders[is].length == 0 || calls.invoked()[adders[is][0]] > limit) {
+        return is;
+      }
+    }
+    return NONE;
+  }
+
+  private BitSet elements(int call) {
+    BitSet elements = new BitSet();
+    for (int is : read[call]) {
+      elements.set(is);
+    }
+    return elements;
+  }
+
+  /** An element of one read that another one lacks; or {@link #NONE}. */
+  private int missing(int one, int other) {
+    BitSet difference = elements(one);
+    difference.andNot(elements(other));
+    return difference.nextSetBit(0);
+  }
+
+  /** The reads that returned before an event, but without a result. */
+  int[] silentReads(int last) {
+    BitSet silent = new BitSet();
+    for (int call = 0; call < element.length; call++) {
+      silent.set(call, element[call] == NONE && calls.returned()[call] <= last);
+    }
+    for (int call : reads) {
+      silent.clear(call);
+    }
+    return silent.stream().toArray();
+  }
+
+  /**
+   * Returns the additions of all elements that the longest read before an event found, and all
+   * reads that found no more. Later reads find at least as much, in the same order, and elements
+   * that it did not find are added after it. So later calls cannot tell the object from one that
+   * began with what that read found.
+   *
+   * @param rank of the event: calls that began before it have returned or never will
+   */
+  SpecializedAlgorithm.Forgettable forgettable(int rank) {
+    int longest = NONE;
+    for (int call : reads) {
+      boolean isOver = calls.returned()[call] < rank;
+      if (isOver && (longest == NONE || read[call].length > read[longest].length)) {
+        longest = call;
+      }
+    }
+    if (longest == NONE) {
+      return SpecializedAlgorithm.Forgettable.NONE;
+    }
+    BitSet found = elements(longest);
+    BitSet past = new BitSet();
+    for (int call = 0; call < element.length; call++) {
+      boolean puts = element[call] != NONE;
+      past.set(call, puts ? found.get(element[call]) : read[call].length <= read[longest].length);
+    }
+    Columns columns = calls.columns();
+    Object left = columns.values().get(columns.result(calls.op()[longest]));
+    return new SpecializedAlgorithm.Forgettable(past, Optional.ofNullable(left));
+  }
+
+  /** Creates the contradiction that a read found an element before its addition had begun. */
+  SpecializedAlgorithm.Contradiction unfoundedClash(int call, int limit) {
+    int[] putters = adders[unfounded(call, limit)];
+    int late = putters.length == 0 ? SpecializedAlgorithm.NO_CALL : putters[0];
+    int place = placeOf(call, unfounded(call, limit));
+    Object value =
+        calls.columns().values().get(calls.columns().result(calls.op()[call]))
+                instanceof List<?> found
+            ? found.get(place)
+            : null;
+    return SpecializedAlgorithm.Contradiction.of(
+        new Certificate.Unfounded(
+            calls.operation(call),
+            value,
+            late == SpecializedAlgorithm.NO_CALL ? List.of() : List.of(calls.operation(late))),
+        call,
+        late);
+  }
+
+  private int placeOf(int call, int is) {
+    int place = 0;
+    while (read[call][place] != is) {
+      place++;
+    }
+    return place;
+  }
+
+  /** Creates the contradiction that each of two reads lacks an element that the other found. */
+  SpecializedAlgorithm.Contradiction apart(int one, int other) {
+    BitSet core = new BitSet();
+    core.set(one);
+    core.set(other);
+    int[] only = {missing(one, other), missing(other, one)};
+    List<Operation> puts = new ArrayList<>();
+    for (int is : only) {
+      if (is != NONE) {
+        core.set(adders[is][0]);
+        puts.add(calls.operation(adders[is][0]));
+      }
+    }
+    return new SpecializedAlgorithm.Contradiction(
+        core, new Certificate.Apart(calls.operation(one), calls.operation(other), puts));
+  }
+
+  /**
+   * Creates the contradiction that reads show two calls in one order, but real time shows the
+   * opposite.
+   *
+   * @param witness a read that shows the order, if both calls add elements
+   */
+  SpecializedAlgorithm.Contradiction clash(RealTimeOrderCheck.Inversion swapped, int witness) {
+    int early = swapped.early();
+    int late = swapped.late();
+    Operation first = calls.operation(late);
+    Operation second = calls.operation(early);
+    if (element[early] == NONE) {
+      return SpecializedAlgorithm.Contradiction.of(
+          element[late] == NONE
+              ? new Certificate.Shrunk(first, second)
+              : new Certificate.Lost(first, second),
+          early,
+          late);
+    }
+    if (element[late] == NONE) {
+      BitSet core = new BitSet();
+      core.set(late);
+      for (int adder : adders[element[early]]) {
+        core.set(adder);
+      }
+      return new SpecializedAlgorithm.Contradiction(
+          core, new Certificate.Unfounded(first, second.invocation().value(), List.of(second)));
+    }
+    return SpecializedAlgorithm.Contradiction.of(
+        new Certificate.Misordered(first, second, calls.operation(witness)), early, late, witness);
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * Checks sets, and lists that only grow. Read {@link
+ * minos.check.special.collection.AppendOnlyListAlgorithm} first.
+ */
+@NullMarked
+package minos.check.special.collection;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,31 @@
+package minos.check.special.stack;
+
+import java.util.Arrays;
+
+/**
+ * Remembers numbers at positions, and finds the smallest one from a position on. Both take
+ * logarithmic time (a binary indexed tree).
+ */
+final class SuffixMinimum {
+  private final int[] tree;
+
+  SuffixMinimum(int positions) {
+    tree = new int[positions + 1];
+    Arrays.fill(tree, Integer.MAX_VALUE);
+  }
+
+  void add(int position, int number) {
+    for (int node = tree.length - 1 - position; node < tree.length; node += node & -node) {
+      tree[node] = Math.min(tree[node], number);
+    }
+  }
+
+  /** Returns the smallest number from a position on; {@link Integer#MAX_VALUE} if there is none. */
+  int from(int position) {
+    int smallest = Integer.MAX_VALUE;
+    for (int node = tree.length - 1 - position; node > 0; node -= node & -node) {
+      smallest = Math.min(smallest, tree[node]);
+    }
+    return smallest;
+  }
+}

@@ -1,0 +1,122 @@
+package minos.check.special.stack;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import minos.check.calls.Calls;
+import minos.check.proof.Certificate;
+import minos.check.special.CallSorting;
+import minos.check.special.SpecializedAlgorithm.Contradiction;
+import minos.history.Operation;
+
+/**
+ * Matches calls of unknown outcome, each of which may have taken any value out of a queue or stack,
+ * with values that no other call took.
+ *
+ * <p>Some known call may have needed a value to be gone when it returned. The value that had to be
+ * gone first gets the call that began first, and so on. If that is not possible, no other match is,
+ * and the calls contradict each other. If it is possible, the algorithm for the object finds out
+ * whether the calls can have taken the values in this way. If not, one of the values that prevented
+ * it gets an earlier call, and so on, until no earlier one is left.
+ */
+final class UnknownTakeMatcher {
+  private final ValueLifetimes lives;
+  private final Calls calls;
+
+  /** The calls of unknown outcome, in order of invocation. */
+  private final int[] takes;
+
+  /** The values that no known call took, sorted by their {@link #deadlines}. */
+  private int[] values;
+
+  /**
+   * For each value, the event by which it must have been taken out; {@link Calls#NEVER} if it may
+   * have stayed.
+   */
+  private final int[] deadlines;
+
+  /**
+   * @param takes calls of unknown outcome, in order of invocation
+   * @param deadlines for each value, the return of the first call that needed it to be gone; {@link
+   *     Calls#NEVER} if there is none
+   */
+  UnknownTakeMatcher(ValueLifetimes lives, Calls calls, int[] takes, int[] deadlines) {
+    this.lives = lives;
+    this.calls = calls;
+    this.takes = takes;
+    this.deadlines = deadlines;
+    values = CallSorting.sorted(lives.neverTaken(), value -> deadlines[value]);
+  }
+
+  /** Assumes which call took which value; returns false if that is not possible. */
+  boolean assume() {
+    if (firstShort() < values.length) {
+      return false;
+    }
+    for (int i = 0; i < values.length; i++) {
+      lives.assume(values[i], i < takes.length ? takes[i] : ValueLifetimes.NONE);
+    }
+    return true;
+  }
+
+  /**
+   * Requires one of these values to be taken earlier than assumed; returns false if all of them
+   * were taken by calls of known outcome.
+   *
+   * @param event at which it had to be gone
+   */
+  boolean requireEarlier(int[] blocking, int event) {
+    int last = ValueLifetimes.NONE;
+    for (int value : blocking) {
+      boolean isOpen = lives.takeEnded(value) == Calls.NEVER;
+      if (isOpen
+          && (last == ValueLifetimes.NONE || lives.takeBegan(value) > lives.takeBegan(last))) {
+        last = value;
+      }
+    }
+    if (last == ValueLifetimes.NONE) {
+      return false;
+    }
+    deadlines[last] = Math.min(event, lives.takeBegan(last) - 1);
+    values = CallSorting.sorted(values, value -> deadlines[value]);
+    return true;
+  }
+
+  /** Looks for values that had to be gone although too few calls can have taken them. */
+  Optional<Contradiction> shortage() {
+    int first = firstShort();
+    return first < values.length ? Optional.of(shortage(first)) : Optional.empty();
+  }
+
+  /**
+   * Returns the index of the first value that no call can have taken in time; the number of values
+   * if there is none.
+   */
+  private int firstShort() {
+    for (int i = 0; i < values.length && deadlines[values[i]] != Calls.NEVER; i++) {
+      if (i >= takes.length || calls.invoked()[takes[i]] > deadlines[values[i]]) {
+        return i;
+      }
+    }
+    return values.length;
+  }
+
+  private Contradiction shortage(int last) {
+    BitSet core = new BitSet();
+    for (int i = 0; i <= last; i++) {
+      core.set(lives.put(values[i]));
+      core.or(lives.callsWith(needing(values[i])));
+      if (i < last) {
+        core.set(takes[i]);
+      }
+    }
+    List<Operation> operations = core.stream().mapToObj(calls::operation).toList();
+    Operation refused = calls.operation(needing(values[last]));
+    return new Contradiction(core, new Certificate.NoOrder(operations, refused, List.of(), false));
+  }
+
+  /** Returns the call whose result proves that the value had been taken out. */
+  private int needing(int value) {
+    return calls.events()[deadlines[value]] >> 1;
+  }
+}

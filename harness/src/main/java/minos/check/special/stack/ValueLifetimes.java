@@ -1,0 +1,217 @@
+package minos.check.special.stack;
+
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import minos.check.calls.Calls;
+import minos.check.special.DistinctValueCalls;
+import minos.check.special.SpecializedAlgorithm;
+import minos.check.special.SpecializedAlgorithm.Contradiction;
+
+/**
+ * When each value of a queue or stack was put in and taken out, as far as the events up to a given
+ * one show. Moments are numbered like events: moment 5 is between events 5 and 6.
+ *
+ * <p>A value is certainly inside from the return of the call that put it in until the invocation of
+ * the call that took it out. If the latter comes first, the value need not have been inside for any
+ * time.
+ */
+final class ValueLifetimes {
+  static final int NONE = SpecializedAlgorithm.NO_CALL;
+
+  private final DistinctValueCalls all;
+  private final Calls calls;
+  private final int limit;
+
+  /** For each value, the call that took it; {@link #NONE} if there is none. */
+  private final int[] take;
+
+  /** Calls that took a value that another call takes, too; only one of them can have returned. */
+  private final BitSet takenAgain = new BitSet();
+
+  private final Optional<Contradiction> contradiction;
+
+  /**
+   * @param limit the rank of the last visible event: calls that return later may or may not have
+   *     happened, but what they will have returned is known
+   */
+  ValueLifetimes(DistinctValueCalls all, int limit) {
+    this.all = all;
+    this.limit = limit;
+    calls = all.calls();
+    take = new int[all.put().length];
+    Arrays.fill(take, NONE);
+    contradiction = unfoundedOrTwice();
+    for (int call = 0; call < all.value().length; call++) {
+      int value = all.value()[call];
+      if (value != NONE && !all.puts().get(call) && take[value] != call) {
+        if (take[value] != NONE) {
+          takenAgain.set(take[value]);
+          takenAgain.set(call);
+        }
+        take[value] = firstToReturn(take[value], call);
+      }
+    }
+  }
+
+  private int firstToReturn(int known, int call) {
+    return known == NONE || calls.returned()[call] < calls.returned()[known] ? call : known;
+  }
+
+  private Optional<Contradiction> unfoundedOrTwice() {
+    for (int call = 0; call < all.value().length && calls.invoked()[call] <= limit; call++) {
+      int value = all.value()[call];
+      if (value != NONE && !all.puts().get(call) && ended(call) != Calls.NEVER) {
+        if (all.put()[value] == NONE || putBegan(value) > ended(call)) {
+          return Optional.of(all.unfounded(call));
+        }
+        if (take[value] != NONE) {
+          return Optional.of(all.takenTwice(take[value], call));
+        }
+        take[value] = call;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** A value that was taken twice, or before it was put in; empty if there is none. */
+  Optional<Contradiction> contradiction() {
+    return contradiction;
+  }
+
+  /** The first moment after all visible events. */
+  int end() {
+    return Math.min(limit, calls.events().length - 1) + 1;
+  }
+
+  /** The values of which at least the first event is visible. */
+  int[] values() {
+    return IntStream.range(0, take.length)
+        .filter(value -> all.put()[value] != NONE && putBegan(value) <= limit)
+        .toArray();
+  }
+
+  int put(int value) {
+    return all.put()[value];
+  }
+
+  int take(int value) {
+    return take[value];
+  }
+
+  int putBegan(int value) {
+    return calls.invoked()[all.put()[value]];
+  }
+
+  int putEnded(int value) {
+    return ended(all.put()[value]);
+  }
+
+  /** When the call began that took the value; {@link Calls#NEVER} if there is none. */
+  int takeBegan(int value) {
+    return take[value] == NONE ? Calls.NEVER : calls.invoked()[take[value]];
+  }
+
+  int takeEnded(int value) {
+    return take[value] == NONE ? Calls.NEVER : ended(take[value]);
+  }
+
+  /** Whether the value was certainly inside for some time. */
+  boolean isCertainlyInside(int value) {
+    return putEnded(value) < takeBegan(value);
+  }
+
+  /** Whether the value was certainly put in or taken out. */
+  boolean isCertain(int value) {
+    return putEnded(value) != Calls.NEVER || takeEnded(value) != Calls.NEVER;
+  }
+
+  /** The calls that certainly found nothing to take. */
+  int[] emptyTakes() {
+    return IntStream.range(0, all.value().length)
+        .filter(call -> all.value()[call] == NONE && !all.puts().get(call))
+        .filter(call -> ended(call) != Calls.NEVER)
+        .toArray();
+  }
+
+  /**
+   * Chooses the fewest of some values such that at each moment one of them was certainly inside.
+   * Returns none if there was a moment without any.
+   *
+   * @param some sorted by {@link #putEnded}
+   */
+  int[] covering(int[] some, int from, int to) {
+    IntStream.Builder chosen = IntStream.builder();
+    int next = 0;
+    for (int moment = from; moment < to; ) {
+      int longest = NONE;
+      for (; next < some.length && putEnded(some[next]) <= moment; next++) {
+        if (longest == NONE || takeBegan(some[next]) > takeBegan(longest)) {
+          longest = some[next];
+        }
+      }
+      if (longest == NONE || takeBegan(longest) <= moment) {
+        return new int[0];
+      }
+      chosen.add(longest);
+      moment = takeBegan(longest);
+    }
+    return chosen.build().toArray();
+  }
+
+  /** The calls that put in and took out some values. */
+  BitSet calls(int[] some) {
+    BitSet calls = new BitSet();
+    for (int value : some) {
+      calls.set(put(value));
+      if (take[value] != NONE) {
+        calls.set(take[value]);
+      }
+      takenAgain.stream().filter(call -> all.value()[call] == value).forEach(calls::set);
+    }
+    return calls;
+  }
+
+  /** Adds to an order the values that need not have been inside for any time. */
+  void addInstant(CallOrderBuilder order) {
+    for (int value : values()) {
+      if (!isCertainlyInside(value) && isCertain(value)) {
+        order.instant(put(value), take[value], Math.max(putBegan(value), takeBegan(value)));
+      }
+    }
+  }
+
+  /** The values that were certainly put in, but that no call is known to have taken. */
+  int[] neverTaken() {
+    return IntStream.of(values())
+        .filter(value -> take[value] == NONE && putEnded(value) != Calls.NEVER)
+        .toArray();
+  }
+
+  /** Assumes that a call of unknown outcome took a value. */
+  void assume(int value, int call) {
+    take[value] = call;
+  }
+
+  /** The last event at which one of these values was certainly taken. */
+  int lastTaken(int[] some) {
+    return IntStream.of(some)
+        .map(this::takeEnded)
+        .filter(event -> event != Calls.NEVER)
+        .max()
+        .orElse(Calls.NEVER);
+  }
+
+  /** Returns a call and, if it took a value, also the call that had put this value in. */
+  BitSet callsWith(int call) {
+    int value = all.value()[call];
+    BitSet both = value == NONE ? new BitSet() : calls(new int[] {value});
+    both.set(call);
+    return both;
+  }
+
+  private int ended(int call) {
+    return calls.returned()[call] <= limit ? calls.returned()[call] : Calls.NEVER;
+  }
+}

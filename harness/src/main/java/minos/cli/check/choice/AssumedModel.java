@@ -1,0 +1,52 @@
+package minos.cli.check.choice;
+
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The model or aggregate check that the objects are checked with, and the source of its name.
+ *
+ * @param initial the initial value
+ */
+public record AssumedModel(String name, @Nullable Object initial, Source source) {
+  /** The name of the model of transactions. */
+  static final String TRANSACTIONS = "transactions";
+
+  /** Where the name comes from. */
+  public enum Source {
+    ASKED,
+    /** The operations fit the model. */
+    OPERATIONS,
+    /** The operations are those of a workload that has an aggregate check. */
+    WORKLOAD,
+    /** Jepsen's run was tested for the isolation level. */
+    JEPSEN,
+    RUN;
+
+    public String label() {
+      return (this == WORKLOAD ? OPERATIONS : this).name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  public String label() {
+    return switch (source) {
+      case ASKED -> name + initialNote();
+      case OPERATIONS, WORKLOAD ->
+          "%s%s (inferred from the operations, change with %s)"
+              .formatted(name, initialNote(), option());
+      case JEPSEN -> name + " (level from jepsen.log, change with --consistency)";
+      case RUN -> name + " (from run.json)";
+    };
+  }
+
+  /** The option with which the user can choose another model or check. */
+  private String option() {
+    return name.equals(TRANSACTIONS)
+        ? "--consistency"
+        : source == Source.WORKLOAD ? "--checks" : "--model";
+  }
+
+  private String initialNote() {
+    return "".equals(initial) ? ", initially the empty text" : "";
+  }
+}

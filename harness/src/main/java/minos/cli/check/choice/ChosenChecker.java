@@ -1,0 +1,53 @@
+package minos.cli.check.choice;
+
+import minos.check.Checker;
+import minos.check.aggregate.AggregateChecks;
+import minos.report.terminal.VerdictLine;
+import minos.run.Workload;
+
+/**
+ * A checker, and the model that it checks against.
+ *
+ * @param property the property of a valid history
+ */
+public record ChosenChecker(Checker checker, AssumedModel model, String property) {
+
+  /** The checker that the run itself used. */
+  public static ChosenChecker ofRun(Workload workload, Checker checker) {
+    return new ChosenChecker(
+        checker,
+        new AssumedModel(workload.name(), null, AssumedModel.Source.RUN),
+        VerdictLine.property(checker.name()));
+  }
+
+  /** The aggregate check that fits the operations. */
+  static ChosenChecker ofAggregate(String name) {
+    return new ChosenChecker(
+        AggregateChecks.named(name).orElseThrow(),
+        new AssumedModel(name, null, AssumedModel.Source.WORKLOAD),
+        "valid");
+  }
+
+  /**
+   * The checker of an isolation level that the user did not name.
+   *
+   * @param isOfJepsen whether Jepsen's run was tested for this level
+   */
+  static ChosenChecker ofTransactions(Checker checker, boolean isOfJepsen) {
+    AssumedModel.Source source =
+        isOfJepsen ? AssumedModel.Source.JEPSEN : AssumedModel.Source.OPERATIONS;
+    return new ChosenChecker(
+        checker, new AssumedModel(AssumedModel.TRANSACTIONS, null, source), checker.name());
+  }
+
+  /** The same checker without explanations of violations. */
+  public ChosenChecker brief() {
+    return new ChosenChecker(checker.brief(), model, property);
+  }
+
+  /** The same checker with another name for its model. */
+  public ChosenChecker named(String name) {
+    return new ChosenChecker(
+        checker, new AssumedModel(name, model.initial(), model.source()), property);
+  }
+}

@@ -1,0 +1,174 @@
+package minos.cli.check.choice;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import minos.check.Checker;
+import minos.check.ComposedChecker;
+import minos.check.aggregate.AggregateChecks;
+import minos.check.anomaly.Isolation;
+import minos.check.anomaly.checker.IsolationChecker;
+import minos.check.linear.Linearizability;
+import minos.check.weaker.BoundedStaleness;
+import minos.check.weaker.SequentialConsistency;
+import minos.cli.BadArguments;
+import minos.cli.CompletionCandidates;
+import minos.cli.InstalledExtensions;
+import minos.model.Model;
+import minos.model.NilReads;
+import minos.text.ClosestMatch;
+import minos.time.Durations;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options {@code --consistency} and {@code --checks}, and the checkers that they ask for. */
+final class ConsistencyOptions {
+  @Option(
+      names = "--consistency",
+      paramLabel = "NAME",
+      completionCandidates = CompletionCandidates.Consistencies.class,
+      description =
+          "Consistency model to check (default: linearizable, or strict-serializable for"
+              + " transactions that append; see: minos list).")
+  private @Nullable String consistency;
+
+  @Option(
+      names = "--checks",
+      paramLabel = "NAME",
+      completionCandidates = CompletionCandidates.Checks.class,
+      split = ",",
+      description =
+          "Jepsen-style aggregate checks to run instead of the default consistency model, or"
+              + " besides --consistency (see: minos list).")
+  private List<String> checks = List.of();
+
+  boolean isSet() {
+    return consistency != null || !checks.isEmpty();
+  }
+
+  boolean hasAggregateChecks() {
+    return !checks.isEmpty();
+  }
+
+  /** Rejects mistakes before any file is read. */
+  void validate() throws BadArguments {
+    if (consistency != null && isStale() && staleness().isEmpty()) {
+      throw new BadArguments(
+          "--consistency %s: expected a time, such as %s2s, or a number of versions, such as %s3"
+              .formatted(
+                  consistency, InstalledExtensions.STALENESS, InstalledExtensions.STALENESS));
+    }
+    if (consistency != null && !checksObjects() && isolation().isEmpty()) {
+      throw new BadArguments(
+          ClosestMatch.unknownMessage(
+              "consistency model", consistency, InstalledExtensions.consistencies().keySet()));
+    }
+    for (String check : checks) {
+      String name = check.split(":", -1)[0];
+      if (!AggregateChecks.all().containsKey(name)) {
+        throw new BadArguments(
+            ClosestMatch.unknownMessage("check", name, AggregateChecks.all().keySet()));
+      }
+      if (AggregateChecks.named(check).isEmpty()) {
+        List<String> options = AggregateChecks.options(name);
+        throw new BadArguments(
+            "--checks %s: %s takes %s"
+                .formatted(
+                    check,
+                    name,
+                    options.isEmpty()
+                        ? "no options"
+                        : "the options " + String.join(", ", options) + ", each at most once"));
+      }
+    }
+  }
+
+  /** Whether the check needs a model of the objects. */
+  boolean needsModel() {
+    return checksObjects() && (consistency != null || checks.isEmpty());
+  }
+
+  /** Whether the check depends on the order of operations of different processes in real time. */
+  boolean needsRealTime() {
+    String name = consistency == null ? "" : consistency;
+    boolean ofProcesses = name.startsWith("strong-session-");
+    return (!ofProcesses && (name.startsWith("strong-") || name.startsWith("strict-")))
+        || (consistency != null && checksObjects());
+  }
+
+  private boolean checksObjects() {
+    return consistency == null
+        || consistency.equals(InstalledExtensions.LINEARIZABLE)
+        || consistency.equals(InstalledExtensions.SEQUENTIAL)
+        || isStale();
+  }
+
+  private boolean isStale() {
+    return consistency != null && consistency.startsWith(InstalledExtensions.STALENESS);
+  }
+
+  /** Makes the checker for bounded staleness from the model; empty if the bound is malformed. */
+  private Optional<Function<Model<?>, Checker>> staleness() {
+    String bound =
+        consistency == null ? "" : consistency.substring(InstalledExtensions.STALENESS.length());
+    if (bound.matches("[0-9]{1,4}")) {
+      return Optional.of(model -> BoundedStaleness.byVersions(model, Integer.parseInt(bound)));
+    }
+    try {
+      Duration age = Durations.parse(bound);
+      return Optional.of(model -> BoundedStaleness.byTime(model, age, bound));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  private Optional<Isolation> isolation() {
+    return consistency == null ? Optional.empty() : Isolation.named(consistency);
+  }
+
+  /** The property of a valid history: {@code linearizable}, {@code serializable}. */
+  String property() {
+    if (consistency != null && checks.isEmpty()) {
+      return consistency;
+    }
+    return isSet() ? "valid" : InstalledExtensions.LINEARIZABLE;
+  }
+
+  /** The name that reports show instead of a model if the check needs no model. */
+  String label() {
+    return checks.isEmpty() ? "transactions" : String.join(",", checks);
+  }
+
+  /**
+   * The checker for these options, if it needs no model.
+   *
+   * @param initial the initial value of registers in transactions
+   */
+  Checker checker(@Nullable Object initial, NilReads nilReads) {
+    List<Checker> all = new ArrayList<>();
+    isolation().ifPresent(isolation -> all.add(new IsolationChecker(isolation, initial, nilReads)));
+    return with(all);
+  }
+
+  /**
+   * @param linear the checker to use if the user asked for nothing else
+   */
+  Checker checker(Model<?> model, Linearizability linear) {
+    List<Checker> first = new ArrayList<>();
+    if (InstalledExtensions.SEQUENTIAL.equals(consistency)) {
+      first.add(new SequentialConsistency(model));
+    } else if (isStale()) {
+      staleness().ifPresent(by -> first.add(by.apply(model)));
+    } else {
+      first.add(linear);
+    }
+    return with(first);
+  }
+
+  private Checker with(List<Checker> first) {
+    checks.forEach(check -> AggregateChecks.named(check).ifPresent(first::add));
+    return first.size() == 1 ? first.getFirst() : new ComposedChecker("all", first);
+  }
+}

@@ -1,0 +1,128 @@
+package minos.cli.check.input;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import minos.cli.JepsenRunFolder;
+import minos.history.format.HistoryFormat;
+import minos.results.FileAccessException;
+import minos.results.RunFolder;
+
+/** An input of {@code minos check}. */
+public sealed interface CheckInput {
+  /** The argument {@code -}, and the name that messages use for standard input. */
+  String INPUT = "-";
+
+  /** Matches the names of dbcop's files. */
+  String OF_DBCOP = ".*\\.(bincode|hist)";
+
+  /** The name in messages. */
+  String name();
+
+  /** A file with a history. */
+  record HistoryFile(Path file) implements CheckInput {
+    @Override
+    public String name() {
+      return file.toString();
+    }
+  }
+
+  /** A history in several files, each with the operations of one client. */
+  record ClientFiles(Path folder, List<Path> files) implements CheckInput {
+    @Override
+    public String name() {
+      return folder.toString();
+    }
+  }
+
+  /** A history on standard input. */
+  record StandardInput() implements CheckInput {
+    @Override
+    public String name() {
+      return INPUT;
+    }
+  }
+
+  /** A run's folder, {@code latest} or {@code latest-failed}. */
+  record RecordedRun(String name) implements CheckInput {}
+
+  /**
+   * Resolves an argument; a folder that is not a run stands for all runs and histories below it,
+   * also those of Jepsen.
+   *
+   * @param leftOut receives a message about files that are not histories by their names
+   */
+  static List<CheckInput> resolve(String argument, List<String> leftOut)
+      throws FileAccessException {
+    Path path = Path.of(argument);
+    if (argument.equals(INPUT)) {
+      return List.of(new StandardInput());
+    }
+    if (RunFolder.isAlias(argument) && !Files.exists(path)) {
+      return List.of(new RecordedRun(argument));
+    }
+    if (!Files.isDirectory(path)) {
+      return List.of(new HistoryFile(path));
+    }
+    List<CheckInput> found = new ArrayList<>();
+    addAll(path, found, leftOut);
+    return found;
+  }
+
+  private static void addAll(Path folder, List<CheckInput> found, List<String> leftOut)
+      throws FileAccessException {
+    if (isRun(folder)) {
+      found.add(new RecordedRun(folder.toString()));
+      return;
+    }
+    Optional<Path> ofJepsen = JepsenRunFolder.history(folder);
+    if (ofJepsen.isPresent()) {
+      found.add(new HistoryFile(ofJepsen.get()));
+      return;
+    }
+    List<Path> clients = FilePerClientFolder.parts(folder);
+    if (!clients.isEmpty()) {
+      found.add(new ClientFiles(folder, clients));
+      return;
+    }
+    List<String> others = new ArrayList<>();
+    for (Path path : contents(folder)) {
+      // Skips links: results/latest is a run that is found anyway.
+      if (Files.isDirectory(path) && !Files.isSymbolicLink(path)) {
+        addAll(path, found, leftOut);
+      } else if (Files.isRegularFile(path)) {
+        String name = path.getFileName().toString();
+        boolean isHistory = HistoryFormat.ofName(name).isPresent() || name.matches(OF_DBCOP);
+        if (isHistory && !name.equals("results.edn")) {
+          found.add(new HistoryFile(path));
+        } else {
+          others.add(name);
+        }
+      }
+    }
+    if (!others.isEmpty()) {
+      leftOut.add(
+          folder
+              + ": skipped files whose names do not look like histories: "
+              + String.join(", ", others));
+    }
+  }
+
+  private static boolean isRun(Path folder) {
+    return Files.exists(folder.resolve("run.json"))
+        || Files.exists(new RunFolder(folder).history());
+  }
+
+  private static List<Path> contents(Path folder) throws FileAccessException {
+    try (Stream<Path> paths = Files.list(folder)) {
+      return paths.sorted().collect(Collectors.toList());
+    } catch (IOException e) {
+      throw FileAccessException.reading(folder, e);
+    }
+  }
+}

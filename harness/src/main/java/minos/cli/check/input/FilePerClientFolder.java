@@ -1,0 +1,102 @@
+package minos.cli.check.input;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import minos.history.read.session.CobraLogReader;
+import minos.results.FileAccessException;
+
+/**
+ * A folder in which all files together form one history, and each has the operations of one client:
+ * the reports of etcd's robustness tests, with {@code client-N/operations.json}, and the logs of
+ * Cobra.
+ */
+public final class FilePerClientFolder {
+  private static final String OPERATIONS = "operations.json";
+  private static final String CLIENT = "client-\\d+";
+  private static final String LOG = ".log";
+  private static final int BEGIN_BYTES = 1 << 16;
+
+  private FilePerClientFolder() {}
+
+  /** The files of all clients in a folder; none if the folder has another format. */
+  static List<Path> parts(Path folder) throws FileAccessException {
+    try (Stream<Path> contents = Files.list(folder)) {
+      List<Path> paths = contents.sorted().toList();
+      List<Path> reports =
+          paths.stream()
+              .filter(client -> client.getFileName().toString().matches(CLIENT))
+              .map(client -> client.resolve(OPERATIONS))
+              .filter(Files::isRegularFile)
+              .toList();
+      List<Path> logs =
+          paths.stream()
+              .filter(log -> log.getFileName().toString().endsWith(LOG) && Files.isRegularFile(log))
+              .toList();
+      return !reports.isEmpty() ? reports : areOfCobra(logs) ? logs : List.of();
+    } catch (IOException e) {
+      throw FileAccessException.reading(folder, e);
+    }
+  }
+
+  /** Whether all logs are of Cobra, except for empty ones: some clients may have done nothing. */
+  private static boolean areOfCobra(List<Path> logs) throws IOException {
+    boolean found = false;
+    for (Path log : logs) {
+      try (InputStream in = Files.newInputStream(log)) {
+        byte[] begin = in.readNBytes(BEGIN_BYTES);
+        if (begin.length > 0 && !CobraLogReader.isFormat(begin)) {
+          return false;
+        }
+        found |= begin.length > 0;
+      }
+    }
+    return found;
+  }
+
+  /** The folder of all clients, if a file has the operations of only one of them. */
+  public static Optional<Path> wholeOf(Path file) throws FileAccessException {
+    Path path = file.toAbsolutePath().normalize();
+    Path folder = path.getParent();
+    if (folder == null) {
+      return Optional.empty();
+    }
+    Path outer = folder.getParent();
+    boolean isReport =
+        path.endsWith(OPERATIONS)
+            && outer != null
+            && folder.getFileName().toString().matches(CLIENT);
+    if (!isReport && !path.toString().endsWith(LOG)) {
+      return Optional.empty();
+    }
+    Path whole = isReport ? Objects.requireNonNull(outer) : folder;
+    List<Path> parts = parts(whole);
+    return parts.size() > 1 && parts.contains(path) ? Optional.of(whole) : Optional.empty();
+  }
+
+  /** Opens all parts as one file. */
+  static InputStream open(List<Path> parts) throws IOException {
+    List<InputStream> streams = new ArrayList<>();
+    try {
+      for (Path part : parts) {
+        streams.add(Files.newInputStream(part));
+        streams.add(new ByteArrayInputStream(new byte[] {'\n'}));
+      }
+    } catch (IOException e) {
+      for (InputStream stream : streams) {
+        stream.close();
+      }
+      throw e;
+    }
+    return new SequenceInputStream(Collections.enumeration(streams));
+  }
+}

@@ -1,0 +1,104 @@
+package minos.cli.check.verdict;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import minos.check.Validity;
+import minos.check.Verdict;
+import minos.cli.BadArguments;
+import minos.cli.check.choice.ChosenChecker;
+import minos.model.FifoQueue;
+import minos.report.terminal.VerdictLine;
+
+/**
+ * Checks a history with each model that its operations fit. The result is valid or invalid only if
+ * all models agree; otherwise it is unknown, and the user has to choose a model.
+ */
+public final class AmbiguousModelCheck {
+  private AmbiguousModelCheck() {}
+
+  /**
+   * The verdict, and the checker and model that it comes from.
+   *
+   * @param isDecided whether the verdict is that of a single model
+   */
+  public record Result(
+      ChosenChecker choice, HistoryChecker.CheckResult checkResult, boolean isDecided) {
+    Result(ChosenChecker choice, HistoryChecker.CheckResult checkResult) {
+      this(choice, checkResult, true);
+    }
+  }
+
+  /** Checks a history with one model. */
+  public interface SingleModelCheck {
+    HistoryChecker.CheckResult check(ChosenChecker choice)
+        throws BadArguments, HistoryChecker.CheckersDisagree;
+  }
+
+  /**
+   * @param choices one for each model, the most likely first; the others are checked without
+   *     explanations
+   */
+  public static Result check(List<ChosenChecker> choices, SingleModelCheck check)
+      throws BadArguments, HistoryChecker.CheckersDisagree {
+    ChosenChecker first = choices.getFirst();
+    List<Result> all = new ArrayList<>(List.of(new Result(first, check.check(first))));
+    // Enqueue and dequeue mean FIFO; another order matters only if it explains a violation.
+    if (first.model().name().equals(new FifoQueue().name())
+        && validity(all.getFirst()) == Validity.VALID) {
+      return all.getFirst();
+    }
+    for (ChosenChecker other : choices.subList(1, choices.size())) {
+      if (all.getLast().checkResult().verdict().validity() == Validity.UNKNOWN) {
+        break;
+      }
+      all.add(new Result(other, check.check(other.brief())));
+    }
+    Validity validity = validity(all.getFirst());
+    return all.stream().allMatch(one -> validity(one) == validity)
+        ? all.getFirst()
+        : undecided(all, choices);
+  }
+
+  private static Validity validity(Result decision) {
+    return decision.checkResult().verdict().validity();
+  }
+
+  private static Result undecided(List<Result> all, List<ChosenChecker> choices) {
+    List<String> names = choices.stream().map(choice -> choice.model().name()).toList();
+    String asEach =
+        all.stream()
+            .map(one -> "as %s it is %s".formatted(one.choice().model().name(), verdictWord(one)))
+            .collect(Collectors.joining(", "));
+    String reason =
+        "The operations fit more than one model, and the verdict depends on the model: %s. Choose one: %s."
+            .formatted(
+                asEach,
+                names.stream().map(name -> "--model " + name).collect(Collectors.joining(" or ")));
+    Verdict first = all.getFirst().checkResult().verdict();
+    List<Verdict> parts = all.stream().map(AmbiguousModelCheck::withoutCounterexample).toList();
+    long nanos = all.stream().mapToLong(one -> one.checkResult().nanos()).sum();
+    return new Result(
+        choices.getFirst().named(String.join(" or ", names)),
+        new HistoryChecker.CheckResult(
+            new Verdict(Validity.UNKNOWN, first.checker(), List.of(reason), parts),
+            nanos,
+            all.getFirst().checkResult().checkerNote()),
+        false);
+  }
+
+  private static String verdictWord(Result one) {
+    return VerdictLine.verdict(validity(one), one.choice().property())
+        .toLowerCase(java.util.Locale.ROOT);
+  }
+
+  /** Drops the counterexample, because reports would show it as that of the whole history. */
+  private static Verdict withoutCounterexample(Result one) {
+    Verdict verdict = one.checkResult().verdict();
+    return new Verdict(
+        verdict.validity(),
+        verdict.checker() + " as " + one.choice().model().name(),
+        verdict.reasons(),
+        List.of());
+  }
+}

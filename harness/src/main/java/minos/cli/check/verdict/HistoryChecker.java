@@ -1,0 +1,147 @@
+package minos.cli.check.verdict;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import minos.check.Checker;
+import minos.check.Verdict;
+import minos.check.knossos.Knossos;
+import minos.check.knossos.KnossosMissingException;
+import minos.check.knossos.SecondOpinion;
+import minos.cli.BadArguments;
+import minos.cli.JepsenRunFolder;
+import minos.cli.KnossosOptions;
+import minos.cli.check.choice.CheckOptions;
+import minos.cli.check.choice.ChosenChecker;
+import minos.history.Columns;
+import minos.history.read.LoadedHistory;
+import minos.history.read.jepsen.JepsenResults;
+import minos.report.terminal.VerdictLine;
+import minos.results.TimedCheck;
+
+/**
+ * Checks histories with Minos, Knossos, or both.
+ *
+ * @param knossos empty if only Minos checks
+ */
+public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
+
+  /**
+   * A verdict and the time it took.
+   *
+   * @param checkerNote names other checkers and their verdicts for reports; empty if only Minos
+   *     checked
+   * @param jepsen the verdict that Jepsen stored beside the history, if it did
+   * @param hints name the options with which the history is valid
+   */
+  public record CheckResult(
+      Verdict verdict,
+      long nanos,
+      String checkerNote,
+      Optional<JepsenResults> jepsen,
+      List<String> hints) {
+    public CheckResult(Verdict verdict, long nanos, String checkerNote) {
+      this(verdict, nanos, checkerNote, Optional.empty(), List.of());
+    }
+
+    public CheckResult with(UnaryOperator<Verdict> change) {
+      return new CheckResult(change.apply(verdict), nanos, checkerNote, jepsen, hints);
+    }
+
+    CheckResult withHints(List<String> others) {
+      return new CheckResult(verdict, nanos, checkerNote, jepsen, others);
+    }
+
+    /** The verdict with the hints as its first reasons. */
+    public Verdict hinted() {
+      return ViolationHints.withFirst(hints, verdict);
+    }
+
+    /** A copy with Jepsen's verdict, to compare with this one. */
+    public CheckResult beside(Optional<JepsenResults> theirs) {
+      return new CheckResult(verdict, nanos, checkerNote, theirs, hints);
+    }
+
+    /** What the verdict's line says about other checkers. */
+    public String notes() {
+      return checkerNote
+          + jepsen.map(theirs -> JepsenRunFolder.comparison(theirs, verdict.validity())).orElse("");
+    }
+  }
+
+  /** Minos and Knossos reached opposite verdicts, so one of them is wrong. */
+  public static final class CheckersDisagree extends Exception {
+    private final transient SecondOpinion opinion;
+
+    CheckersDisagree(String name, SecondOpinion opinion) {
+      super(name + ": " + opinion.disagreement());
+      this.opinion = opinion;
+    }
+
+    public SecondOpinion opinion() {
+      return opinion;
+    }
+  }
+
+  public boolean usesKnossos() {
+    return knossos.isPresent();
+  }
+
+  /** Checks the history of a run with the checker that the run itself used. */
+  public CheckResult check(LoadedHistory loaded, Checker checker) {
+    TimedCheck.TimedVerdict answer =
+        new TimedCheck(options.limits()).check(loaded.columns(), checker);
+    return new CheckResult(answer.verdict(), answer.nanos(), "");
+  }
+
+  /**
+   * @param name of the history, for messages
+   */
+  public CheckResult check(String name, Columns columns, ChosenChecker choice)
+      throws BadArguments, CheckersDisagree {
+    return switch (options.algorithm()) {
+      case AUTO, SEARCH -> byMinos(columns, choice);
+      case KNOSSOS -> byKnossos(columns, choice);
+      case BOTH -> combine(name, byMinos(columns, choice), byKnossos(columns, choice));
+    };
+  }
+
+  private CheckResult byMinos(Columns columns, ChosenChecker choice) {
+    TimedCheck.TimedVerdict answer =
+        new TimedCheck(options.limits()).check(columns, choice.checker());
+    return new CheckResult(answer.verdict(), answer.nanos(), "");
+  }
+
+  private CheckResult byKnossos(Columns columns, ChosenChecker choice) throws BadArguments {
+    try {
+      TimedCheck.TimedVerdict answer =
+          new TimedCheck(options.limits())
+              .check(columns, options.forKnossos(choice.model()), knossos.orElseThrow());
+      return new CheckResult(answer.verdict(), answer.nanos(), " · Knossos");
+    } catch (KnossosMissingException e) {
+      throw KnossosOptions.missing(e);
+    }
+  }
+
+  /**
+   * Combines verdicts that do not contradict each other: invalid if one is invalid, otherwise
+   * unknown if one is unknown.
+   */
+  private static CheckResult combine(String name, CheckResult minos, CheckResult knossos)
+      throws CheckersDisagree {
+    SecondOpinion opinion = new SecondOpinion(minos.verdict(), knossos.verdict());
+    String note =
+        switch (opinion.comparison()) {
+          case AGREES -> opinion.comparison().words();
+          case UNDECIDED ->
+              "Minos " + word(minos.verdict()) + ", Knossos " + word(knossos.verdict());
+          case DIFFERS -> throw new CheckersDisagree(name, opinion);
+        };
+    return new CheckResult(opinion.combined(), minos.nanos() + knossos.nanos(), " · " + note);
+  }
+
+  private static String word(Verdict verdict) {
+    return VerdictLine.verdict(verdict.validity()).toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,67 @@
+package minos.cli.check.verdict;
+
+import minos.check.Validity;
+import minos.check.Verdict;
+import minos.check.anomaly.transaction.TransactionSteps;
+import minos.history.read.event.MissingEventCounts;
+import minos.results.RunVerdicts;
+import minos.run.SuccessRate;
+
+/**
+ * Makes the verdict on a recorded history unknown if hardly any operation succeeded, or if skipped
+ * lines may change the verdict.
+ */
+public final class HistoryTrustCheck {
+  private static final String RECORDING = "recording";
+
+  private HistoryTrustCheck() {}
+
+  /**
+   * Returns the verdict, or unknown if hardly any operation succeeded. An invalid history stays
+   * invalid.
+   */
+  public static Verdict of(Verdict verdict, SuccessRate successes) {
+    return verdict.validity() == Validity.INVALID
+        ? verdict
+        : successes.tooFew().map(why -> doubted(verdict, why)).orElse(verdict);
+  }
+
+  /**
+   * Returns the verdict, or unknown if the skipped lines may change it.
+   *
+   * @param countsEnds whether the checker may report an operation because its completion is missing
+   */
+  public static Verdict without(MissingEventCounts omissions, Verdict verdict, boolean countsEnds) {
+    boolean isInvalid = verdict.validity() == Validity.INVALID;
+    boolean onlyAddsFreedom = isInvalid && !countsEnds;
+    boolean uncertain =
+        onlyAddsFreedom ? omissions.mayHideExplanation() : omissions.mayHideContradiction();
+    if (!uncertain) {
+      return verdict;
+    }
+    String why =
+        isInvalid
+            ? "Skipped lines may have caused this violation (%s). Fix them and check again."
+            : "Skipped lines may hide a violation (%s). Fix them and check again.";
+    return doubted(verdict, why.formatted(omissions.words()));
+  }
+
+  /**
+   * Returns the verdict, or unknown if it is valid although the store did not answer every step.
+   */
+  public static Verdict ofSteps(Verdict verdict, TransactionSteps steps) {
+    return verdict.validity() != Validity.VALID
+        ? verdict
+        : steps
+            .firstIncomplete()
+            .map(where ->
+                doubted(verdict, "Only a part of a transaction was checked: " + where + "."))
+            .orElse(verdict);
+  }
+
+  private static Verdict doubted(Verdict verdict, String why) {
+    Verdict doubt = Verdict.unknown(RECORDING, why);
+    Verdict whole = RunVerdicts.combine(verdict, doubt);
+    return new Verdict(Validity.UNKNOWN, whole.checker(), whole.reasons(), whole.parts());
+  }
+}

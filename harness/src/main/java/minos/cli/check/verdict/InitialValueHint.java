@@ -1,0 +1,209 @@
+package minos.cli.check.verdict;
+
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import minos.check.Checker;
+import minos.check.Counterexample;
+import minos.check.FallbackChecker;
+import minos.check.Limits;
+import minos.check.Verdict;
+import minos.check.anomaly.checker.IsolationChecker;
+import minos.check.linear.Linearizability;
+import minos.check.proof.Certificate;
+import minos.check.proof.ViolationExplainer;
+import minos.cli.check.choice.CheckOptions;
+import minos.history.Columns;
+import minos.model.Counter;
+import minos.model.Model;
+import minos.model.MultiRegister;
+import minos.model.OneValue;
+import minos.report.Contradiction;
+import minos.results.TimedCheck;
+
+/**
+ * Suggests {@code --initial} if only a wrong initial value makes a history invalid: checks the
+ * history again with a value that was read but never written.
+ */
+final class InitialValueHint {
+
+  private static final int STEP_PARTS = 3;
+
+  /** The anomaly of transactions that read a value that nobody wrote. */
+  private static final String UNWRITTEN = "garbage-read";
+
+  private final Columns columns;
+  private final Checker checker;
+  private final Limits limits;
+
+  /**
+   * A suggestion.
+   *
+   * @param explainsAll whether the history is valid with it
+   */
+  record Hint(String text, boolean explainsAll) {}
+
+  InitialValueHint(Columns columns, Checker checker, Limits limits) {
+    this.columns = columns;
+    this.checker = checker;
+    this.limits = limits;
+  }
+
+  /** The suggestion for a violation, if there is one. */
+  Optional<Hint> of(Verdict verdict) {
+    return mostFrequentUnexplained(verdict)
+        .or(this::mostFrequentUnwritten)
+        .flatMap(found -> hint(found, verdict));
+  }
+
+  /** The unwritten value that was read from most objects. */
+  private static Optional<Object> mostFrequentUnexplained(Verdict verdict) {
+    Map<Object, Integer> counts = new LinkedHashMap<>();
+    counterexamples(verdict)
+        .flatMap(example -> unexplained(example.certificate()).stream())
+        .forEach(value -> counts.merge(value, 1, Integer::sum));
+    return mostFrequent(counts);
+  }
+
+  /** The value that transactions read most often although none wrote it to that register. */
+  private Optional<Object> mostFrequentUnwritten() {
+    if (checker instanceof Linearizability one && !(one.model() instanceof MultiRegister)) {
+      return Optional.empty();
+    }
+    Set<Object> written = new HashSet<>();
+    Map<Object, Integer> counts = new LinkedHashMap<>();
+    for (int operation = 0; operation < columns.size(); operation++) {
+      steps(columns.argument(operation), "w").forEach(written::add);
+    }
+    for (int operation = 0; operation < columns.size(); operation++) {
+      if (columns.isOk(operation)) {
+        steps(columns.result(operation), "r")
+            .filter(read -> read.getLast() != null && !written.contains(read))
+            .forEach(read -> counts.merge(read.getLast(), 1, Integer::sum));
+      }
+    }
+    return mostFrequent(counts);
+  }
+
+  /** The register and value of each read step, or of each write step, of a transaction. */
+  private Stream<List<?>> steps(int transaction, String verb) {
+    return columns.values().get(transaction) instanceof List<?> steps
+        ? steps.stream()
+            .filter(step -> step instanceof List<?> parts && parts.size() == STEP_PARTS)
+            .<List<?>>map(step -> (List<?>) step)
+            .filter(parts -> String.valueOf(parts.getFirst()).startsWith(verb))
+            .<List<?>>map(parts -> parts.subList(1, STEP_PARTS))
+        : Stream.empty();
+  }
+
+  private static Optional<Object> mostFrequent(Map<Object, Integer> counts) {
+    return counts.entrySet().stream()
+        .reduce((one, other) -> other.getValue() > one.getValue() ? other : one)
+        .map(Map.Entry::getKey);
+  }
+
+  private static Optional<Object> unexplained(Certificate certificate) {
+    if (certificate instanceof Certificate.Unfounded it) {
+      return Optional.ofNullable(it.value());
+    }
+    if (certificate instanceof Certificate.Miscounted it && it.isTooMany() && it.count() <= 0) {
+      return it.read().completion().flatMap(read -> Optional.ofNullable(read.value()));
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Hint> hint(Object value, Verdict before) {
+    Optional<Checker> other = startingWith(checker, value);
+    String text = value.toString();
+    if (other.isEmpty() || !value.equals(CheckOptions.value(text))) {
+      return Optional.empty();
+    }
+    String hint =
+        "If the initial value was %s, add --initial %s"
+            .formatted(
+                ViolationExplainer.value(value),
+                text.matches("[\\w.-]+") ? text : "'" + text + "'");
+    Verdict trial = new TimedCheck(limits).check(columns, other.get()).verdict();
+    return switch (trial.validity()) {
+      case VALID ->
+          Optional.of(new Hint(hint + ": the history is then " + checker.name() + ".", true));
+      case UNKNOWN -> Optional.of(new Hint(hint + ".", false));
+      case INVALID ->
+          explainsMore(trial, before)
+              ? Contradiction.of(trial)
+                  .map(rest ->
+                      new Hint(
+                          hint + ", but this violation remains: " + rest.keyedSentence(), false))
+              : Optional.empty();
+    };
+  }
+
+  /**
+   * Whether the trial explains more than the check before: no violation comes earlier, and some
+   * come later or disappear; or, for transactions, no read of an unwritten value remains.
+   */
+  private static boolean explainsMore(Verdict trial, Verdict before) {
+    if (hasUnwrittenReads(before)) {
+      return !hasUnwrittenReads(trial);
+    }
+    Map<Object, Long> was = violations(before);
+    Map<Object, Long> is = violations(trial);
+    return !is.equals(was)
+        && is.entrySet().stream()
+            .allMatch(now -> now.getValue() >= was.getOrDefault(now.getKey(), Long.MAX_VALUE));
+  }
+
+  private static boolean hasUnwrittenReads(Verdict verdict) {
+    return counterexamples(verdict)
+        .anyMatch(example -> example.certificate().rule().equals(UNWRITTEN));
+  }
+
+  /** For each invalid object, the index of the operation that no order explains. */
+  private static Map<Object, Long> violations(Verdict verdict) {
+    return counterexamples(verdict)
+        .map(Counterexample::refused)
+        .collect(
+            Collectors.toMap(
+                refused -> String.valueOf(refused.key()),
+                refused -> refused.invocation().index(),
+                Math::min));
+  }
+
+  /** The same check of objects that held this value at first; empty if they cannot. */
+  private static Optional<Checker> startingWith(Checker checker, Object value) {
+    return switch (checker) {
+      case Linearizability one -> startingWith(one.model(), value).map(one::of);
+      case IsolationChecker transactions -> Optional.of(transactions.startingWith(value));
+      case FallbackChecker several -> {
+        List<Checker> others =
+            several.checkers().stream()
+                .flatMap(each -> startingWith(each, value).stream())
+                .toList();
+        yield others.size() < several.checkers().size()
+            ? Optional.empty()
+            : Optional.of(new FallbackChecker(several.name(), others));
+      }
+      default -> Optional.empty();
+    };
+  }
+
+  private static Optional<Model<?>> startingWith(Model<?> model, Object value) {
+    return switch (model) {
+      case OneValue one -> Optional.of(one.startingWith(value));
+      case MultiRegister registers -> Optional.of(registers.startingWith(value));
+      case Counter counter when value instanceof Long count -> Optional.of(new Counter(count));
+      default -> Optional.empty();
+    };
+  }
+
+  static Stream<Counterexample> counterexamples(Verdict verdict) {
+    return Stream.concat(
+        verdict.counterexample().stream(),
+        verdict.parts().stream().flatMap(InitialValueHint::counterexamples));
+  }
+}

@@ -1,0 +1,135 @@
+package minos.cli.check.verdict;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import minos.check.Checker;
+import minos.check.Limits;
+import minos.check.Validity;
+import minos.check.Verdict;
+import minos.check.aggregate.AggregateChecks;
+import minos.check.anomaly.Isolation;
+import minos.check.anomaly.checker.IsolationChecker;
+import minos.check.anomaly.transaction.TransactionSteps;
+import minos.check.linear.Linearizability;
+import minos.cli.check.choice.AssumedModel;
+import minos.cli.check.choice.ChosenChecker;
+import minos.cli.check.infer.JepsenTest;
+import minos.history.Columns;
+import minos.model.Models;
+import minos.model.NilReads;
+import minos.model.OneValue;
+import minos.results.TimedCheck;
+
+/**
+ * Names the option that makes a violation disappear, if it rests on something that Minos assumed:
+ * the initial value, the meaning of nil, or what the store promises. Each hint is tried first.
+ */
+public final class ViolationHints {
+  private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  /** The checks that ask less of the same operations than a model does. */
+  private static final Map<String, List<String>> WEAKER_CHECKS =
+      Map.of(
+          "counter", List.of("counter", "eventual-counter"), "grow-only-set", List.of("set-full"));
+
+  private final Columns columns;
+  private final ChosenChecker choice;
+  private final JepsenTest test;
+  private final Limits limits;
+
+  /**
+   * @param limits of the first check; the further ones have less time
+   */
+  public ViolationHints(Columns columns, ChosenChecker choice, JepsenTest test, Limits limits) {
+    this.columns = columns;
+    this.choice = choice;
+    this.test = test;
+    this.limits =
+        new Limits(
+            limits.time().compareTo(PATIENCE) < 0 ? limits.time() : PATIENCE, limits.memoryBytes());
+  }
+
+  public HistoryChecker.CheckResult addTo(HistoryChecker.CheckResult result) {
+    if (result.verdict().validity() != Validity.INVALID) {
+      return result;
+    }
+    Optional<InitialValueHint.Hint> initial =
+        new InitialValueHint(columns, choice.checker(), limits).of(result.verdict());
+    if (initial.isPresent()) {
+      List<String> text = List.of(initial.get().text());
+      return initial.get().explainsAll()
+          ? result.withHints(text)
+          : result.with(verdict -> withFirst(text, verdict));
+    }
+    return result.withHints(
+        ofNilReads(result.verdict()).or(this::ofCheck).or(this::ofIsolation).stream().toList());
+  }
+
+  /** The verdict with some reasons before its own. */
+  static Verdict withFirst(List<String> reasons, Verdict verdict) {
+    return new Verdict(
+        verdict.validity(),
+        verdict.checker(),
+        Stream.concat(reasons.stream(), verdict.reasons().stream()).toList(),
+        verdict.parts(),
+        verdict.counterexample());
+  }
+
+  private Optional<String> ofNilReads(Verdict verdict) {
+    boolean isOfNil =
+        InitialValueHint.counterexamples(verdict)
+            .flatMap(example -> example.core().stream())
+            .anyMatch(read -> read.isOk() && read.completion().orElseThrow().value() == null);
+    if (!isOfNil
+        || choice.model().source() == AssumedModel.Source.RUN
+        || !(choice.checker() instanceof Linearizability linear
+            && linear.model() instanceof OneValue model)) {
+      return Optional.empty();
+    }
+    return Models.named(model.name(), choice.model().initial(), NilReads.ANY)
+        .filter(other -> passes(linear.of(other)))
+        .map(other ->
+            "If a read of nil may have found any value, as in Knossos, add --nil-reads any: the"
+                + " history is then linearizable.");
+  }
+
+  private Optional<String> ofCheck() {
+    String name = choice.model().name();
+    List<String> checks =
+        switch (choice.model().source()) {
+          case OPERATIONS -> WEAKER_CHECKS.getOrDefault(name, List.of());
+          case WORKLOAD ->
+              name.startsWith("bank") ? List.of(name + ":negative-balances") : List.of();
+          case ASKED, JEPSEN, RUN -> List.of();
+        };
+    return checks.stream()
+        .filter(check -> AggregateChecks.named(check).filter(this::passes).isPresent())
+        .findFirst()
+        .map(check ->
+            "If the store promises no more than --checks %s asks for, add that: the history is then valid."
+                .formatted(check));
+  }
+
+  /** Jepsen's results do not record the isolation level that a run was tested for. */
+  private Optional<String> ofIsolation() {
+    if (!test.passed()
+        || choice.model().source() != AssumedModel.Source.OPERATIONS
+        || new TransactionSteps(columns).keys() == 0) {
+      return Optional.empty();
+    }
+    return Stream.of("serializable", "snapshot-isolation", "read-committed", "read-uncommitted")
+        .filter(level -> passes(new IsolationChecker(Isolation.named(level).orElseThrow())))
+        .findFirst()
+        .map(level ->
+            "If Jepsen tested a weaker level, name it: with --consistency %s the history is valid."
+                .formatted(level));
+  }
+
+  private boolean passes(Checker checker) {
+    return new TimedCheck(limits).check(columns, checker.brief()).verdict().validity()
+        == Validity.VALID;
+  }
+}

@@ -1,0 +1,78 @@
+package minos.history.format;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * The syntax of CSV histories: the names of columns, and the strings that have a special meaning in
+ * a cell.
+ */
+public final class CsvSyntax {
+  private static final Pattern FRACTION = Pattern.compile("-?[0-9]+(\\.[0-9]+)?([eE][-+]?[0-9]+)?");
+
+  private static final Pattern ROUNDED = Pattern.compile("-?[0-9]([.,][0-9]+)?E\\+[0-9]{2}");
+
+  /** A name in quotes, so that no spreadsheet calculates it. */
+  private static final Pattern QUOTED_FORMULA = Pattern.compile("\"[=+@-].*\"", Pattern.DOTALL);
+
+  /** The names of the columns that a history has; other columns are further fields. */
+  public static final List<String> COLUMNS =
+      List.of("index", "time", "process", "type", "f", "key", "value");
+
+  private CsvSyntax() {}
+
+  /** Whether a cell with this string would be read as another value, such as a number or nil. */
+  public static boolean means(String text) {
+    return text.isEmpty()
+        || text.equals("nil")
+        || !text.strip().equals(text)
+        || isWholeNumber(text)
+        || isJson(text)
+        || isTruth(text);
+  }
+
+  /** Whether a spreadsheet would calculate a cell with this string instead of showing it. */
+  public static boolean isFormula(String text) {
+    return !text.isEmpty() && "=+-@".indexOf(text.charAt(0)) >= 0;
+  }
+
+  /**
+   * Whether a name is a JSON string that begins like a formula. Other names are never JSON, even if
+   * they have quotes.
+   */
+  public static boolean isQuotedFormula(String name) {
+    return QUOTED_FORMULA.matcher(name).matches();
+  }
+
+  /** Whether a cell is true or false, as spreadsheets write them. */
+  public static boolean isTruth(String text) {
+    return text.equals("TRUE") || text.equals("FALSE");
+  }
+
+  /** Whether a cell is a whole number whose last digits a spreadsheet has removed. */
+  public static boolean isRounded(String text) {
+    return ROUNDED.matcher(text).matches();
+  }
+
+  public static boolean isWholeNumber(String text) {
+    int begin = text.startsWith("-") ? 1 : 0;
+    for (int i = begin; i < text.length(); i++) {
+      if (text.charAt(i) < '0' || text.charAt(i) > '9') {
+        return false;
+      }
+    }
+    return text.length() > begin;
+  }
+
+  /** Whether the string begins like JSON. */
+  public static boolean isJson(String text) {
+    char first = text.charAt(0);
+    return first == '['
+        || first == '{'
+        || first == '"'
+        || text.equals("null")
+        || text.equals("true")
+        || text.equals("false")
+        || ((first == '-' || Character.isDigit(first)) && FRACTION.matcher(text).matches());
+  }
+}

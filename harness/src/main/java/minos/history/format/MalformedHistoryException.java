@@ -1,0 +1,16 @@
+package minos.history.format;
+
+/**
+ * Thrown if a recorded history has an error; the message is one line: {@code file:line:column:
+ * what}.
+ */
+public final class MalformedHistoryException extends Exception {
+  /**
+   * @param line from 1
+   * @param column from 1
+   */
+  public MalformedHistoryException(String file, long line, long column, String what) {
+    // No stack trace: it would say nothing about the file, and a file may have a million errors.
+    super(file + ":" + line + ":" + column + ": " + what, null, false, false);
+  }
+}

@@ -1,0 +1,22 @@
+package minos.history.read;
+
+import java.util.List;
+import minos.history.Columns;
+import minos.history.format.HistoryFormat;
+import minos.history.read.event.MissingEventCounts;
+
+/**
+ * A history read from a file, with what was skipped or converted.
+ *
+ * @param warnings what was skipped and why, as {@code file:line:column: what}
+ * @param skipped number of skipped malformed lines
+ * @param omissions what the history lacks without them
+ * @param notes which values were converted, in words
+ */
+public record LoadedHistory(
+    Columns columns,
+    HistoryFormat format,
+    List<String> warnings,
+    long skipped,
+    MissingEventCounts omissions,
+    List<String> notes) {}

@@ -1,0 +1,101 @@
+package minos.history.read;
+
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import minos.history.Columns;
+import minos.history.ColumnsBuilder;
+import minos.history.Values;
+
+/**
+ * Finds the values of a history in which no write has one: in a further field, or in the
+ * completions. Takes them only if there is one such reading.
+ */
+final class MisplacedValues {
+  private static final Set<String> WRITES =
+      Set.of("write", "put", "append", "add", "enqueue", "push");
+
+  private final ColumnsBuilder columns;
+  private final Columns view;
+  private final int[] writes;
+
+  private MisplacedValues(ColumnsBuilder columns) {
+    this.columns = columns;
+    view = columns.columns();
+    writes =
+        IntStream.range(0, view.size()).filter(operation -> isWrite(view, operation)).toArray();
+  }
+
+  private static boolean isWrite(Columns view, int operation) {
+    return WRITES.contains(view.fAt(view.f(operation)));
+  }
+
+  /** Moves the values to where they belong, and says where they were; empty if none moved. */
+  static Optional<String> find(ColumnsBuilder columns) {
+    Columns view = columns.columns();
+    boolean hasValue =
+        IntStream.range(0, view.size())
+            .anyMatch(
+                operation -> view.argument(operation) != Values.NIL && isWrite(view, operation));
+    if (hasValue) {
+      return Optional.empty();
+    }
+    MisplacedValues values = new MisplacedValues(columns);
+    return values.writes.length == 0
+        ? Optional.empty()
+        : values.inField().or(values::inCompletions);
+  }
+
+  /** The field of the value is one that each write begins with, and no read. */
+  private Optional<String> inField() {
+    Set<String> names = new TreeSet<>(set(view.invoked(writes[0])));
+    for (int operation = 0; operation < view.size() && !names.isEmpty(); operation++) {
+      if (isWrite(view, operation)) {
+        names.retainAll(set(view.invoked(operation)));
+      } else if (Set.of("read", "get", "dequeue", "pop").contains(view.fAt(view.f(operation)))) {
+        names.removeAll(set(view.invoked(operation)));
+      }
+    }
+    if (names.size() != 1) {
+      return Optional.empty();
+    }
+    String name = names.iterator().next();
+    for (int event = 0; event < view.events(); event++) {
+      int operation = view.event(event) >> 1;
+      int value =
+          event == view.invoked(operation) ? view.argument(operation) : view.result(operation);
+      if (value == Values.NIL) {
+        columns.setValue(event, view.values().of(view.furtherFields(event).get(name)));
+      }
+    }
+    return Optional.of(
+        "no write has a value, but each has \"%s\"; Minos assumed --fields value=%s"
+            .formatted(name, name));
+  }
+
+  /** The names of an event's further fields that are not null. */
+  private Set<String> set(int event) {
+    Map<String, Object> fields = view.furtherFields(event);
+    return fields.keySet().stream()
+        .filter(name -> fields.get(name) != null)
+        .collect(Collectors.toSet());
+  }
+
+  private Optional<String> inCompletions() {
+    int[] possible = Arrays.stream(writes).filter(write -> !view.isFailed(write)).toArray();
+    // One result for all is an acknowledgement, such as "OK".
+    boolean areValues =
+        Arrays.stream(possible).allMatch(write -> view.result(write) != Values.NIL)
+            && Arrays.stream(possible).map(view::result).distinct().count() > 1;
+    if (!areValues) {
+      return Optional.empty();
+    }
+    Arrays.stream(writes)
+        .forEach(write -> columns.setValue(view.invoked(write), view.result(write)));
+    return Optional.of("writes begin without a value; Minos took that of their completions");
+  }
+}

@@ -1,0 +1,91 @@
+package minos.history.read;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Optional;
+import minos.history.Op;
+import minos.history.WellFormednessCheck;
+import minos.history.format.FieldNames;
+import minos.history.format.MalformedHistoryException;
+import minos.history.read.event.EventFieldsParser;
+import minos.history.read.event.EventNumbering;
+import minos.history.read.event.InvalidInputHandler;
+import minos.history.read.event.MissingEventKind;
+import minos.history.read.json.JsonLinesReader;
+import minos.history.read.json.JsonOpParser;
+import minos.history.read.text.LineReader;
+
+/**
+ * Reads a history in JSON lines while it is being written, one op at a time, without storing it.
+ */
+public final class OpStream {
+  private final BufferedInputStream in;
+  private final InvalidInputHandler problems;
+  private final EventNumbering numbering = new EventNumbering();
+  private final JsonOpParser parser =
+      new JsonOpParser(new EventFieldsParser(FieldNames.USUAL, numbering));
+  private final WellFormednessCheck wellFormed = new WellFormednessCheck();
+  private long line;
+
+  /**
+   * @param name for messages
+   */
+  public OpStream(InputStream in, String name) throws IOException {
+    this.in = HistoryReader.plain(in);
+    problems = new InvalidInputHandler(name, false);
+  }
+
+  /**
+   * Waits for the next op; empty at the end of the history, or if the last line is truncated.
+   *
+   * @throws MalformedHistoryException if the line is no op, or contradicts the ops before it
+   */
+  public Optional<Op> next() throws IOException, MalformedHistoryException {
+    byte[] bytes;
+    boolean isLast;
+    do {
+      ByteArrayOutputStream read = new ByteArrayOutputStream();
+      int next = in.read();
+      for (; next >= 0 && next != '\n'; next = in.read()) {
+        read.write(next);
+      }
+      bytes = read.toByteArray();
+      isLast = next < 0;
+      line++;
+    } while (!isLast && LineReader.isBlank(bytes, 0, bytes.length));
+    return LineReader.isBlank(bytes, 0, bytes.length) ? Optional.empty() : op(bytes, isLast);
+  }
+
+  /** Describes what was skipped and why. */
+  public List<String> warnings() {
+    return problems.warnings();
+  }
+
+  private Optional<Op> op(byte[] bytes, boolean isLast)
+      throws IOException, MalformedHistoryException {
+    try {
+      Op op = parser.parse(bytes, 0, bytes.length);
+      numbering.advanceTo(op.index(), op.time());
+      Optional<String> objection = wellFormed.objection(op);
+      if (objection.isPresent()) {
+        problems.report(line, 1, objection.get(), MissingEventKind.UNREADABLE);
+      }
+      return Optional.of(op);
+    } catch (JsonProcessingException e) {
+      if (isLast) {
+        problems.cutShort(line);
+      } else {
+        JsonLinesReader.notJson(problems, line, e, MissingEventKind.UNREADABLE);
+      }
+      return Optional.empty();
+    } catch (IllegalArgumentException e) {
+      problems.report(
+          line, parser.column(), String.valueOf(e.getMessage()), MissingEventKind.UNREADABLE);
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package minos.history.read;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Converts UTF-16 input to UTF-8, if a byte-order mark identifies it. Windows PowerShell writes
+ * UTF-16 if the output of a command goes to a file.
+ */
+final class Utf16ToUtf8Converter extends InputStream {
+  private static final int CHARS = 1 << 13;
+
+  private final Reader reader;
+  private final char[] chars = new char[CHARS];
+
+  private byte[] bytes = {};
+  private int at;
+
+  private Utf16ToUtf8Converter(Reader reader) {
+    this.reader = reader;
+  }
+
+  /** Removes the byte-order mark, if there is one. */
+  static BufferedInputStream withoutMark(BufferedInputStream in) throws IOException {
+    in.mark(3);
+    byte[] begin = in.readNBytes(3);
+    in.reset();
+    if (begin.length == 3
+        && begin[0] == (byte) 0xef
+        && begin[1] == (byte) 0xbb
+        && begin[2] == (byte) 0xbf) {
+      in.skipNBytes(3);
+    }
+    int mark = begin.length < 2 ? 0 : ((begin[0] & 0xff) << 8) | (begin[1] & 0xff);
+    boolean isWide = mark == 0xfeff || mark == 0xfffe;
+    return isWide
+        ? new BufferedInputStream(
+            new Utf16ToUtf8Converter(new InputStreamReader(in, StandardCharsets.UTF_16)), 1 << 16)
+        : in;
+  }
+
+  @Override
+  public int read() throws IOException {
+    byte[] one = new byte[1];
+    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+  }
+
+  @Override
+  public int read(byte[] into, int from, int length) throws IOException {
+    while (at == bytes.length) {
+      int read = reader.read(chars);
+      if (read < 0) {
+        return -1;
+      }
+      // Decoders never part the two halves of a character.
+      bytes = new String(chars, 0, read).getBytes(StandardCharsets.UTF_8);
+      at = 0;
+    }
+    int count = Math.min(length, bytes.length - at);
+    System.arraycopy(bytes, at, into, from, count);
+    at += count;
+    return count;
+  }
+}

@@ -1,0 +1,51 @@
+package minos.history.read.csv;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import minos.history.format.FieldNames;
+
+/**
+ * Where the column names of a CSV file are, and which character separates them. Spreadsheets may
+ * have a title and blank rows above them.
+ *
+ * @param rows number of lines above them
+ */
+public record CsvHeader(int rows, char separator) {
+  private static final char[] SEPARATORS = {',', ';', '\t'};
+  private static final int ROWS_MAX = 20;
+  private static final Set<String> EVENT = Set.of("process", "type", "f");
+  private static final Set<String> OPERATION = Set.of("process", "f");
+
+  /** Finds the names of the columns in a text; empty if they are not those of a history. */
+  public static Optional<CsvHeader> find(byte[] begin, FieldNames names) {
+    List<String> lines = new String(begin, StandardCharsets.UTF_8).lines().limit(ROWS_MAX).toList();
+    for (int row = 0; row < lines.size(); row++) {
+      for (char separator : SEPARATORS) {
+        List<String> cells =
+            Arrays.stream(lines.get(row).split("[" + separator + "]", -1))
+                .map(name -> name.replace('"', ' ').strip())
+                .toList();
+        if (cells.size() > 2 && isHeader(cells, names)) {
+          return Optional.of(new CsvHeader(row, separator));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isHeader(List<String> cells, FieldNames names) {
+    try {
+      Map<String, String> meanings = names.partsOf(cells);
+      List<String> parts = cells.stream().map(name -> meanings.getOrDefault(name, "")).toList();
+      return parts.containsAll(EVENT)
+          || (names.hasCallTimes(cells) && parts.containsAll(OPERATION));
+    } catch (IllegalArgumentException e) {
+      // Two columns may be the same part, which is reported when they are read.
+      return true;
+    }
+  }
+}

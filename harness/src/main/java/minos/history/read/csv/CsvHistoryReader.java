@@ -1,0 +1,258 @@
+package minos.history.read.csv;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import minos.history.format.CsvSyntax;
+import minos.history.format.FieldNames;
+import minos.history.format.MalformedHistoryException;
+import minos.history.read.csv.CsvRowReader.Cell;
+import minos.history.read.event.EventFieldsParser;
+import minos.history.read.event.EventFieldsParser.FieldMalformed;
+import minos.history.read.event.HistoryAssembler;
+import minos.history.read.event.InvalidInputHandler;
+import minos.history.read.event.MissingEventKind;
+import minos.history.read.json.JsonOpParser;
+import minos.history.read.operation.OperationHistoryBuilder;
+import minos.history.read.operation.OperationRecordParser;
+import minos.history.read.text.InputLimits;
+import minos.history.read.text.TextExcerpt;
+import minos.history.read.text.TextInput;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads histories in CSV: a row of column names, then one event per row; with columns {@code call}
+ * and {@code return} for times, one whole operation per row.
+ *
+ * <p>Values are JSON ({@code 3}, {@code "3"}, {@code [1,2]}, {@code true}, {@code null}), except
+ * that plain words need no quotes and an empty cell is null. If even the names are quoted, all
+ * cells are, and quotes do not turn an empty cell into a string.
+ */
+public final class CsvHistoryReader {
+  private static final Set<String> TEXTS = Set.of("type", "f");
+
+  private final HistoryAssembler columns = new HistoryAssembler();
+  private final OperationHistoryBuilder records = new OperationHistoryBuilder();
+  private final InvalidInputHandler problems;
+  private final CsvRowReader rows;
+  private final EventFieldsParser events;
+  private final OperationRecordParser operations;
+
+  /** The names of the columns, in lower case if they are usual; empty if a column has none. */
+  private final List<String> names = new ArrayList<>();
+
+  private FastCsvParser plain;
+  private List<Cell> header = List.of();
+  private long headerLine;
+  private boolean quotesAll;
+  private boolean hasOperations;
+  private boolean hasEvents;
+
+  private CsvHistoryReader(
+      InputStream in, char separator, InvalidInputHandler problems, FieldNames fields) {
+    this.problems = problems;
+    this.rows = new CsvRowReader(new TextInput(in), separator, problems.file());
+    this.events = new EventFieldsParser(fields, columns.numbering());
+    this.operations = new OperationRecordParser(fields, records);
+    this.plain = new FastCsvParser(columns, List.of());
+  }
+
+  public static HistoryAssembler load(
+      InputStream in, CsvHeader header, InvalidInputHandler problems, FieldNames fields)
+      throws IOException, MalformedHistoryException {
+    CsvHistoryReader history = new CsvHistoryReader(in, header.separator(), problems, fields);
+    for (int row = 0; row < header.rows(); row++) {
+      history.rows.skipLine();
+    }
+    history.readHeader(fields);
+    for (boolean more = true; more; ) {
+      more = history.readOne();
+    }
+    if (history.hasOperations) {
+      history.operations.finish(problems);
+      return history.records.columns();
+    }
+    history.events.finish(problems);
+    history.columns.noteKeys(history.names.contains("key"));
+    return history.columns;
+  }
+
+  private void readHeader(FieldNames fields) throws IOException, MalformedHistoryException {
+    header = rows.next();
+    headerLine = rows.line();
+    quotesAll = header.stream().allMatch(Cell::quoted);
+    Set<String> before = new HashSet<>();
+    for (Cell cell : header) {
+      String name = name(cell.text().strip());
+      String usual = name.toLowerCase(Locale.ROOT);
+      boolean isUsual = CsvSyntax.COLUMNS.contains(usual) && !fields.theirs().containsValue(name);
+      names.add(isUsual ? usual : name);
+      if (!name.isEmpty() && !before.add(names.getLast())) {
+        throw new MalformedHistoryException(
+            problems.file(), headerLine, cell.column(), "column " + name + " occurs twice");
+      }
+    }
+    hasOperations = fields.hasCallTimes(names);
+    plain = new FastCsvParser(columns, fields.equals(FieldNames.USUAL) ? names : List.of());
+  }
+
+  private boolean readOne() throws IOException, MalformedHistoryException {
+    List<Cell> row;
+    try {
+      row = rows.next();
+    } catch (MalformedHistoryException e) {
+      if (hasEvents && rows.isCutShort()) {
+        problems.cutShort(rows.line());
+        return false;
+      }
+      problems.report(e, MissingEventKind.UNREADABLE);
+      rows.skipLine();
+      return true;
+    }
+    if (row.isEmpty()) {
+      return false;
+    }
+    if (row.stream().allMatch(Cell::isBlank) || isHeaderAgain(row)) {
+      return true;
+    }
+    if (row.size() != names.size()) {
+      if (rows.isAtEnd() && row.size() < names.size() && hasEvents) {
+        problems.cutShort(rows.line());
+        return true;
+      }
+      problems.report(
+          rows.line(),
+          1,
+          "%d cells, but the header has %d".formatted(row.size(), names.size()),
+          omission(row));
+      return true;
+    }
+    try {
+      switch (plain.parse(row)) {
+        case ADDED -> {}
+        case OUT_OF_PLACE -> problems.reportOutOfOrder(rows.line(), 1, plain.objection(), columns);
+        case NOT_PLAIN -> add(row);
+      }
+      if (hasEvents && rows.isAtEnd() && !row.getLast().quoted()) {
+        problems.mayBeCutShort(rows.line());
+      }
+      hasEvents = true;
+    } catch (FieldMalformed e) {
+      int place = names.indexOf(e.field);
+      if (hasEvents && rows.isAtEnd() && place == row.size() - 1) {
+        problems.cutShort(rows.line());
+        return true;
+      }
+      long column = place < 0 ? 1 : row.get(place).column();
+      problems.report(rows.line(), column, String.valueOf(e.getMessage()), omission(row));
+    } catch (IllegalArgumentException e) {
+      problems.report(rows.line(), 1, String.valueOf(e.getMessage()), omission(row));
+    }
+    return true;
+  }
+
+  /** Whether a row repeats the names of the columns, as where two files were joined. */
+  private boolean isHeaderAgain(List<Cell> row) {
+    return row.size() == header.size()
+        && IntStream.range(1, row.size())
+            .allMatch(at -> row.get(at).text().equals(header.get(at).text()));
+  }
+
+  private void add(List<Cell> row) throws MalformedHistoryException {
+    Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+    for (int place = 0; place < row.size(); place++) {
+      String name = names.get(place);
+      Cell cell = row.get(place);
+      Object value = TEXTS.contains(name) ? text(cell) : value(cell, name);
+      if (name.isEmpty() && value != null) {
+        throw new MalformedHistoryException(
+            problems.file(), headerLine, header.get(place).column(), "a column has no name");
+      }
+      if (value != null || CsvSyntax.COLUMNS.contains(name)) {
+        fields.put(name, value);
+      }
+    }
+    if (hasOperations) {
+      operations.add(fields);
+      return;
+    }
+    Optional<String> objection = columns.add(events.op(fields));
+    if (objection.isPresent()) {
+      problems.reportOutOfOrder(rows.line(), 1, objection.get(), columns);
+    }
+  }
+
+  private static @Nullable String text(Cell cell) {
+    return cell.text().isEmpty() ? null : name(cell.text());
+  }
+
+  /** The name of a column or an operation, without the quotes that protect it in spreadsheets. */
+  private static String name(String text) {
+    if (!CsvSyntax.isQuotedFormula(text)) {
+      return text;
+    }
+    try {
+      return String.valueOf(JsonOpParser.value(text));
+    } catch (IOException e) {
+      return text;
+    }
+  }
+
+  /**
+   * Finds out from the operation types in a row which event the history lacks if the row is
+   * skipped.
+   */
+  private static MissingEventKind omission(List<Cell> row) {
+    return row.size() == 1
+        ? MissingEventKind.of(row.getFirst().text())
+        : MissingEventKind.of(
+            row.stream().map(cell -> " :" + cell.text()).collect(Collectors.joining()));
+  }
+
+  /** Converts a cell to a value; text without a special meaning becomes a string. */
+  private @Nullable Object value(Cell cell, String name) {
+    String text = cell.text();
+    if (text.isEmpty()) {
+      return cell.quoted() && !quotesAll ? text : null;
+    }
+    if (CsvSyntax.isWholeNumber(text)) {
+      return text.length() < 19 ? (Object) Long.parseLong(text) : new BigInteger(text);
+    }
+    if (CsvSyntax.isTruth(text)) {
+      return text.equals("TRUE");
+    }
+    if (CsvSyntax.isRounded(text)) {
+      throw new FieldMalformed(
+          name,
+          "column %s is %s, a number that a spreadsheet has rounded; export it as text"
+              .formatted(name, text));
+    }
+    if (!CsvSyntax.isJson(text)) {
+      return text.equals("nil") ? null : text;
+    }
+    try {
+      return JsonOpParser.value(text);
+    } catch (JsonProcessingException e) {
+      if (InputLimits.exceeded(e).isPresent()) {
+        throw new FieldMalformed(name, "column %s has %s".formatted(name, JsonOpParser.problem(e)));
+      }
+      throw new FieldMalformed(
+          name,
+          "column %s is %s, expected valid JSON, or a string that does not begin like JSON"
+              .formatted(name, TextExcerpt.of(text)));
+    } catch (IOException e) {
+      throw new IllegalStateException("reading from memory failed", e);
+    }
+  }
+}

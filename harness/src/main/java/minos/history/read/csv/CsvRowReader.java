@@ -1,0 +1,169 @@
+package minos.history.read.csv;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import minos.history.format.MalformedHistoryException;
+import minos.history.read.text.InputLimits;
+import minos.history.read.text.TextInput;
+
+/**
+ * Reads CSV row by row (RFC 4180); quoted cells may contain separators, newlines and quotes. Blanks
+ * around cells do not count, since people type them after commas.
+ */
+final class CsvRowReader {
+  private final TextInput in;
+  private final char separator;
+  private final String file;
+  private byte[] text = new byte[64];
+  private int length;
+  private boolean ascii;
+  private long line = 1;
+  private boolean isAtEnd;
+
+  /**
+   * @param file for messages
+   */
+  CsvRowReader(TextInput in, char separator, String file) {
+    this.in = in;
+    this.separator = separator;
+    this.file = file;
+  }
+
+  /**
+   * One cell.
+   *
+   * @param column where it begins in its line, from 1
+   * @param quoted whether it was quoted
+   */
+  record Cell(String text, long column, boolean quoted) {
+    static final Cell NONE = new Cell("", 1, false);
+
+    boolean isBlank() {
+      return !quoted && text.isBlank();
+    }
+  }
+
+  /** The line number at which the last row began, from 1. */
+  long line() {
+    return line;
+  }
+
+  /** Reads the next row; returns one cell for an empty line, and none at the end. */
+  List<Cell> next() throws IOException, MalformedHistoryException {
+    line = in.line();
+    if (in.peek() == TextInput.END) {
+      return List.of();
+    }
+    List<Cell> row = new ArrayList<>();
+    do {
+      row.add(cell());
+    } while (isSeparated());
+    return row;
+  }
+
+  /** Whether the file ended after the last row, without a newline. */
+  boolean isAtEnd() {
+    return isAtEnd;
+  }
+
+  /**
+   * Whether the file ends on the line on which the last row began, so that this row may be
+   * truncated.
+   */
+  boolean isCutShort() throws IOException {
+    return in.peek() == TextInput.END && in.line() == line;
+  }
+
+  void skipLine() throws IOException {
+    int c = in.take();
+    while (c != '\n' && c != TextInput.END) {
+      c = in.take();
+    }
+  }
+
+  /** Skips a separator or the end of the line; returns whether it was a separator. */
+  private boolean isSeparated() throws IOException, MalformedHistoryException {
+    if (in.peek() == '\r' && in.peekSecond() == '\n') {
+      in.take();
+    }
+    int c = in.peek();
+    if (c != separator && c != '\n' && c != TextInput.END) {
+      throw malformed("text after a closing quote, expected the end of the cell");
+    }
+    isAtEnd = c == TextInput.END;
+    return in.take() == separator;
+  }
+
+  private Cell cell() throws IOException, MalformedHistoryException {
+    long column = in.column();
+    length = 0;
+    ascii = true;
+    while (in.peek() == ' ') {
+      in.take();
+    }
+    boolean quoted = in.peek() == '"';
+    if (quoted) {
+      in.take();
+      quoted();
+      while (in.peek() == ' ') {
+        in.take();
+      }
+    } else {
+      for (int c = in.peek(); c != separator && c != '\n' && c != TextInput.END; c = in.peek()) {
+        append(in.take());
+      }
+      while (length > 0 && (text[length - 1] == '\r' || text[length - 1] == ' ')) {
+        length--;
+      }
+    }
+    return new Cell(decoded(), column, quoted);
+  }
+
+  private void quoted() throws IOException, MalformedHistoryException {
+    while (true) {
+      int c = in.take();
+      if (c == TextInput.END) {
+        throw malformed("the file ends within quotes");
+      }
+      if (c == '"') {
+        if (in.peek() != '"') {
+          return;
+        }
+        in.take();
+      }
+      append(c);
+    }
+  }
+
+  private void append(int c) throws MalformedHistoryException {
+    if (length == InputLimits.BYTES_MAX) {
+      throw malformed(InputLimits.exceeded("a cell of more than 50 MB"));
+    }
+    if (length == text.length) {
+      text = Arrays.copyOf(text, 2 * length);
+    }
+    ascii &= c < 0x80;
+    text[length++] = (byte) c;
+  }
+
+  private String decoded() throws MalformedHistoryException {
+    if (ascii) {
+      return new String(text, 0, length, StandardCharsets.ISO_8859_1);
+    }
+    try {
+      ByteBuffer bytes = ByteBuffer.wrap(text, 0, length);
+      return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
+    } catch (CharacterCodingException e) {
+      throw malformed("not UTF-8, expected text");
+    }
+  }
+
+  private MalformedHistoryException malformed(String what) {
+    return new MalformedHistoryException(file, in.line(), in.column(), what);
+  }
+}

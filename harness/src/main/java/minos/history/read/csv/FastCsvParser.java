@@ -1,0 +1,115 @@
+package minos.history.read.csv;
+
+import java.util.List;
+import java.util.Optional;
+import minos.history.Op;
+import minos.history.Values;
+import minos.history.format.CsvSyntax;
+import minos.history.read.csv.CsvRowReader.Cell;
+import minos.history.read.event.HistoryAssembler;
+import minos.history.read.text.FastScanner.Outcome;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parses the most common rows of CSV fast: whole numbers and plain words in the usual columns.
+ * {@link CsvHistoryReader} handles all others.
+ */
+final class FastCsvParser {
+  private static final int DIGITS_MAX = 18;
+  private static final int NONE = -1;
+
+  private final HistoryAssembler columns;
+
+  /** Where each of the {@link CsvSyntax#COLUMNS} stands. */
+  private final int[] places;
+
+  private final boolean isUsual;
+  private Optional<String> objection = Optional.empty();
+
+  /**
+   * @param names of the columns
+   */
+  FastCsvParser(HistoryAssembler columns, List<String> names) {
+    this.columns = columns;
+    this.places = CsvSyntax.COLUMNS.stream().mapToInt(names::indexOf).toArray();
+    this.isUsual =
+        CsvSyntax.COLUMNS.containsAll(names) && names.containsAll(List.of("process", "type", "f"));
+  }
+
+  /** Why the last op was rejected. */
+  String objection() {
+    return objection.orElseThrow();
+  }
+
+  Outcome parse(List<Cell> row) {
+    if (!isUsual) {
+      return Outcome.NOT_PLAIN;
+    }
+    long index = places[0] == NONE ? columns.numbering().nextIndex() : natural(row.get(places[0]));
+    long time = places[1] == NONE ? columns.numbering().nextTime() : natural(row.get(places[1]));
+    long process = natural(row.get(places[2]));
+    Op.Type type = type(row.get(places[3]).text());
+    int f = value(row.get(places[4]));
+    int key = places[5] == NONE ? Values.NIL : value(row.get(places[5]));
+    int value = places[6] == NONE ? Values.NIL : value(row.get(places[6]));
+    boolean isPlain =
+        Math.min(index, Math.min(time, process)) >= 0
+            && process <= Integer.MAX_VALUE
+            && f != Values.NIL
+            && columns.values().get(Math.max(f, 0)) instanceof String
+            && Math.min(f, Math.min(key, value)) >= 0;
+    if (!isPlain || type == null) {
+      return Outcome.NOT_PLAIN;
+    }
+    objection =
+        columns.add(
+            index,
+            columns.numbering().orderedTimeFrom(time),
+            (int) process,
+            type,
+            f,
+            key,
+            value,
+            Values.NIL);
+    return objection.isPresent() ? Outcome.OUT_OF_PLACE : Outcome.ADDED;
+  }
+
+  private static Op.@Nullable Type type(String text) {
+    return switch (text) {
+      case "invoke" -> Op.Type.INVOKE;
+      case "ok" -> Op.Type.OK;
+      case "fail" -> Op.Type.FAIL;
+      case "info" -> Op.Type.INFO;
+      default -> null;
+    };
+  }
+
+  /** A whole number; -1 for anything else. */
+  private static long natural(Cell cell) {
+    String text = cell.text();
+    if (text.isEmpty() || text.length() > DIGITS_MAX) {
+      return NONE;
+    }
+    long number = 0;
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c < '0' || c > '9') {
+        return NONE;
+      }
+      number = 10 * number + (c - '0');
+    }
+    return number;
+  }
+
+  /** The number of a value; -1 if it is neither a whole number nor a plain word. */
+  private int value(Cell cell) {
+    String text = cell.text();
+    if (text.isEmpty()) {
+      return cell.quoted() ? NONE : Values.NIL;
+    }
+    long number = natural(cell);
+    return number >= 0
+        ? columns.values().ofNumber(number)
+        : CsvSyntax.means(text) ? NONE : columns.values().of(text);
+  }
+}

@@ -1,0 +1,295 @@
+package minos.history.read.edn;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import minos.history.format.MalformedHistoryException;
+import minos.history.read.text.InputLimits;
+import minos.history.read.text.TextExcerpt;
+import minos.history.read.text.TextInput;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads EDN (extensible data notation) value by value; evaluates nothing.
+ *
+ * <p>A form becomes null, Boolean, Long, BigInteger, Double, String, {@link Word}, List (also for a
+ * set) or Map. Tags are ignored. Forms without such a value become {@link NoValue}: ratios,
+ * infinite numbers, decimals ({@code 1.5M}) that are no exact Double, and objects that Clojure can
+ * print but not read. Histories have them in fields that no checker needs.
+ */
+public final class EdnReader {
+  private static final int DEPTH_MAX = 500;
+  private static final int END = TextInput.END;
+
+  private final TextInput in;
+  private final EdnTokenizer tokens;
+  private int depth;
+
+  /** A keyword or symbol, without its leading colon. */
+  public record Word(String name) {}
+
+  /**
+   * An element that has no meaning in a history.
+   *
+   * @param problem what is wrong with it, for a message
+   */
+  public record NoValue(String text, long line, long column, String problem) {
+    @Override
+    public String toString() {
+      return text;
+    }
+  }
+
+  /**
+   * @param name for messages
+   */
+  public EdnReader(TextInput in, String name) {
+    this.in = in;
+    this.tokens = new EdnTokenizer(in, name);
+  }
+
+  /** Skips to the next value or closing bracket; returns false at the end. */
+  public boolean more() throws IOException, MalformedHistoryException {
+    return next() != END;
+  }
+
+  /**
+   * Reads the opening bracket of a list or vector, if it comes next, and returns the matching
+   * closing one.
+   */
+  char enter() throws IOException, MalformedHistoryException {
+    int first = next();
+    if (first != '[' && first != '(') {
+      return 0;
+    }
+    in.take();
+    return first == '[' ? ']' : ')';
+  }
+
+  /** Reads the closing bracket, if it comes next. */
+  boolean leave(char close) throws IOException, MalformedHistoryException {
+    int first = next();
+    if (first == END) {
+      throw tokens.malformed("the file ends, expected " + close);
+    }
+    if (first == close) {
+      in.take();
+      return true;
+    }
+    return false;
+  }
+
+  /** Resets the nesting depth of brackets, after an error. */
+  void surface() {
+    depth = 0;
+  }
+
+  public @Nullable Object form() throws IOException, MalformedHistoryException {
+    int first = next();
+    return switch (first) {
+      case '[' -> sequence(']');
+      case '(' -> sequence(')');
+      case '{' -> map();
+      case '"' -> tokens.string();
+      case '#' -> dispatched();
+      case END -> throw tokens.malformed("the file ends, expected a value");
+      case ']', ')', '}' -> throw tokens.malformed("found " + (char) first + ", expected a value");
+      default -> atom();
+    };
+  }
+
+  private List<@Nullable Object> sequence(char close)
+      throws IOException, MalformedHistoryException {
+    deeper();
+    in.take();
+    List<@Nullable Object> list = new ArrayList<>();
+    while (!leave(close)) {
+      list.add(form());
+    }
+    depth--;
+    return list;
+  }
+
+  private Map<Object, @Nullable Object> map() throws IOException, MalformedHistoryException {
+    deeper();
+    in.take();
+    Map<Object, @Nullable Object> map = new LinkedHashMap<>();
+    while (!leave('}')) {
+      Object key = form();
+      if (key == null) {
+        key = noValue("nil", in.line(), in.column(), "nil cannot be a key");
+      }
+      if (map.containsKey(key)) {
+        throw tokens.malformed("key " + text(key) + " occurs twice");
+      }
+      if (next() == '}') {
+        throw tokens.malformed("key " + text(key) + " has no value");
+      }
+      map.put(key, form());
+    }
+    depth--;
+    return map;
+  }
+
+  private static String text(Object key) {
+    return key instanceof Word word ? ":" + word.name() : key.toString();
+  }
+
+  private void deeper() throws MalformedHistoryException {
+    if (++depth > DEPTH_MAX) {
+      throw tokens.malformed(InputLimits.exceeded("more than " + DEPTH_MAX + " nested brackets"));
+    }
+  }
+
+  /** Reads a set, a tag with its form, or an object that Clojure prints and cannot read. */
+  private @Nullable Object dispatched() throws IOException, MalformedHistoryException {
+    long line = in.line();
+    long column = in.column();
+    in.take();
+    if (in.peek() == '{') {
+      return sequence('}');
+    }
+    if (in.peek() == '<') {
+      return noValue("#" + tokens.angled(), line, column, "an object that cannot be read");
+    }
+    if (in.peek() == '#') {
+      String word = "#" + tokens.word();
+      return noValue(word, line, column, word + " is no valid number");
+    }
+    if (!Character.isLetter(in.peek())) {
+      throw tokens.malformed("found # without a tag or set, expected a value");
+    }
+    deeper();
+    boolean isObject = tokens.word().equals("object");
+    Object tagged = form();
+    depth--;
+    // Clojure prints a Java object as its class, its hexadecimal address, and its text.
+    return isObject
+            && tagged instanceof List<?> parts
+            && parts.size() == 3
+            && parts.get(1) instanceof NoValue address
+        ? Arrays.asList(parts.getFirst(), address.text(), parts.getLast())
+        : tagged;
+  }
+
+  private @Nullable Object atom() throws IOException, MalformedHistoryException {
+    long beginLine = in.line();
+    long beginColumn = in.column();
+    if (in.peek() == '\\') {
+      in.take();
+      return character(tokens.word());
+    }
+    String text = tokens.word();
+    char first = text.charAt(0);
+    if (first == ':') {
+      if (text.length() == 1) {
+        throw tokens.malformed("a colon without a keyword");
+      }
+      return new Word(text.substring(1));
+    }
+    boolean signed = (first == '-' || first == '+') && text.length() > 1;
+    if (isDigit(first) || (signed && isDigit(text.charAt(1)))) {
+      try {
+        return number(text);
+      } catch (NumberFormatException e) {
+        return noValue(text, beginLine, beginColumn, TextExcerpt.of(text) + " is no valid number");
+      }
+    }
+    return switch (text) {
+      case "nil" -> null;
+      case "true" -> true;
+      case "false" -> false;
+      default -> new Word(text);
+    };
+  }
+
+  private static NoValue noValue(String text, long line, long column, String problem) {
+    return new NoValue(text, line, column, problem);
+  }
+
+  private static boolean isDigit(char c) {
+    return c >= '0' && c <= '9';
+  }
+
+  private static Object number(String text) {
+    if (text.endsWith("N")) {
+      return new BigInteger(text.substring(0, text.length() - 1));
+    }
+    if (text.endsWith("M")) {
+      return decimal(text.substring(0, text.length() - 1));
+    }
+    for (int i = 1; i < text.length(); i++) {
+      if (!isDigit(text.charAt(i))) {
+        return finite(text);
+      }
+    }
+    return text.length() < 19 ? (Object) Long.parseLong(text) : new BigInteger(text);
+  }
+
+  private static Double decimal(String text) {
+    Double number = finite(text);
+    if (new BigDecimal(text).compareTo(new BigDecimal(number.toString())) != 0) {
+      throw new NumberFormatException(text);
+    }
+    return number;
+  }
+
+  /**
+   * Parses a finite decimal number; rejects hexadecimal numbers and suffixes, which
+   * Double.parseDouble accepts but EDN does not have.
+   */
+  private static Double finite(String text) {
+    double number = Double.parseDouble(text);
+    if (!Double.isFinite(number) || !text.matches("[-+0-9.eE]+")) {
+      throw new NumberFormatException(text);
+    }
+    return number;
+  }
+
+  private String character(String word) throws MalformedHistoryException {
+    return switch (word) {
+      case "newline" -> "\n";
+      case "space" -> " ";
+      case "tab" -> "\t";
+      case "return" -> "\r";
+      default -> {
+        if (word.length() != 1) {
+          throw tokens.malformed("unknown character " + word);
+        }
+        yield word;
+      }
+    };
+  }
+
+  /** Skips blanks, comments, metadata and discarded forms, and returns the next character. */
+  private int next() throws IOException, MalformedHistoryException {
+    while (true) {
+      int c = in.peek();
+      if (c == ';') {
+        while (in.peek() != '\n' && in.peek() != END) {
+          in.take();
+        }
+      } else if (c == '#' && in.peekSecond() == '_') {
+        in.take();
+        in.take();
+        deeper();
+        form();
+        depth--;
+      } else if (c == '^') {
+        in.take();
+        deeper();
+        form();
+        depth--;
+      } else if (c != END && EdnTokenizer.isBlank(c)) {
+        in.take();
+      } else if (!in.skipsByteOrderMark()) {
+        return c;
+      }
+    }
+  }
+}

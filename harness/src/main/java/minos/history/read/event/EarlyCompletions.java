@@ -1,0 +1,90 @@
+package minos.history.read.event;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import minos.history.Op;
+
+/**
+ * The completions that a history has before its first invocation. Some recorders write completions
+ * only: then any of these operations may have begun before any other ended.
+ */
+final class EarlyCompletions {
+  private final List<Op> events = new ArrayList<>();
+
+  boolean isEmpty() {
+    return events.isEmpty();
+  }
+
+  /**
+   * Stores an op if it is a completion.
+   *
+   * @return what the history lacks without it; empty if it was not kept
+   */
+  Optional<MissingEventKind> keep(Op event) {
+    if (event.type() == Op.Type.INVOKE) {
+      return Optional.empty();
+    }
+    events.add(event);
+    return Optional.of(
+        event.type() == Op.Type.FAIL ? MissingEventKind.NOTHING : MissingEventKind.ORPHAN);
+  }
+
+  void clear() {
+    events.clear();
+  }
+
+  /**
+   * Adds the operations to a history that has no others; all of them count as concurrent.
+   *
+   * @return whether there are any
+   */
+  boolean addTo(HistoryAssembler columns) {
+    List<Op> all = List.copyOf(events);
+    events.clear();
+    int[] processes = processes(all);
+    for (int i = 0; i < processes.length; i++) {
+      add(columns, all.get(i), processes[i], Op.Type.INVOKE);
+    }
+    for (int i = 0; i < processes.length; i++) {
+      add(columns, all.get(i), processes[i], all.get(i).type());
+    }
+    return !all.isEmpty();
+  }
+
+  /** A process for each operation, since one process has only one operation at a time. */
+  private static int[] processes(List<Op> all) {
+    int[] processes = new int[all.size()];
+    Set<Integer> used = new HashSet<>();
+    Map<Integer, Integer> last = new HashMap<>();
+    all.forEach(event -> used.add(event.process()));
+    for (int i = 0; i < processes.length; i++) {
+      int by = all.get(i).process();
+      int next = last.getOrDefault(by, by);
+      while (last.containsKey(by) && !used.add(next)) {
+        next = HistoryAssembler.nextProcess(next);
+      }
+      last.put(by, next);
+      processes[i] = next;
+    }
+    return processes;
+  }
+
+  private static void add(HistoryAssembler columns, Op event, int process, Op.Type type) {
+    EventNumbering numbering = columns.numbering();
+    columns.addInOrder(
+        new Op(
+            numbering.nextIndex(),
+            numbering.nextTime(),
+            process,
+            type,
+            event.f(),
+            event.key(),
+            event.value(),
+            event.extra()));
+  }
+}

@@ -1,0 +1,223 @@
+package minos.history.read.event;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import minos.history.ColumnsBuilder;
+import minos.history.Op;
+import minos.history.Values;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes the events that a parser finds in a file. Unlike a {@link ColumnsBuilder}, it can go on
+ * after an event that contradicts earlier ones; {@link InvalidInputHandler} decides whether it
+ * does.
+ */
+public final class HistoryAssembler {
+  /**
+   * The amount added to the number of a process that needs another one, since a process has one
+   * operation at a time; Jepsen adds the number of processes.
+   */
+  private static final int PROCESS_STEP = 1_000_000;
+
+  private final ColumnsBuilder builder = new ColumnsBuilder();
+  private final EventNumbering numbering = new EventNumbering();
+
+  /** New numbers of processes that continued after an operation without a completion. */
+  private final Map<Integer, Integer> renamed = new HashMap<>();
+
+  /** The completions before the first invocation; they are kept if no invocation follows. */
+  private final EarlyCompletions early = new EarlyCompletions();
+
+  /** The last rejected event; null if it was the nemesis's. */
+  private @Nullable Op refused;
+
+  private boolean hasKeys;
+
+  /** Another number for a process. */
+  public static int nextProcess(int process) {
+    return (process + PROCESS_STEP) & Integer.MAX_VALUE;
+  }
+
+  public ColumnsBuilder builder() {
+    return builder;
+  }
+
+  public EventNumbering numbering() {
+    return numbering;
+  }
+
+  public Values values() {
+    return builder.values();
+  }
+
+  public boolean isEmpty() {
+    return builder.isEmpty();
+  }
+
+  public boolean hasEarlyCompletions() {
+    return !early.isEmpty();
+  }
+
+  /** Whether the file has a field for keys, so that no value is split into key and value. */
+  public boolean hasKeys() {
+    return hasKeys;
+  }
+
+  /** Notes whether a part of the file has a field for keys. */
+  public void noteKeys(boolean found) {
+    hasKeys |= found;
+  }
+
+  /** Adds an op; returns what is wrong with it if it violates a rule. */
+  public Optional<String> add(Op op) {
+    Optional<String> objection =
+        op.isByNemesis()
+            ? builder.add(op)
+            : afterEarlyCompletions(op.type()).or(() -> builder.add(underCurrentProcess(op)));
+    if (objection.isEmpty()) {
+      numbering.advanceTo(op.index(), op.time());
+    } else {
+      refused = op.isByNemesis() ? null : op;
+    }
+    return objection;
+  }
+
+  /** Adds a client's op whose name, key, value and further fields are given by their numbers. */
+  @SuppressWarnings("unchecked")
+  public // further fields are a map of names
+  Optional<String> add(
+      long index, long time, int by, Op.Type type, int name, int key, int value, int extra) {
+    Optional<String> objection = afterEarlyCompletions(type);
+    if (objection.isEmpty()) {
+      objection = builder.add(index, time, current(by), type, name, key, value, extra);
+    }
+    if (objection.isEmpty()) {
+      numbering.advanceTo(index, time);
+    } else {
+      Values values = values();
+      Map<String, Object> further =
+          values.get(extra) instanceof Map<?, ?> fields ? (Map<String, Object>) fields : Map.of();
+      refused =
+          new Op(
+              index,
+              time,
+              by,
+              type,
+              String.valueOf(values.get(name)),
+              values.get(key),
+              values.get(value),
+              further);
+    }
+    return objection;
+  }
+
+  /** Adds an op that the caller has put in a valid order. */
+  public void addInOrder(Op op) {
+    add(op)
+        .ifPresent(objection -> {
+          throw new IllegalStateException(op + " " + objection);
+        });
+  }
+
+  private Optional<String> afterEarlyCompletions(Op.Type type) {
+    return type == Op.Type.INVOKE && hasEarlyCompletions()
+        ? Optional.of("is the first invocation, but completions precede it")
+        : Optional.empty();
+  }
+
+  /** The last rejected event of a client. */
+  Optional<Op> refused() {
+    return Optional.ofNullable(refused);
+  }
+
+  /**
+   * Continues after a rejected op, and returns which event is missing from the history. If a
+   * process invokes although its operation has no completion, the event gets a new process number,
+   * as in Jepsen: the earlier operation then has an unknown outcome, and no operation is lost.
+   */
+  MissingEventKind goOnAfterRefused() {
+    Op op = refused;
+    if (op == null || isRepeated(op)) {
+      return MissingEventKind.NOTHING;
+    }
+    boolean isOpen = builder.isBusy(current(op.process()));
+    if (op.type() == Op.Type.INVOKE) {
+      if (!numbering.isInOrder(op)) {
+        return MissingEventKind.INVOCATION;
+      }
+      rename(op.process());
+      addInOrder(op);
+      return isOpen ? MissingEventKind.MISSING_COMPLETION : MissingEventKind.NOTHING;
+    }
+    boolean fits = builder.mayComplete(underCurrentProcess(op));
+    if (isOpen) {
+      rename(op.process());
+    }
+    if (fits) {
+      return MissingEventKind.of(op.type());
+    }
+    boolean neverHappened = op.type() == Op.Type.FAIL;
+    return !neverHappened
+        ? MissingEventKind.ORPHAN
+        : isOpen ? MissingEventKind.COMPLETION : MissingEventKind.NOTHING;
+  }
+
+  /**
+   * Stores the rejected op if it is a completion and there was no invocation yet.
+   *
+   * @return what the history lacks if it has invocations, too; empty if the event was not kept
+   */
+  Optional<MissingEventKind> keepEarlyCompletion() {
+    return builder.columns().size() > 0 || refused == null ? Optional.empty() : early.keep(refused);
+  }
+
+  /** Whether the rejected event is the first invocation, after completions. */
+  boolean followsEarlyCompletions() {
+    return refused != null && hasEarlyCompletions();
+  }
+
+  /** Adds the rejected invocation instead of its early completions; returns what is still wrong. */
+  Optional<String> dropEarlyCompletions() {
+    early.clear();
+    return add(Objects.requireNonNull(refused));
+  }
+
+  /** Adds the operations of a file that has completions only; returns whether it is one. */
+  public boolean addEarlyCompletions() {
+    return early.addTo(this);
+  }
+
+  private int current(int by) {
+    return renamed.isEmpty() ? by : renamed.getOrDefault(by, by);
+  }
+
+  private Op underCurrentProcess(Op op) {
+    int by = current(op.process());
+    return by == op.process()
+        ? op
+        : new Op(op.index(), op.time(), by, op.type(), op.f(), op.key(), op.value(), op.extra());
+  }
+
+  private void rename(int by) {
+    int next = current(by);
+    do {
+      next = nextProcess(next);
+    } while (!builder.reserveProcess(next));
+    renamed.put(by, next);
+  }
+
+  /** Whether the history already has the same event under the same index. */
+  private boolean isRepeated(Op op) {
+    return builder
+        .opAt(op.index())
+        .filter(earlier ->
+            (earlier.process() == op.process() || earlier.process() == current(op.process()))
+                && earlier.type() == op.type()
+                && earlier.f().equals(op.f())
+                && Objects.equals(earlier.key(), op.key())
+                && Objects.equals(earlier.value(), op.value()))
+        .isPresent();
+  }
+}

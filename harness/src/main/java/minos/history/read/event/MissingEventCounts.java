@@ -1,0 +1,54 @@
+package minos.history.read.event;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Counts of the events that a history lacks because malformed lines were skipped.
+ *
+ * @param counts only kinds that occur
+ */
+public record MissingEventCounts(Map<MissingEventKind, Long> counts) {
+  public static final MissingEventCounts NONE = new MissingEventCounts(Map.of());
+
+  public MissingEventCounts {
+    counts = Map.copyOf(counts);
+  }
+
+  /** Number of skipped lines. */
+  public long lines() {
+    return counts.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  /** Whether the skipped lines may hide a violation, so that a valid verdict is not certain. */
+  public boolean mayHideContradiction() {
+    return counts.keySet().stream().anyMatch(kind -> kind != MissingEventKind.NOTHING);
+  }
+
+  /**
+   * Whether the skipped lines may explain a violation, so that an invalid verdict is not certain.
+   */
+  public boolean mayHideExplanation() {
+    return counts.keySet().stream().anyMatch(MissingEventKind::hidesOperation);
+  }
+
+  /** The counts for programs, by names such as {@code missing-completion}. */
+  public SortedMap<String, Long> byLabel() {
+    SortedMap<String, Long> all = new TreeMap<>();
+    counts.forEach(
+        (kind, count) -> all.put(kind.name().toLowerCase(Locale.ROOT).replace('_', '-'), count));
+    return all;
+  }
+
+  /** Describes the important kinds for users: {@code 2 completions, 1 invocation}; may be empty. */
+  public String words() {
+    return Arrays.stream(MissingEventKind.values())
+        .filter(kind -> kind != MissingEventKind.NOTHING && counts.containsKey(kind))
+        .map(kind -> kind.count(counts.getOrDefault(kind, 0L)))
+        .collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,66 @@
+package minos.history.read.event;
+
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import minos.history.Op;
+
+/** Kinds of events that a history lacks because a malformed line was skipped. */
+public enum MissingEventKind {
+  /** The history lacks nothing: the line was no event, a duplicate, or an info. */
+  NOTHING("line without information", "lines without information"),
+  /** The history lacks a completion, so the outcome of an operation is unknown. */
+  COMPLETION("completion", "completions"),
+  /** The file lacks a completion: the process continued without it. */
+  MISSING_COMPLETION("missing completion", "missing completions"),
+  /** The history lacks an invocation, so an operation that may have happened is missing. */
+  INVOCATION("invocation", "invocations"),
+  /** The file has a completion without an invocation, so the operation was skipped. */
+  ORPHAN("completion without invocation", "completions without invocation"),
+  /** The line cannot be read, so any event may be missing. */
+  UNREADABLE("unreadable event", "unreadable events");
+
+  private static final Pattern TYPE = Pattern.compile("[:\"](invoke|ok|fail|info)(?![\\w-])");
+
+  /** Matches text by which an unreadable line is recognized as a part of an event. */
+  private static final Pattern PART_OF_EVENT =
+      Pattern.compile("[{}]|(^|\\s):\\w|\"(index|time|process|type|f|key|value)\"");
+
+  private final String one;
+  private final String many;
+
+  MissingEventKind(String one, String many) {
+    this.one = one;
+    this.many = many;
+  }
+
+  /** Formats a number of omissions, such as {@code 2 completions}. */
+  String count(long number) {
+    return "%,d %s".formatted(number, number == 1 ? one : many);
+  }
+
+  /** Whether a missing operation may explain the results of others. */
+  boolean hidesOperation() {
+    return this == INVOCATION || this == ORPHAN || this == UNREADABLE;
+  }
+
+  public static MissingEventKind of(Op.Type type) {
+    return switch (type) {
+      case INVOKE -> INVOCATION;
+      case OK, FAIL -> COMPLETION;
+      case INFO -> NOTHING;
+    };
+  }
+
+  /**
+   * Finds out what is missing because of an unreadable line; if several kinds are possible, returns
+   * the most important one.
+   */
+  public static MissingEventKind of(String line) {
+    return TYPE.matcher(line)
+        .results()
+        .map(found -> of(Op.Type.valueOf(found.group(1).toUpperCase(Locale.ROOT))))
+        .max(Comparator.naturalOrder())
+        .orElse(PART_OF_EVENT.matcher(line).find() ? UNREADABLE : NOTHING);
+  }
+}

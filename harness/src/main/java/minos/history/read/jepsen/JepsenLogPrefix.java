@@ -1,0 +1,142 @@
+package minos.history.read.jepsen;
+
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.util.Arrays;
+
+/**
+ * The text before the event in a line of Jepsen's log, such as date and thread. Its form changed
+ * over the years: {@code INFO jepsen.util - }, {@code INFO [2018-04-27 23:45:04,100] jepsen worker
+ * 3 - jepsen.util } and {@code 2021-02-26 23:39:01,300{GMT} INFO [jepsen worker 1] jepsen.util: }.
+ * It always ends with the name of the logger.
+ *
+ * @param length in bytes; 0 if there is no such name
+ */
+record JepsenLogPrefix(int length, long nanos) {
+  /** The number that stands for the time of a line without a date. */
+  static final long UNDATED = -1;
+
+  private static final byte[] LOGGER = "jepsen.util".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] NEMESIS = ":nemesis".getBytes(StandardCharsets.US_ASCII);
+
+  /** The form of a date: a zero stands for any digit. */
+  private static final String DATE = "0000-00-00 00:00:00";
+
+  private static final long MILLI = 1_000_000;
+
+  /** Finds the prefix of a line. */
+  static JepsenLogPrefix of(byte[] bytes, int from, int length) {
+    int end = from + length;
+    int at = from;
+    while (at + LOGGER.length < end && !isAt(bytes, at, LOGGER)) {
+      at++;
+    }
+    if (at + LOGGER.length >= end || isEvent(bytes, from, at)) {
+      return new JepsenLogPrefix(0, UNDATED);
+    }
+    int after = at + LOGGER.length;
+    while (after < end && bytes[after] == ' ') {
+      after++;
+    }
+    // The colon or dash after the logger is followed by a blank, that of :nemesis is not.
+    if (after + 1 < end
+        && (bytes[after] == '-' || bytes[after] == ':')
+        && isBlank(bytes[after + 1])) {
+      after++;
+    }
+    while (after < end && isBlank(bytes[after])) {
+      after++;
+    }
+    return new JepsenLogPrefix(after - from, nanos(bytes, from, at));
+  }
+
+  /**
+   * Whether a line begins with its event, such as {@code 3 :info}, and has no prefix; a logger's
+   * name further on is then part of an error.
+   */
+  private static boolean isEvent(byte[] bytes, int from, int end) {
+    int at = from;
+    if (end - from > NEMESIS.length && isAt(bytes, from, NEMESIS)) {
+      at += NEMESIS.length;
+    } else {
+      while (at < end && isDigit(bytes[at])) {
+        at++;
+      }
+    }
+    int after = at;
+    while (after < end && isBlank(bytes[after])) {
+      after++;
+    }
+    return at > from && after > at && after < end && bytes[after] == ':';
+  }
+
+  private static boolean isAt(byte[] bytes, int at, byte[] word) {
+    return Arrays.equals(bytes, at, at + word.length, word, 0, word.length);
+  }
+
+  private static boolean isBlank(byte c) {
+    return c == ' ' || c == '\t';
+  }
+
+  /**
+   * The date, such as {@code 2021-02-26 23:39:01,300}, as a number of nanoseconds. All lines have
+   * the same time zone, so it is ignored.
+   */
+  private static long nanos(byte[] bytes, int from, int end) {
+    for (int at = from; at + DATE.length() <= end; at++) {
+      if (isDate(bytes, at)) {
+        return nanos(bytes, at, at + DATE.length(), end);
+      }
+    }
+    return UNDATED;
+  }
+
+  private static boolean isDate(byte[] bytes, int at) {
+    for (int i = 0; i < DATE.length(); i++) {
+      byte c = bytes[at + i];
+      boolean fits =
+          switch (DATE.charAt(i)) {
+            case '0' -> isDigit(c);
+            case ' ' -> c == ' ' || c == 'T';
+            default -> c == DATE.charAt(i);
+          };
+      if (!fits) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static long nanos(byte[] bytes, int at, int after, int end) {
+    try {
+      long day =
+          LocalDate.of(number(bytes, at, 4), number(bytes, at + 5, 2), number(bytes, at + 8, 2))
+              .toEpochDay();
+      long seconds =
+          ((day * 24 + number(bytes, at + 11, 2)) * 60 + number(bytes, at + 14, 2)) * 60
+              + number(bytes, at + 17, 2);
+      boolean hasMillis =
+          after + 3 < end
+              && (bytes[after] == ',' || bytes[after] == '.')
+              && isDigit(bytes[after + 1])
+              && isDigit(bytes[after + 2])
+              && isDigit(bytes[after + 3]);
+      return (1000 * seconds + (hasMillis ? number(bytes, after + 1, 3) : 0)) * MILLI;
+    } catch (DateTimeException e) {
+      return UNDATED;
+    }
+  }
+
+  private static boolean isDigit(byte c) {
+    return c >= '0' && c <= '9';
+  }
+
+  private static int number(byte[] bytes, int at, int digits) {
+    int number = 0;
+    for (int i = at; i < at + digits; i++) {
+      number = 10 * number + bytes[i] - '0';
+    }
+    return number;
+  }
+}

@@ -1,0 +1,146 @@
+package minos.history.read.jepsen;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import minos.history.format.MalformedHistoryException;
+import minos.history.read.edn.EdnReader;
+import minos.history.read.edn.EdnReader.Word;
+import minos.history.read.text.TextInput;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The verdict that Jepsen stored in {@code results.edn} of a run.
+ *
+ * @param validity {@code valid}, {@code invalid} or {@code unknown}
+ * @param checkers those that came to this verdict, if it is not valid
+ * @param ofWorkload the verdict without that of plots, statistics and other checkers that are not
+ *     about consistency
+ * @param fields the names in the checkers' results, which tell what kind of checker ran
+ * @param hasStatelessModel whether Knossos had a model without fields, such as Jepsen's default,
+ *     which accepts every history
+ */
+public record JepsenResults(
+    String validity,
+    List<String> checkers,
+    String ofWorkload,
+    Set<String> fields,
+    boolean hasStatelessModel) {
+  private static final Set<String> NOT_OF_WORKLOAD =
+      Set.of(
+          "perf",
+          "timeline",
+          "stats",
+          "availability",
+          "net",
+          "exceptions",
+          "clock",
+          "plot",
+          "latency",
+          "rate",
+          "crash");
+
+  private static final List<String> BY_RANK = List.of("valid", "unknown", "invalid");
+
+  /** Deep enough for the results of each key of an independent workload. */
+  private static final int FIELD_DEPTH = 5;
+
+  /** Larger files hold details of an analysis, which are not worth the time to read them. */
+  private static final long BYTES_MAX = 100_000_000;
+
+  private static final Word VALID = new Word("valid?");
+
+  /** Reads the verdict; empty if there is none, or if it cannot be read. */
+  public static Optional<JepsenResults> read(Path file) {
+    try {
+      if (!Files.isRegularFile(file) || Files.size(file) > BYTES_MAX) {
+        return Optional.empty();
+      }
+      try (InputStream in = Files.newInputStream(file)) {
+        EdnReader edn = new EdnReader(new TextInput(in), file.toString());
+        return edn.more() && edn.form() instanceof Map<?, ?> map && map.containsKey(VALID)
+            ? Optional.of(of(map))
+            : Optional.empty();
+      }
+    } catch (IOException | MalformedHistoryException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static JepsenResults of(Map<?, ?> results) {
+    Object valid = results.get(VALID);
+    List<String> checkers = new ArrayList<>();
+    if (!Boolean.TRUE.equals(valid)) {
+      addCheckers(results, String.valueOf(valid), checkers);
+    }
+    Set<String> fields = new HashSet<>();
+    addFields(results, FIELD_DEPTH, fields);
+    return new JepsenResults(
+        word(valid),
+        List.copyOf(checkers),
+        ofWorkload(results),
+        Set.copyOf(fields),
+        hasStatelessModel(results));
+  }
+
+  private static boolean hasStatelessModel(Map<?, ?> results) {
+    Map<?, ?> ofKnossos =
+        results.get(new Word("linear")) instanceof Map<?, ?> part ? part : results;
+    return ofKnossos.get(new Word("configs")) instanceof List<?> configs
+        && !configs.isEmpty()
+        && configs.getFirst() instanceof Map<?, ?> config
+        && Map.of().equals(config.get(new Word("model")));
+  }
+
+  private static String word(@Nullable Object valid) {
+    return Boolean.TRUE.equals(valid)
+        ? "valid"
+        : Boolean.FALSE.equals(valid) ? "invalid" : "unknown";
+  }
+
+  private static String ofWorkload(Map<?, ?> results) {
+    return results.entrySet().stream()
+        .filter(one -> one.getKey() instanceof Word name && !NOT_OF_WORKLOAD.contains(name.name()))
+        .flatMap(one ->
+            one.getValue() instanceof Map<?, ?> part && part.containsKey(VALID)
+                ? Stream.of(word(part.get(VALID)))
+                : Stream.empty())
+        .max(Comparator.comparingInt(BY_RANK::indexOf))
+        .orElse(word(results.get(VALID)));
+  }
+
+  private static void addFields(Map<?, ?> results, int depth, Set<String> fields) {
+    results.forEach((key, value) -> {
+      if (key instanceof Word name && results.containsKey(VALID)) {
+        fields.add(name.name());
+      }
+      if (depth > 0 && value instanceof Map<?, ?> part) {
+        addFields(part, depth - 1, fields);
+      }
+    });
+  }
+
+  /** Adds the names of the innermost checkers with this verdict. */
+  private static void addCheckers(Map<?, ?> results, String valid, List<String> checkers) {
+    results.forEach((key, value) -> {
+      if (key instanceof Word name
+          && value instanceof Map<?, ?> part
+          && valid.equals(String.valueOf(part.get(VALID)))) {
+        int before = checkers.size();
+        addCheckers(part, valid, checkers);
+        if (checkers.size() == before) {
+          checkers.add(name.name());
+        }
+      }
+    });
+  }
+}

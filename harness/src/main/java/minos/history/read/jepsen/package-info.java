@@ -1,0 +1,8 @@
+/**
+ * Parses the other files of a Jepsen run: {@code history.txt}, {@code jepsen.log} and {@code
+ * results.edn}. Read {@link minos.history.read.jepsen.JepsenLogReader} first.
+ */
+@NullMarked
+package minos.history.read.jepsen;
+
+import org.jspecify.annotations.NullMarked;

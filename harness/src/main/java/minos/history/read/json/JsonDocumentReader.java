@@ -1,0 +1,212 @@
+package minos.history.read.json;
+
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.io.JsonEOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import minos.history.format.FieldNames;
+import minos.history.format.MalformedHistoryException;
+import minos.history.read.event.EventFieldsParser;
+import minos.history.read.event.EventFieldsParser.FieldMalformed;
+import minos.history.read.event.EventNumbering;
+import minos.history.read.event.HistoryAssembler;
+import minos.history.read.event.InvalidInputHandler;
+import minos.history.read.event.MissingEventKind;
+import minos.history.read.operation.OperationHistoryBuilder;
+import minos.history.read.operation.OperationRecordParser;
+import minos.history.read.operation.PorcupinePage;
+import minos.history.read.session.SessionHistoryBuilder;
+import minos.history.read.session.SessionJsonReader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads JSON files that do not have one event per line: arrays of objects, objects over several
+ * lines, or an object that contains all others in one of its fields. What the objects mean is for
+ * an {@link Element}.
+ */
+public final class JsonDocumentReader {
+  private final InvalidInputHandler problems;
+  private final Element element;
+  private long count;
+
+  /** Receives the elements of a document. */
+  interface Element {
+    /**
+     * @param json at the beginning of the element
+     * @throws IllegalArgumentException if it is not what was expected
+     */
+    void read(JsonParser json) throws IOException, MalformedHistoryException;
+  }
+
+  JsonDocumentReader(InvalidInputHandler problems, Element element) {
+    this.problems = problems;
+    this.element = element;
+  }
+
+  /** Reads events; each is an object. */
+  public static HistoryAssembler events(
+      InputStream in, JsonShape shape, InvalidInputHandler problems, FieldNames names)
+      throws IOException, MalformedHistoryException {
+    HistoryAssembler columns = new HistoryAssembler();
+    EventFieldsParser events = new EventFieldsParser(names, columns.numbering());
+    JsonOpParser parser = new JsonOpParser(events);
+    new JsonDocumentReader(
+            problems,
+            json -> {
+              JsonLocation at = json.currentTokenLocation();
+              Map<String, @Nullable Object> fields = parser.object(json);
+              Optional<String> objection = columns.add(events.op(fields));
+              if (objection.isPresent()) {
+                problems.reportOutOfOrder(
+                    at.getLineNr(), at.getColumnNr(), objection.get(), columns);
+              }
+            })
+        .read(in, shape.within());
+    columns.noteKeys(events.hasKeys);
+    events.finish(problems);
+    return columns;
+  }
+
+  /** Reads whole operations; each is an object. */
+  public static HistoryAssembler operations(
+      InputStream in, JsonShape shape, InvalidInputHandler problems, FieldNames names)
+      throws IOException, MalformedHistoryException {
+    OperationHistoryBuilder records = new OperationHistoryBuilder();
+    OperationRecordParser fields = new OperationRecordParser(names, records);
+    JsonOpParser parser = new JsonOpParser(new EventFieldsParser(names, new EventNumbering()));
+    new JsonDocumentReader(problems, json -> fields.add(parser.object(json)))
+        .read(in, shape.within());
+    fields.finish(problems);
+    return records.columns();
+  }
+
+  /** Reads the whole operations in the HTML page of porcupine. */
+  public static HistoryAssembler page(
+      InputStream in, InvalidInputHandler problems, FieldNames names)
+      throws IOException, MalformedHistoryException {
+    String page = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    int start =
+        PorcupinePage.dataStart(page)
+            .orElseThrow(() ->
+                new MalformedHistoryException(
+                    problems.file(),
+                    1,
+                    1,
+                    "an HTML page without a history; only those of porcupine have one"));
+    long line = 1 + page.substring(0, start).chars().filter(c -> c == '\n').count();
+    OperationHistoryBuilder records = new OperationHistoryBuilder();
+    OperationRecordParser fields = new OperationRecordParser(FieldNames.USUAL, records);
+    try (JsonParser json = JsonOpParser.JSON.createParser(page.substring(start))) {
+      json.nextToken();
+      PorcupinePage.records(JsonOpParser.value(json), word -> names.operation(word).orElse(word))
+          .forEach(fields::add);
+    } catch (JsonProcessingException e) {
+      throw new MalformedHistoryException(
+          problems.file(),
+          line,
+          1,
+          "the data of the page are not JSON: " + JsonOpParser.problem(e));
+    } catch (IllegalArgumentException e) {
+      throw new MalformedHistoryException(problems.file(), line, 1, String.valueOf(e.getMessage()));
+    }
+    fields.finish(problems);
+    return records.columns();
+  }
+
+  /** Reads sessions of transactions; each is an array. */
+  public static HistoryAssembler sessions(
+      InputStream in, JsonShape shape, InvalidInputHandler problems)
+      throws IOException, MalformedHistoryException {
+    SessionHistoryBuilder transactions = new SessionHistoryBuilder();
+    SessionJsonReader sessions = new SessionJsonReader(transactions);
+    new JsonDocumentReader(problems, json -> sessions.add(JsonOpParser.value(json)))
+        .read(in, shape.within());
+    transactions.readZeroAsInitial();
+    return transactions.columns();
+  }
+
+  /**
+   * Reads all elements.
+   *
+   * @param within the field of the outermost object that has them; empty if there is none
+   */
+  void read(InputStream in, String within) throws IOException, MalformedHistoryException {
+    try (JsonParser json = JsonOpParser.JSON.createParser(in)) {
+      json.disable(JsonParser.Feature.AUTO_CLOSE_SOURCE);
+      for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
+        if (token == JsonToken.START_OBJECT && !within.isEmpty()) {
+          readField(json, within);
+        } else if (token == JsonToken.START_ARRAY) {
+          readArray(json);
+        } else {
+          readOne(json);
+        }
+      }
+    } catch (JsonEOFException e) {
+      endsEarly(e);
+    } catch (JsonProcessingException e) {
+      JsonLocation at = e.getLocation();
+      problems.report(
+          at == null ? 1 : at.getLineNr(),
+          at == null ? 1 : Math.max(1, at.getColumnNr()),
+          "not JSON: " + JsonOpParser.problem(e),
+          MissingEventKind.UNREADABLE);
+    }
+  }
+
+  private void endsEarly(JsonEOFException e) throws MalformedHistoryException {
+    JsonLocation at = e.getLocation();
+    MalformedHistoryException malformed =
+        new MalformedHistoryException(
+            problems.file(),
+            at == null ? 1 : at.getLineNr(),
+            at == null ? 1 : Math.max(1, at.getColumnNr()),
+            "the file ends too early; its last event is skipped if it is incomplete");
+    problems.endsEarly(malformed, count > 0);
+  }
+
+  private void readField(JsonParser json, String within)
+      throws IOException, MalformedHistoryException {
+    for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+      if (json.nextToken() == JsonToken.START_ARRAY && name.equals(within)) {
+        readArray(json);
+      } else {
+        json.skipChildren();
+      }
+    }
+  }
+
+  private void readArray(JsonParser json) throws IOException, MalformedHistoryException {
+    while (json.nextToken() != JsonToken.END_ARRAY) {
+      readOne(json);
+    }
+  }
+
+  private void readOne(JsonParser json) throws IOException, MalformedHistoryException {
+    JsonLocation at = json.currentTokenLocation();
+    int depth = json.getParsingContext().getNestingDepth();
+    boolean opens = json.currentToken().isStructStart();
+    try {
+      if (json.currentToken() != JsonToken.START_OBJECT
+          && json.currentToken() != JsonToken.START_ARRAY) {
+        throw new IllegalArgumentException("expected an object with the fields of an event");
+      }
+      element.read(json);
+      count++;
+    } catch (IllegalArgumentException e) {
+      MissingEventKind omission =
+          e instanceof FieldMalformed ? MissingEventKind.UNREADABLE : MissingEventKind.INVOCATION;
+      problems.report(at.getLineNr(), at.getColumnNr(), String.valueOf(e.getMessage()), omission);
+      // Continues after the element, wherever it was rejected.
+      while (opens && json.getParsingContext().getNestingDepth() >= depth) {
+        json.nextToken();
+      }
+    }
+  }
+}

@@ -1,0 +1,148 @@
+package minos.history.read.json;
+
+import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.io.JsonEOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import minos.history.Op;
+import minos.history.format.FieldNames;
+import minos.history.format.MalformedHistoryException;
+import minos.history.read.event.EventFieldsParser;
+import minos.history.read.event.HistoryAssembler;
+import minos.history.read.event.InvalidInputHandler;
+import minos.history.read.event.MissingEventKind;
+import minos.history.read.text.FastScanner;
+import minos.history.read.text.LineReader;
+
+/** Reads a history that has one JSON object a line, and counts the lines for messages. */
+public final class JsonLinesReader implements LineReader.LineConsumer {
+  /**
+   * The length of the longest JSON literal, {@code false}; a truncated line may end within a
+   * literal.
+   */
+  private static final int LITERAL_MAX = 5;
+
+  private final HistoryAssembler columns;
+  private final InvalidInputHandler problems;
+  private final EventFieldsParser events;
+  private final JsonOpParser parser;
+  private final FastJsonParser plain;
+  private final boolean isUsual;
+  private long line;
+
+  /** Reads a stream into columns. */
+  public static HistoryAssembler load(
+      InputStream in, InvalidInputHandler problems, FieldNames names)
+      throws IOException, MalformedHistoryException {
+    JsonLinesReader reader = new JsonLinesReader(new HistoryAssembler(), problems, names);
+    LineReader.each(in, problems.file(), reader);
+    reader.finish();
+    return reader.columns;
+  }
+
+  private JsonLinesReader(
+      HistoryAssembler columns, InvalidInputHandler problems, FieldNames names) {
+    this.columns = columns;
+    this.problems = problems;
+    this.events = new EventFieldsParser(names, columns.numbering());
+    this.parser = new JsonOpParser(events);
+    this.plain = new FastJsonParser(columns);
+    this.isUsual = names.equals(FieldNames.USUAL);
+  }
+
+  private void finish() throws MalformedHistoryException {
+    events.hasValues |= plain.hasValues();
+    columns.noteKeys(events.hasKeys || plain.hasKeys());
+    events.finish(problems);
+  }
+
+  @Override
+  public void whole(byte[] bytes, int from, int length)
+      throws IOException, MalformedHistoryException {
+    line++;
+    if (LineReader.isBlank(bytes, from, length)) {
+      return;
+    }
+    switch (isUsual ? plain.parse(bytes, from, length) : FastScanner.Outcome.NOT_PLAIN) {
+      case ADDED -> {}
+      case OUT_OF_PLACE -> problems.reportOutOfOrder(line, 1, plain.objection(), columns);
+      case NOT_PLAIN -> {
+        try {
+          accept(bytes, from, length);
+        } catch (JsonProcessingException e) {
+          notJson(problems, line, e, MissingEventKind.of(text(bytes, from, length)));
+        }
+      }
+    }
+  }
+
+  @Override
+  public void last(byte[] bytes, int from, int length)
+      throws IOException, MalformedHistoryException {
+    line++;
+    if (LineReader.isBlank(bytes, from, length)) {
+      return;
+    }
+    try {
+      accept(bytes, from, length);
+    } catch (JsonProcessingException e) {
+      if (isCutShort(e, length)) {
+        problems.cutShort(line);
+      } else {
+        notJson(problems, line, e, MissingEventKind.of(text(bytes, from, length)));
+      }
+    }
+  }
+
+  /** Whether the error is at the end of the line, as if the rest of it were missing. */
+  private static boolean isCutShort(JsonProcessingException e, int length) {
+    return e instanceof JsonEOFException
+        || (e instanceof JsonParseException
+            && e.getLocation() != null
+            && e.getLocation().getColumnNr() > length - LITERAL_MAX);
+  }
+
+  private void accept(byte[] bytes, int from, int length)
+      throws IOException, MalformedHistoryException {
+    try {
+      events.hasValues |= plain.hasValues();
+      Op op = parser.parse(bytes, from, length);
+      Optional<String> objection = columns.add(op);
+      if (objection.isPresent()) {
+        problems.reportOutOfOrder(line, 1, objection.get(), columns);
+      }
+    } catch (IllegalArgumentException e) {
+      problems.report(
+          line,
+          parser.column(),
+          String.valueOf(e.getMessage()),
+          omission(text(bytes, from, length)));
+    }
+  }
+
+  /**
+   * Finds out what the history lacks if a line is skipped; lines without a process, such as log
+   * messages, are not events.
+   */
+  private static MissingEventKind omission(String line) {
+    return line.contains("\"process\"") ? MissingEventKind.of(line) : MissingEventKind.NOTHING;
+  }
+
+  private static String text(byte[] bytes, int from, int length) {
+    return new String(bytes, from, length, StandardCharsets.UTF_8);
+  }
+
+  public static void notJson(
+      InvalidInputHandler problems, long line, JsonProcessingException e, MissingEventKind omission)
+      throws MalformedHistoryException {
+    long column = e.getLocation() == null ? 1 : Math.max(1, e.getLocation().getColumnNr());
+    problems.report(
+        line,
+        column,
+        "not JSON, expected one JSON object a line: " + JsonOpParser.problem(e),
+        omission);
+  }
+}

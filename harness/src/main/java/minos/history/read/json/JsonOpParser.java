@@ -1,0 +1,145 @@
+package minos.history.read.json;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import minos.history.Op;
+import minos.history.read.event.EventFieldsParser;
+import minos.history.read.event.EventFieldsParser.FieldMalformed;
+import minos.history.read.text.InputLimits;
+import minos.history.read.text.TextExcerpt;
+import org.jspecify.annotations.Nullable;
+
+/** Parses JSON objects as ops, and reports everything that is not a valid op. */
+public final class JsonOpParser {
+  static final JsonFactory JSON =
+      JsonFactory.builder().streamReadConstraints(InputLimits.OF_JSON).build();
+
+  private final EventFieldsParser events;
+  private long column = 1;
+
+  public JsonOpParser(EventFieldsParser events) {
+    this.events = events;
+  }
+
+  /**
+   * Parses a line.
+   *
+   * @throws IllegalArgumentException if it is JSON, but no op; says what was expected
+   * @throws com.fasterxml.jackson.core.JsonProcessingException if it is no JSON
+   */
+  public Op parse(byte[] bytes, int from, int length) throws IOException {
+    Map<String, @Nullable Object> fields;
+    column = 1;
+    try (JsonParser json = JSON.createParser(bytes, from, length)) {
+      if (json.nextToken() != JsonToken.START_OBJECT) {
+        throw new IllegalArgumentException("expected one JSON object a line");
+      }
+      fields = object(json);
+      if (json.nextToken() != null) {
+        column = json.currentTokenLocation().getColumnNr();
+        throw new IllegalArgumentException(
+            "more than one JSON value in a line; write one object a line");
+      }
+    }
+    try {
+      return events.op(fields);
+    } catch (FieldMalformed e) {
+      column = columnOf(e.field, bytes, from, length);
+      throw e;
+    }
+  }
+
+  /** The column of the last error, from 1: that of the invalid field if it is known. */
+  public long column() {
+    return column;
+  }
+
+  /** Describes an error in JSON, without advice that is meant for programmers. */
+  public static String problem(JsonProcessingException e) {
+    String line = String.valueOf(e.getOriginalMessage()).lines().findFirst().orElse("");
+    return InputLimits.exceeded(e)
+        .orElseGet(
+            () -> TextExcerpt.of(line.replaceFirst("(: enable | \\(start marker at ).*", "")));
+  }
+
+  private static long columnOf(String field, byte[] bytes, int from, int length)
+      throws IOException {
+    try (JsonParser json = JSON.createParser(bytes, from, length)) {
+      json.nextToken();
+      for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+        json.nextToken();
+        if (name.equals(field)) {
+          return json.currentTokenLocation().getColumnNr();
+        }
+        json.skipChildren();
+      }
+    }
+    return 1;
+  }
+
+  /** Parses the fields of an object; its opening bracket is the current token. */
+  Map<String, @Nullable Object> object(JsonParser json) throws IOException {
+    Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+    for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+      json.nextToken();
+      int before = fields.size();
+      fields.put(name, value(json));
+      if (fields.size() == before) {
+        column = json.currentTokenLocation().getColumnNr();
+        throw new IllegalArgumentException("field \"" + name + "\" occurs twice");
+      }
+    }
+    return fields;
+  }
+
+  /**
+   * Parses any JSON value.
+   *
+   * @throws com.fasterxml.jackson.core.JsonProcessingException if it is none, or more than one
+   */
+  public static @Nullable Object value(String text) throws IOException {
+    try (JsonParser json = JSON.createParser(text)) {
+      json.nextToken();
+      Object value = value(json);
+      if (json.nextToken() != null) {
+        throw new JsonParseException(json, "more than one value");
+      }
+      return value;
+    }
+  }
+
+  static @Nullable Object value(JsonParser json) throws IOException {
+    return switch (json.currentToken()) {
+      case VALUE_NULL -> null;
+      case VALUE_TRUE -> true;
+      case VALUE_FALSE -> false;
+      case VALUE_STRING -> json.getText();
+      case VALUE_NUMBER_INT -> json.getNumberValue();
+      case VALUE_NUMBER_FLOAT -> json.getDoubleValue();
+      case START_ARRAY -> {
+        List<@Nullable Object> list = new ArrayList<>();
+        while (json.nextToken() != JsonToken.END_ARRAY) {
+          list.add(value(json));
+        }
+        yield list;
+      }
+      case START_OBJECT -> {
+        Map<String, @Nullable Object> map = new LinkedHashMap<>();
+        for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+          json.nextToken();
+          map.put(name, value(json));
+        }
+        yield map;
+      }
+      default -> throw new IllegalStateException("no value starts with " + json.currentToken());
+    };
+  }
+}

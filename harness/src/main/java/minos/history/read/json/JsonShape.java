@@ -1,0 +1,146 @@
+package minos.history.read.json;
+
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.io.JsonEOFException;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import minos.history.format.FieldNames;
+
+/**
+ * How the events of a history are arranged in a JSON file, as detected from its beginning.
+ *
+ * @param kind which reader it needs
+ * @param within the field of the outermost object that has all events; empty if there is none
+ */
+public record JsonShape(Kind kind, String within) {
+  private static final List<String> CONTAINERS =
+      List.of("history", "operations", "ops", "events", "data");
+
+  public enum Kind {
+    /** The file has one event per line. */
+    LINES,
+    /** The events are in an array, or have several lines each. */
+    EVENTS,
+    /**
+     * The file has whole operations with the times of their call and return, as porcupine writes
+     * them.
+     */
+    OPERATIONS,
+    /** The file has sessions of transactions, as dbcop writes them. */
+    SESSIONS,
+    /** The file is not JSON, or has no events. */
+    NONE
+  }
+
+  private static final JsonShape LINES = new JsonShape(Kind.LINES, "");
+  private static final JsonShape NONE = new JsonShape(Kind.NONE, "");
+
+  /**
+   * @param begin the first bytes of the file
+   */
+  public static JsonShape of(byte[] begin, FieldNames names) {
+    return of(begin, names, isEvent(begin, names) ? List.of() : CONTAINERS);
+  }
+
+  /** Whether the first object is an event or operation, whose arrays then are only fields. */
+  private static boolean isEvent(byte[] begin, FieldNames names) {
+    try (JsonParser json = JsonOpParser.JSON.createParser(begin)) {
+      Set<String> fields = json.nextToken() == JsonToken.START_OBJECT ? fields(json) : Set.of();
+      Map<String, String> parts = names.partsOf(fields);
+      return fields.stream()
+              .map(parts::get)
+              .filter(part -> "process".equals(part) || "f".equals(part) || "type".equals(part))
+              .count()
+          >= 2;
+    } catch (IOException | IllegalArgumentException e) {
+      return false;
+    }
+  }
+
+  private static JsonShape of(byte[] begin, FieldNames names, List<String> containers) {
+    Set<String> fields = new HashSet<>();
+    long line = 1;
+    boolean isArray = false;
+    try (JsonParser json = JsonOpParser.JSON.createParser(begin)) {
+      JsonToken first = json.nextToken();
+      isArray = first == JsonToken.START_ARRAY;
+      if (isArray) {
+        return ofArray(json, "", names);
+      }
+      if (first != JsonToken.START_OBJECT) {
+        return NONE;
+      }
+      line = json.currentTokenLocation().getLineNr();
+      for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+        fields.add(name);
+        int depth = json.getParsingContext().getNestingDepth();
+        boolean hasArray = json.nextToken() == JsonToken.START_ARRAY;
+        if (hasArray && containers.contains(name)) {
+          JsonShape within = ofArray(json, name, names);
+          if (within.kind != Kind.NONE) {
+            return within;
+          }
+          while (json.getParsingContext().getNestingDepth() > depth) {
+            json.nextToken();
+          }
+        } else {
+          json.skipChildren();
+        }
+      }
+      boolean isLine = json.currentTokenLocation().getLineNr() == line;
+      return names.hasCallTimes(fields)
+          ? new JsonShape(Kind.OPERATIONS, "")
+          : isLine ? LINES : new JsonShape(Kind.EVENTS, "");
+    } catch (JsonEOFException e) {
+      // The first object is longer than the beginning, or the file has nothing else.
+      boolean isLine = e.getLocation() == null || e.getLocation().getLineNr() <= line;
+      return names.hasCallTimes(fields)
+          ? new JsonShape(Kind.OPERATIONS, "")
+          : isLine ? LINES : new JsonShape(Kind.EVENTS, "");
+    } catch (JsonProcessingException e) {
+      // A document is reported where it is wrong; of lines, only the first one is.
+      JsonLocation at = e.getLocation();
+      boolean isNextLine = at != null && at.getLineNr() == line + 1 && at.getColumnNr() <= 2;
+      boolean isLine = at == null || at.getLineNr() <= line || isNextLine;
+      return isLine && !isArray ? LINES : new JsonShape(Kind.EVENTS, "");
+    } catch (IOException e) {
+      return LINES;
+    }
+  }
+
+  /** The shape of an array that has just begun. */
+  private static JsonShape ofArray(JsonParser json, String within, FieldNames names)
+      throws IOException {
+    JsonToken first = json.nextToken();
+    if (first == JsonToken.START_ARRAY) {
+      return json.nextToken() == JsonToken.START_OBJECT
+          ? new JsonShape(Kind.SESSIONS, within)
+          : NONE;
+    }
+    if (first != JsonToken.START_OBJECT) {
+      return NONE;
+    }
+    return new JsonShape(names.hasCallTimes(fields(json)) ? Kind.OPERATIONS : Kind.EVENTS, within);
+  }
+
+  /** The names in an object that has just begun. */
+  private static Set<String> fields(JsonParser json) throws IOException {
+    Set<String> fields = new HashSet<>();
+    try {
+      for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+        fields.add(name);
+        json.nextToken();
+        json.skipChildren();
+      }
+    } catch (JsonEOFException e) {
+      // The fields so far are enough.
+    }
+    return fields;
+  }
+}

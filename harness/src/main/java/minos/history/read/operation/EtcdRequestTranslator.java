@@ -1,0 +1,254 @@
+package minos.history.read.operation;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import minos.history.Op;
+import minos.history.read.text.TextExcerpt;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates the requests in {@code operations.json} of etcd's robustness tests to operations of
+ * the model {@code etcd}. Compactions and defragmentations are left out: they change nothing that
+ * other requests see.
+ */
+final class EtcdRequestTranslator {
+  /** Values with at least this many bytes are represented by their hashes. */
+  private static final int HASHED_BYTES = 20;
+
+  private static final int FNV_OFFSET = 0x811c9dc5;
+  private static final int FNV_PRIME = 0x01000193;
+
+  private int earlierReads;
+
+  /** An operation on the store. */
+  record StoreOperation(String f, Object argument, @Nullable Object result, Op.Type type) {}
+
+  /** Whether the input of an operation is a request to etcd. */
+  static boolean isRequest(@Nullable Object input) {
+    return input instanceof Map<?, ?> map
+        && map.get("Type") instanceof String
+        && (map.containsKey("Txn") || map.containsKey("Range"));
+  }
+
+  /** Number of reads of an earlier revision, whose results are not checked. */
+  int earlierReads() {
+    return earlierReads;
+  }
+
+  /** Returns the operation; empty if it neither reads nor writes. */
+  Optional<StoreOperation> operation(@Nullable Object input, @Nullable Object output) {
+    Map<?, ?> request = map(input);
+    Map<?, ?> response = map(output);
+    boolean isKnown =
+        !response.isEmpty()
+            && isBlank(response.get("Error"))
+            && isBlank(response.get("ClientError"))
+            && !isTrue(response.get("Persisted"))
+            && !isTrue(response.get("PartialResponse"));
+    Op.Type type = isKnown ? Op.Type.OK : Op.Type.INFO;
+    Long revision = revision(response);
+    return switch (String.valueOf(request.get("Type"))) {
+      case "range" -> {
+        Map<String, @Nullable Object> range = range(map(request.get("Range")));
+        earlierReads += range.containsKey("at") ? 1 : 0;
+        boolean keysOnly = isTrue(map(request.get("Range")).get("KeysOnly"));
+        Map<String, @Nullable Object> result = found(map(response.get("Range")), keysOnly);
+        result.put("revision", revision);
+        yield Optional.of(new StoreOperation("range", range, isKnown ? result : null, type));
+      }
+      case "txn" -> {
+        Map<?, ?> txn = map(request.get("Txn"));
+        Object result = isKnown ? results(txn, map(response.get("Txn")), revision) : null;
+        yield Optional.of(new StoreOperation("txn", transaction(txn), result, type));
+      }
+      case "leaseGrant" -> ofLease("grant", map(request.get("LeaseGrant")), revision, type);
+      case "leaseRevoke" -> ofLease("revoke", map(request.get("LeaseRevoke")), revision, type);
+      case "defragment", "compact" -> Optional.empty();
+      default ->
+          throw new IllegalArgumentException(
+              "unknown request to etcd: " + TextExcerpt.ofJson(request.get("Type")));
+    };
+  }
+
+  /**
+   * Returns the operation on a lease; empty if the number of the lease was not returned, since
+   * nobody can use such a lease.
+   */
+  private static Optional<StoreOperation> ofLease(
+      String f, Map<?, ?> request, @Nullable Long revision, Op.Type type) {
+    long lease = number(request.get("LeaseID"));
+    return lease == 0
+        ? Optional.empty()
+        : Optional.of(new StoreOperation(f, lease, type == Op.Type.OK ? revision : null, type));
+  }
+
+  private static Map<String, @Nullable Object> transaction(Map<?, ?> txn) {
+    List<Object> conditions = new ArrayList<>();
+    for (Object each : list(txn.get("Conditions"))) {
+      Map<?, ?> condition = map(each);
+      long version = number(condition.get("ExpectedVersion"));
+      conditions.add(
+          version > 0
+              ? List.of(key(condition.get("Key")), "version", version)
+              : List.of(
+                  key(condition.get("Key")),
+                  "revision",
+                  number(condition.get("ExpectedRevision"))));
+    }
+    Map<String, @Nullable Object> transaction = new TreeMap<>();
+    putUnlessEmpty(transaction, "if", conditions);
+    putUnlessEmpty(transaction, "then", steps(txn.get("OperationsOnSuccess")));
+    putUnlessEmpty(transaction, "else", steps(txn.get("OperationsOnFailure")));
+    return transaction;
+  }
+
+  private static void putUnlessEmpty(
+      Map<String, @Nullable Object> into, String name, List<?> values) {
+    if (!values.isEmpty()) {
+      into.put(name, values);
+    }
+  }
+
+  private static List<Object> steps(@Nullable Object operations) {
+    List<Object> steps = new ArrayList<>();
+    for (Object each : list(operations)) {
+      Map<?, ?> operation = map(each);
+      steps.add(
+          switch (String.valueOf(operation.get("Type"))) {
+            case "put-operation" -> {
+              Map<?, ?> put = map(operation.get("Put"));
+              long lease = number(put.get("LeaseID"));
+              List<Object> step = List.of("put", key(put.get("Key")), value(put.get("Value")));
+              yield lease == 0 ? step : with(step, lease);
+            }
+            case "delete-operation" ->
+                List.of("delete", key(map(operation.get("Delete")).get("Key")));
+            case "range-operation" -> List.of("range", range(map(operation.get("Range"))));
+            default ->
+                throw new IllegalArgumentException(
+                    "unknown operation of etcd: " + TextExcerpt.ofJson(operation.get("Type")));
+          });
+    }
+    return steps;
+  }
+
+  private static List<Object> with(List<Object> step, Object more) {
+    List<Object> longer = new ArrayList<>(step);
+    longer.add(more);
+    return longer;
+  }
+
+  private static Map<String, @Nullable Object> range(Map<?, ?> range) {
+    Map<String, @Nullable Object> asked = new TreeMap<>();
+    if (isBlank(range.get("End"))) {
+      asked.put("key", key(range.get("Start")));
+    } else {
+      asked.put("from", key(range.get("Start")));
+      asked.put("to", key(range.get("End")));
+    }
+    if (number(range.get("Limit")) != 0) {
+      asked.put("limit", number(range.get("Limit")));
+    }
+    if (number(range.get("Revision")) != 0) {
+      asked.put("at", number(range.get("Revision")));
+    }
+    return asked;
+  }
+
+  private static Map<String, @Nullable Object> results(
+      Map<?, ?> txn, Map<?, ?> response, @Nullable Long revision) {
+    boolean failed = isTrue(response.get("Failure"));
+    List<?> steps = list(txn.get(failed ? "OperationsOnFailure" : "OperationsOnSuccess"));
+    List<?> answers = list(response.get("Results"));
+    List<@Nullable Object> results = new ArrayList<>();
+    for (int i = 0; i < Math.min(steps.size(), answers.size()); i++) {
+      Map<?, ?> answer = map(answers.get(i));
+      results.add(
+          switch (String.valueOf(map(steps.get(i)).get("Type"))) {
+            case "delete-operation" -> number(answer.get("Deleted"));
+            case "range-operation" ->
+                found(answer, isTrue(map(map(steps.get(i)).get("Range")).get("KeysOnly")));
+            default -> null;
+          });
+    }
+    Map<String, @Nullable Object> result = new TreeMap<>();
+    result.put("revision", revision);
+    if (!response.isEmpty()) {
+      result.put("succeeded", !failed);
+      result.put("results", results);
+    }
+    return result;
+  }
+
+  private static Map<String, @Nullable Object> found(Map<?, ?> answer, boolean keysOnly) {
+    List<Object> found = new ArrayList<>();
+    for (Object each : list(answer.get("KVs"))) {
+      Map<?, ?> entry = map(each);
+      found.add(
+          Arrays.asList(
+              key(entry.get("Key")),
+              keysOnly ? null : value(entry.get("Value")),
+              positive(entry.get("ModRevision")),
+              positive(entry.get("Version"))));
+    }
+    Map<String, @Nullable Object> result = new TreeMap<>();
+    result.put("found", found);
+    result.put("count", number(answer.get("Count")));
+    return result;
+  }
+
+  /** The revision in the header; null if none was recorded. */
+  private static @Nullable Long revision(Map<?, ?> response) {
+    return positive(response.get("Revision"));
+  }
+
+  private static @Nullable Long positive(@Nullable Object value) {
+    return number(value) > 0 ? (Long) number(value) : null;
+  }
+
+  private static Object value(@Nullable Object recorded) {
+    Map<?, ?> value = map(recorded);
+    long hash = number(value.get("Hash"));
+    String text = value.get("Value") == null ? "" : String.valueOf(value.get("Value"));
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    return hash != 0 ? (Object) hash : bytes.length < HASHED_BYTES ? text : fnv(bytes);
+  }
+
+  /** The hash FNV-1a, as etcd's tests use it. */
+  private static long fnv(byte[] bytes) {
+    int hash = FNV_OFFSET;
+    for (byte each : bytes) {
+      hash = (hash ^ (each & 0xff)) * FNV_PRIME;
+    }
+    return Integer.toUnsignedLong(hash);
+  }
+
+  private static Object key(@Nullable Object key) {
+    return key == null ? "" : key;
+  }
+
+  private static Map<?, ?> map(@Nullable Object value) {
+    return value instanceof Map<?, ?> map ? map : Map.of();
+  }
+
+  private static List<?> list(@Nullable Object value) {
+    return value instanceof List<?> list ? list : List.of();
+  }
+
+  private static long number(@Nullable Object value) {
+    return value instanceof Number number ? number.longValue() : 0;
+  }
+
+  private static boolean isBlank(@Nullable Object value) {
+    return value == null || value.equals("");
+  }
+
+  private static boolean isTrue(@Nullable Object value) {
+    return Boolean.TRUE.equals(value);
+  }
+}

@@ -1,0 +1,109 @@
+package minos.history.read.operation;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parses the text with which porcupine's page describes an operation, such as {@code get('x') ->
+ * 'a'}. The user's model writes it; these are the forms of porcupine's examples and of MIT 6.5840.
+ */
+final class OperationDescription {
+  private static final Pattern CALL =
+      Pattern.compile("(?s)\\s*(\\w[\\w-]*)\\((.*?)\\)(?:\\s*(?:->|→)\\s*(.*?))?\\s*");
+
+  /** The texts are not escaped, so only a quote beside a comma can end one. */
+  private static final Pattern PART =
+      Pattern.compile("(?s)\\s*(?:'(.*?)'|\"(.*?)\"|([^,'\"]*?))\\s*(,|\\z)");
+
+  /** The number of arguments of each operation, without a key. */
+  private static final Map<String, Integer> ARGUMENTS =
+      Map.of("get", 0, "read", 0, "delete", 0, "dequeue", 0, "pop", 0, "cas", 2);
+
+  private OperationDescription() {}
+
+  /**
+   * Returns the fields {@code Input} and {@code Output} that the operation has in JSON.
+   *
+   * @param object the key, unless the description names one
+   * @param usual translates the recorder's name of an operation
+   * @throws IllegalArgumentException if the text has another form
+   */
+  static Map<String, @Nullable Object> parse(
+      String text, @Nullable Object object, UnaryOperator<String> usual) {
+    Matcher call = CALL.matcher(text);
+    if (!call.matches()) {
+      throw unexpected(text);
+    }
+    String name = usual.apply(call.group(1)).toLowerCase(Locale.ROOT);
+    List<@Nullable Object> arguments = parts(call.group(2), text);
+    String answer = call.group(3) == null ? "" : call.group(3);
+    boolean isTuple = answer.startsWith("(") && answer.endsWith(")");
+    List<@Nullable Object> results =
+        parts(isTuple ? answer.substring(1, answer.length() - 1) : answer, text);
+    Map<String, @Nullable Object> input = new LinkedHashMap<>();
+    Map<String, @Nullable Object> output = new LinkedHashMap<>();
+    boolean hasVersion = isTuple && arguments.size() + results.size() == 4;
+    if (hasVersion) {
+      input.put(
+          "Version",
+          name.equals("put") && !arguments.isEmpty() ? plain(arguments.removeLast()) : 0L);
+      output.put("Err", results.isEmpty() ? null : results.removeLast());
+      output.put("Version", results.size() == 2 ? plain(results.removeLast()) : 0L);
+    }
+    int expected = ARGUMENTS.getOrDefault(name, 1);
+    if (arguments.size() > expected + 1 || results.size() > 1) {
+      throw unexpected(text);
+    }
+    input.put("Op", name);
+    input.put("Key", arguments.size() > expected ? arguments.removeFirst() : object);
+    input.put(
+        "Value",
+        arguments.size() > 1 ? arguments : arguments.isEmpty() ? null : arguments.getFirst());
+    switch (answer) {
+      case "unknown", "timeout" -> output.put("Unknown", true);
+      case "ok", "fail" -> output.put("Ok", answer.equals("ok"));
+      default -> output.put("Value", results.isEmpty() ? null : results.getFirst());
+    }
+    return new LinkedHashMap<>(Map.of("Input", input, "Output", output));
+  }
+
+  private static List<@Nullable Object> parts(String list, String text) {
+    List<@Nullable Object> parts = new ArrayList<>();
+    Matcher part = PART.matcher(list);
+    for (int at = 0; at < list.length(); at = part.end()) {
+      if (!part.region(at, list.length()).lookingAt()) {
+        throw unexpected(text);
+      }
+      parts.add(
+          part.group(1) != null
+              ? part.group(1)
+              : part.group(2) != null ? part.group(2) : plain(part.group(3)));
+    }
+    return parts;
+  }
+
+  /** The value of a word without quotes. */
+  private static @Nullable Object plain(@Nullable Object word) {
+    String text = String.valueOf(word);
+    return switch (text) {
+      case "null", "nil", "<nil>" -> null;
+      case "true", "false" -> Boolean.valueOf(text);
+      default -> text.matches("-?[0-9]{1,18}") ? (Object) Long.valueOf(text) : text;
+    };
+  }
+
+  private static IllegalArgumentException unexpected(String text) {
+    return new IllegalArgumentException(
+        ("the page describes an operation as \"%.80s\", expected a form such as get('x') -> 'a' or"
+                + " put('x', 'a'); change DescribeOperation of the model, or save the operations as"
+                + " JSON")
+            .formatted(text));
+  }
+}

@@ -1,0 +1,68 @@
+package minos.history.read.operation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the operations in the HTML page that porcupine draws. Its script holds them as JSON: for
+ * each partition of the history, the times and a description of each operation.
+ */
+public final class PorcupinePage {
+  private static final Pattern DATA = Pattern.compile("const\\s+data\\s*=\\s*(?=[\\[{])");
+
+  private PorcupinePage() {}
+
+  /** The position in a page at which the JSON begins; empty if it is not a page of porcupine. */
+  public static OptionalInt dataStart(String page) {
+    Matcher data = DATA.matcher(page);
+    return data.find() ? OptionalInt.of(data.end()) : OptionalInt.empty();
+  }
+
+  /**
+   * Converts the data of a page to records as porcupine's {@code Operation} has them.
+   *
+   * @param usual translates the recorder's name of an operation
+   * @throws IllegalArgumentException if the data or a description has another form
+   */
+  public static List<Map<String, @Nullable Object>> records(
+      @Nullable Object data, UnaryOperator<String> usual) {
+    // Before version 1.0, the data were the partitions alone.
+    List<?> partitions = list(data instanceof Map<?, ?> map ? map.get("Partitions") : data);
+    List<Map<String, @Nullable Object>> records = new ArrayList<>();
+    for (int at = 0; at < partitions.size(); at++) {
+      for (Object operation : list(field(partitions.get(at), "History"))) {
+        Map<String, @Nullable Object> record =
+            OperationDescription.parse(
+                String.valueOf(field(operation, "Description")),
+                partitions.size() == 1 ? null : at,
+                usual);
+        record.put("ClientId", field(operation, "ClientId"));
+        record.put("Call", field(operation, "Start"));
+        record.put("Return", field(operation, "End"));
+        records.add(record);
+      }
+    }
+    return records;
+  }
+
+  private static Object field(@Nullable Object object, String name) {
+    Object value = object instanceof Map<?, ?> map ? map.get(name) : null;
+    if (value != null) {
+      return value;
+    }
+    throw new IllegalArgumentException("the data of the page lack the field " + name);
+  }
+
+  private static List<?> list(@Nullable Object value) {
+    if (value instanceof List<?> list) {
+      return list;
+    }
+    throw new IllegalArgumentException("the data of the page have no partitions with operations");
+  }
+}

@@ -1,0 +1,65 @@
+package minos.history.read.operation;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parses times in the formats that recorders use: numbers, and dates such as {@code
+ * 2024-05-01T12:00:00.5Z}. Numbers are nanoseconds, or seconds if one of them has a fraction:
+ * recorders and spreadsheets write 13 for 13.0, and also 13.0 for 13.
+ */
+final class TimestampParser {
+  static final long NANOS_PER_SECOND = 1_000_000_000;
+
+  private static final long SECONDS_MAX = 9_000_000_000L;
+
+  private boolean areSeconds;
+
+  /**
+   * Treats all times as seconds as soon as one has a fraction; returns whether that has just
+   * changed, so that earlier times must be converted, too.
+   */
+  boolean becomeSeconds(@Nullable Object... times) {
+    boolean before = areSeconds;
+    for (Object time : times) {
+      areSeconds |= time instanceof Double number && number % 1 != 0;
+    }
+    return areSeconds && !before;
+  }
+
+  /** Converts a time to nanoseconds since an arbitrary moment; empty if the value is not a time. */
+  OptionalLong nanos(@Nullable Object time) {
+    return switch (time) {
+      case Integer number -> whole(number.longValue());
+      case Long number -> whole(number);
+      case Double number when Math.abs(number) < (areSeconds ? SECONDS_MAX : 9e18) ->
+          OptionalLong.of(Math.round(areSeconds ? number * NANOS_PER_SECOND : number));
+      case String text when text.matches("-?[0-9]{1,18}") -> whole(Long.parseLong(text));
+      case String text -> ofDate(text);
+      case null, default -> OptionalLong.empty();
+    };
+  }
+
+  private OptionalLong whole(long number) {
+    if (!areSeconds) {
+      return OptionalLong.of(number);
+    }
+    return Math.abs(number) < SECONDS_MAX
+        ? OptionalLong.of(number * NANOS_PER_SECOND)
+        : OptionalLong.empty();
+  }
+
+  private static OptionalLong ofDate(String text) {
+    try {
+      Instant instant = OffsetDateTime.parse(text.strip().replace(' ', 'T')).toInstant();
+      return OptionalLong.of(
+          Math.addExact(
+              Math.multiplyExact(instant.getEpochSecond(), NANOS_PER_SECOND), instant.getNano()));
+    } catch (DateTimeException | ArithmeticException e) {
+      return OptionalLong.empty();
+    }
+  }
+}

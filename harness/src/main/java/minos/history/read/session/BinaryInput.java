@@ -1,0 +1,55 @@
+package minos.history.read.session;
+
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+
+/** Reads whole numbers and texts of a binary file, and counts the bytes for messages. */
+final class BinaryInput {
+  private final DataInputStream in;
+  private final ByteOrder order;
+  private long offset;
+
+  BinaryInput(InputStream in, ByteOrder order) {
+    this.in = new DataInputStream(in);
+    this.order = order;
+  }
+
+  /** Number of bytes read so far. */
+  long offset() {
+    return offset;
+  }
+
+  /** The next byte; -1 at the end. */
+  int next() throws IOException {
+    int next = in.read();
+    offset += next < 0 ? 0 : 1;
+    return next;
+  }
+
+  /**
+   * @throws EOFException if the input ends before or within the number
+   */
+  long number() throws IOException {
+    long number = in.readLong();
+    offset += Long.BYTES;
+    return order == ByteOrder.LITTLE_ENDIAN ? Long.reverseBytes(number) : number;
+  }
+
+  /** Reads a byte that is 0 or 1. */
+  boolean truth() throws IOException {
+    offset++;
+    return in.readByte() != 0;
+  }
+
+  /** Reads a text of that many bytes. */
+  String text(int length) throws IOException {
+    byte[] bytes = new byte[length];
+    in.readFully(bytes);
+    offset += length;
+    return new String(bytes, StandardCharsets.UTF_8);
+  }
+}

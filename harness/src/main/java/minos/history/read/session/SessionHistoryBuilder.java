@@ -1,0 +1,90 @@
+package minos.history.read.session;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import minos.history.Op;
+import minos.history.read.event.HistoryAssembler;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates a history from transactions without times, for which only the order within each session
+ * is known. The order of the events then means nothing between different sessions.
+ */
+public final class SessionHistoryBuilder {
+  /** For each session, its transactions in order. */
+  private final Map<Long, List<Recorded>> sessions = new TreeMap<>();
+
+  /**
+   * @param steps such as {@code ["w", "x", 3]} and {@code ["r", "x", null]}
+   */
+  private record Recorded(List<List<@Nullable Object>> steps, Op.Type end) {}
+
+  void add(long session, List<List<@Nullable Object>> steps, boolean isCommitted) {
+    add(session, steps, isCommitted ? Op.Type.OK : Op.Type.FAIL);
+  }
+
+  /**
+   * @param end {@link Op.Type#INFO} only for the last transaction of a session
+   */
+  void add(long session, List<List<@Nullable Object>> steps, Op.Type end) {
+    sessions.computeIfAbsent(session, unused -> new ArrayList<>()).add(new Recorded(steps, end));
+  }
+
+  /** Lets a read of 0 find the initial value, unless 0 was written to its key. */
+  public void readZeroAsInitial() {
+    List<List<@Nullable Object>> zeros =
+        sessions.values().stream()
+            .flatMap(List::stream)
+            .flatMap(one -> one.steps().stream())
+            .filter(step -> step.get(2) instanceof Number value && value.longValue() == 0)
+            .toList();
+    Set<@Nullable Object> written = new HashSet<>();
+    zeros.stream()
+        .filter(step -> !"r".equals(step.get(0)))
+        .forEach(step -> written.add(step.get(1)));
+    zeros.stream()
+        .filter(step -> !written.contains(step.get(1)))
+        .forEach(step -> step.set(2, null));
+  }
+
+  /** Number of transactions. */
+  int size() {
+    return sessions.values().stream().mapToInt(List::size).sum();
+  }
+
+  public HistoryAssembler columns() {
+    HistoryAssembler columns = new HistoryAssembler();
+    columns.builder().markWithoutRealTime();
+    int longest = sessions.values().stream().mapToInt(List::size).max().orElse(0);
+    for (int place = 0; place < longest; place++) {
+      int process = 0;
+      for (List<Recorded> session : sessions.values()) {
+        if (place < session.size()) {
+          Recorded transaction = session.get(place);
+          add(columns, process, Op.Type.INVOKE, transaction);
+          add(columns, process, transaction.end(), transaction);
+        }
+        process++;
+      }
+    }
+    return columns;
+  }
+
+  private static void add(
+      HistoryAssembler columns, int process, Op.Type type, Recorded transaction) {
+    columns.addInOrder(
+        new Op(
+            columns.numbering().nextIndex(),
+            columns.numbering().nextTime(),
+            process,
+            type,
+            "txn",
+            null,
+            transaction.steps(),
+            Map.of()));
+  }
+}

@@ -1,0 +1,60 @@
+package minos.history.read.session;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import minos.history.JsonValueNormalizer;
+import minos.history.read.text.TextExcerpt;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the sessions of dbcop: an array for each session, with transactions such as {@code
+ * {"events": [{"Write": {"variable": 0, "version": 1}}, ["r", 0, null]], "committed": true}}.
+ */
+public final class SessionJsonReader {
+  private final SessionHistoryBuilder transactions;
+  private long session;
+
+  public SessionJsonReader(SessionHistoryBuilder transactions) {
+    this.transactions = transactions;
+  }
+
+  /** Adds the transactions of the next session. */
+  public void add(@Nullable Object recorded) {
+    if (!(recorded instanceof List<?> session)) {
+      throw unexpected(recorded);
+    }
+    for (Object each : session) {
+      if (!(each instanceof Map<?, ?> transaction)
+          || !(transaction.get("events") instanceof List<?> events)) {
+        throw unexpected(each);
+      }
+      List<List<@Nullable Object>> steps = new ArrayList<>();
+      events.forEach(event -> steps.add(step(JsonValueNormalizer.canonical(event))));
+      transactions.add(this.session, steps, !Boolean.FALSE.equals(transaction.get("committed")));
+    }
+    this.session++;
+  }
+
+  private static List<@Nullable Object> step(@Nullable Object event) {
+    if (event instanceof List<?> parts && parts.size() == 3) {
+      return new ArrayList<>(parts);
+    }
+    if (event instanceof Map<?, ?> map && map.size() == 1) {
+      Object kind = map.keySet().iterator().next();
+      if (map.get(kind) instanceof Map<?, ?> access
+          && ("Read".equals(kind) || "Write".equals(kind))) {
+        return Arrays.asList(
+            "Read".equals(kind) ? "r" : "w", access.get("variable"), access.get("version"));
+      }
+    }
+    throw unexpected(event);
+  }
+
+  private static IllegalArgumentException unexpected(@Nullable Object found) {
+    return new IllegalArgumentException(
+        "found %s, expected sessions of transactions, each with its \"events\""
+            .formatted(TextExcerpt.ofJson(found)));
+  }
+}

@@ -1,0 +1,136 @@
+package minos.history.read.session;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import minos.history.format.MalformedHistoryException;
+import minos.history.read.event.HistoryAssembler;
+import minos.history.read.event.InvalidInputHandler;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads two text formats in which recorders write sessions of transactions. PolySI has a line for
+ * each access, {@code r(key,value,session,transaction)}. dbcop has transactions such as {@code
+ * [x:=1 y==2 z==?]}, and dashes between sessions. All keys hold 0 at first.
+ */
+public final class SessionTextReader {
+  private static final Pattern ACCESS =
+      Pattern.compile("([rw])\\((\\d{1,18}),(\\d{1,18}),(\\d{1,18}),(-1|\\d{1,18})\\)");
+  private static final Pattern TRANSACTION = Pattern.compile("\\[([^\\[\\]]+)\\](!?)");
+  private static final Pattern STEP = Pattern.compile("(\\w+)(:=|==)(\\d{1,18}|\\?)");
+
+  /** The number that Plume gives to all transactions that aborted. */
+  private static final long ABORTED = -1;
+
+  private final SessionHistoryBuilder transactions = new SessionHistoryBuilder();
+  private final Map<Long, Long> sessionOf = new LinkedHashMap<>();
+  private final Map<Long, List<List<@Nullable Object>>> accesses = new LinkedHashMap<>();
+
+  private final InvalidInputHandler problems;
+  private long session;
+
+  private SessionTextReader(InvalidInputHandler problems) {
+    this.problems = problems;
+  }
+
+  /** Whether a text is in one of these formats, according to its beginning. */
+  public static boolean isFormat(byte[] begin) {
+    String first =
+        new String(begin, StandardCharsets.UTF_8)
+            .lines()
+            .map(String::strip)
+            .filter(line -> !line.isEmpty() && !line.startsWith("//") && !line.startsWith("#"))
+            .findFirst()
+            .orElse("");
+    return ACCESS.matcher(first).matches()
+        || (TRANSACTION.matcher(first).lookingAt() && STEP.matcher(first).find());
+  }
+
+  public static HistoryAssembler load(InputStream in, InvalidInputHandler problems)
+      throws IOException, MalformedHistoryException {
+    SessionTextReader reader = new SessionTextReader(problems);
+    BufferedReader lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
+    long number = 0;
+    for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+      reader.read(line.strip(), ++number);
+    }
+    reader.addAccesses();
+    reader.transactions.readZeroAsInitial();
+    return reader.transactions.columns();
+  }
+
+  private void read(String line, long number) throws MalformedHistoryException {
+    Matcher access = ACCESS.matcher(line);
+    if (access.matches()) {
+      access(access);
+    } else if (line.matches("-+")) {
+      session++;
+    } else if (line.startsWith("[")) {
+      transactions(line, number);
+    } else if (!line.isEmpty() && !line.startsWith("//") && !line.startsWith("#")) {
+      throw malformed(number);
+    }
+  }
+
+  private void access(Matcher access) {
+    long key = Long.parseLong(access.group(2));
+    long value = Long.parseLong(access.group(3));
+    long transaction = Long.parseLong(access.group(5));
+    sessionOf.put(transaction, Long.parseLong(access.group(4)));
+    accesses
+        .computeIfAbsent(transaction, unused -> new ArrayList<>())
+        .add(Arrays.asList(access.group(1), key, value));
+  }
+
+  /** Combines the accesses into transactions, and adds these. */
+  private void addAccesses() {
+    for (Map.Entry<Long, List<List<@Nullable Object>>> transaction : accesses.entrySet()) {
+      long number = transaction.getKey();
+      transactions.add(
+          sessionOf.getOrDefault(number, 0L), transaction.getValue(), number != ABORTED);
+    }
+  }
+
+  private void transactions(String line, long number) throws MalformedHistoryException {
+    Matcher transaction = TRANSACTION.matcher(line);
+    int at = 0;
+    while (at < line.length()) {
+      if (!transaction.find(at) || !line.substring(at, transaction.start()).isBlank()) {
+        throw malformed(number);
+      }
+      List<List<@Nullable Object>> steps = new ArrayList<>();
+      for (String text : transaction.group(1).strip().split("\\s+", -1)) {
+        Matcher step = STEP.matcher(text);
+        if (!step.matches()) {
+          throw malformed(number);
+        }
+        String value = step.group(3);
+        steps.add(
+            Arrays.asList(
+                step.group(2).equals(":=") ? "w" : "r",
+                step.group(1),
+                value.equals("?") ? null : Long.valueOf(value)));
+      }
+      transactions.add(session, steps, transaction.group(2).isEmpty());
+      at = transaction.end();
+    }
+  }
+
+  private MalformedHistoryException malformed(long line) {
+    return new MalformedHistoryException(
+        problems.file(),
+        line,
+        1,
+        "expected an access such as r(key,value,session,transaction), or a transaction such as"
+            + " [x:=1 y==2]");
+  }
+}

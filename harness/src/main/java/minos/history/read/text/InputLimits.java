@@ -1,0 +1,54 @@
+package minos.history.read.text;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import java.util.Optional;
+import minos.history.format.MalformedHistoryException;
+
+/**
+ * The limits of what a history may contain, far above what people record. Without them, a file of
+ * another kind could take all memory before it is refused.
+ */
+public final class InputLimits {
+  /** The maximum number of bytes in a line, a text or a cell. */
+  public static final int BYTES_MAX = 50_000_000;
+
+  private static final int JSON_DEPTH_MAX = 1_000;
+
+  /** The end of each message about a limit. */
+  private static final String MARK = ", the limit";
+
+  /** The same limits for JSON. */
+  public static final StreamReadConstraints OF_JSON =
+      StreamReadConstraints.builder()
+          .maxNestingDepth(JSON_DEPTH_MAX)
+          .maxStringLength(BYTES_MAX)
+          .build();
+
+  private InputLimits() {}
+
+  /** Names a limit and what exceeds it: {@code a line of more than 50 MB, the limit}. */
+  public static String exceeded(String what) {
+    return what + MARK;
+  }
+
+  /** Names the limit that JSON exceeds; empty if the error is another one. */
+  public static Optional<String> exceeded(JsonProcessingException e) {
+    if (!(e instanceof StreamConstraintsException)) {
+      return Optional.empty();
+    }
+    String message = String.valueOf(e.getOriginalMessage());
+    return Optional.of(
+        exceeded(
+            message.contains("nesting")
+                ? "more than %,d nested brackets".formatted(JSON_DEPTH_MAX)
+                : message.startsWith("String")
+                    ? "a text of more than 50 MB"
+                    : "a number or name that is too long"));
+  }
+
+  public static boolean isExceeded(MalformedHistoryException malformed) {
+    return String.valueOf(malformed.getMessage()).endsWith(MARK);
+  }
+}

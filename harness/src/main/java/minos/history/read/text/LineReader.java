@@ -1,0 +1,89 @@
+package minos.history.read.text;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Arrays;
+import minos.history.format.MalformedHistoryException;
+
+/** Reads a file line by line as bytes, without copying them. */
+public final class LineReader {
+  private static final int CHUNK_BYTES = 1 << 16;
+
+  private LineReader() {}
+
+  /** Receives the lines of a file in order, without their newlines. */
+  public interface LineConsumer {
+    /** Called with each line that ends with a newline. */
+    void whole(byte[] bytes, int from, int length) throws IOException, MalformedHistoryException;
+
+    /**
+     * Called with the text after the last newline: a line that may be truncated, because its writer
+     * was killed.
+     */
+    void last(byte[] bytes, int from, int length) throws IOException, MalformedHistoryException;
+  }
+
+  /**
+   * @param name for messages
+   */
+  public static void each(InputStream in, String name, LineConsumer taker)
+      throws IOException, MalformedHistoryException {
+    byte[] buffer = new byte[CHUNK_BYTES];
+    int filled = 0;
+    long lines = 0;
+    for (int read = in.read(buffer); read >= 0; ) {
+      int end = filled + read;
+      int start = 0;
+      for (int i = filled; i < end; i++) {
+        if (buffer[i] == '\n') {
+          requireShort(i - start, name, lines);
+          start += markLength(buffer, start, i);
+          taker.whole(buffer, start, i - start);
+          start = i + 1;
+          lines++;
+        }
+      }
+      filled = end - start;
+      System.arraycopy(buffer, start, buffer, 0, filled);
+      if (filled == buffer.length) {
+        requireShort(filled, name, lines);
+        buffer = Arrays.copyOf(buffer, 2 * buffer.length);
+      }
+      read = in.read(buffer, filled, buffer.length - filled);
+    }
+    if (filled > 0) {
+      requireShort(filled, name, lines);
+      int start = markLength(buffer, 0, filled);
+      if (start < filled) {
+        taker.last(buffer, start, filled - start);
+      }
+    }
+  }
+
+  /** The length of the byte-order mark at a position; 0 if there is none. */
+  static int markLength(byte[] bytes, int at, int end) {
+    return at + 2 < end
+            && bytes[at] == (byte) 0xef
+            && bytes[at + 1] == (byte) 0xbb
+            && bytes[at + 2] == (byte) 0xbf
+        ? 3
+        : 0;
+  }
+
+  /** Rejects a line that is too long for an event, since the file is probably of another kind. */
+  private static void requireShort(int bytes, String name, long lines)
+      throws MalformedHistoryException {
+    if (bytes > InputLimits.BYTES_MAX) {
+      throw new MalformedHistoryException(
+          name, lines + 1, 1, InputLimits.exceeded("a line of more than 50 MB"));
+    }
+  }
+
+  public static boolean isBlank(byte[] bytes, int from, int length) {
+    int at = from;
+    while (at < from + length && (bytes[at] == ' ' || bytes[at] == '\t' || bytes[at] == '\r')) {
+      at++;
+    }
+    return at == from + length;
+  }
+}

@@ -1,0 +1,145 @@
+package minos.history.read.text;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+
+/** Reads bytes one by one, and keeps their line and column for error messages. */
+public final class TextInput {
+  public static final int END = -1;
+
+  private static final int CHUNK_BYTES = 1 << 16;
+  private static final int WINDOW_BYTES = 1 << 12;
+
+  private final InputStream in;
+  private byte[] buffer;
+  private int filled;
+  private int at;
+  private boolean ended;
+
+  /** Offset of the first byte in the buffer. */
+  private long offset;
+
+  private long line = 1;
+
+  /** Offset of the line's beginning, corrected for characters of several bytes. */
+  private long lineBegin;
+
+  public TextInput(InputStream in) {
+    this.in = in;
+    this.buffer = new byte[CHUNK_BYTES];
+  }
+
+  /** Creates an input that reads a part of a line. */
+  public TextInput(byte[] line, int from, int length, long number, long column) {
+    this.in = InputStream.nullInputStream();
+    this.buffer = line;
+    this.at = from;
+    this.filled = from + length;
+    this.ended = true;
+    this.line = number;
+    this.lineBegin = from + 1 - column;
+  }
+
+  /** The current line, from 1. */
+  public long line() {
+    return line;
+  }
+
+  /** The current column, from 1. */
+  public long column() {
+    return offset + at - lineBegin + 1;
+  }
+
+  public int peek() throws IOException {
+    return at < filled || fill() ? buffer[at] & 0xff : END;
+  }
+
+  public int peekSecond() throws IOException {
+    return at + 1 < filled || (fill() && at + 1 < filled) ? buffer[at + 1] & 0xff : END;
+  }
+
+  public int take() throws IOException {
+    int c = peek();
+    if (c != END) {
+      at++;
+      if (c == '\n') {
+        line++;
+        lineBegin = offset + at;
+      } else if ((c & 0xc0) == 0x80) {
+        lineBegin++;
+      }
+    }
+    return c;
+  }
+
+  /** Skips a byte-order mark, which stands within a file where two files were joined. */
+  public boolean skipsByteOrderMark() throws IOException {
+    if (peek() != 0xef || peekSecond() != 0xbb || (at + 2 >= filled && !fill())) {
+      return false;
+    }
+    int length = LineReader.markLength(buffer, at, filled);
+    at += length;
+    lineBegin += length;
+    return length > 0;
+  }
+
+  /**
+   * Skips to the next line that begins like an element of EDN, after an error. After a syntax error
+   * the depth of brackets is unknown.
+   */
+  public void skipToLikelyForm() throws IOException {
+    boolean found = false;
+    while (peek() != END && !found) {
+      found = take() == '\n' && "{#(".indexOf(peekAfterBlanks()) >= 0;
+    }
+  }
+
+  private int peekAfterBlanks() throws IOException {
+    while (peek() == ' ' || peek() == '\t') {
+      take();
+    }
+    return peek();
+  }
+
+  /** Reads the remaining text. */
+  public String rest() {
+    String text = new String(buffer, at, filled - at, StandardCharsets.UTF_8);
+    at = filled;
+    return text;
+  }
+
+  /** Lets a fast scanner read the buffered bytes. */
+  public void show(FastScanner scanner) throws IOException {
+    if (filled - at < WINDOW_BYTES) {
+      fill();
+    }
+    scanner.begin(buffer, at, filled);
+  }
+
+  /** Continues at the position where the fast scanner stopped. */
+  public void takeUpTo(int end) {
+    for (int i = at; i < end; i++) {
+      if (buffer[i] == '\n') {
+        line++;
+        lineBegin = offset + i + 1;
+      }
+    }
+    at = end;
+  }
+
+  /** Reads more bytes; false if there are none. */
+  private boolean fill() throws IOException {
+    if (ended) {
+      return false;
+    }
+    System.arraycopy(buffer, at, buffer, 0, filled - at);
+    filled -= at;
+    offset += at;
+    at = 0;
+    int read = in.read(buffer, filled, buffer.length - filled);
+    ended = read < 0;
+    filled += Math.max(0, read);
+    return read > 0;
+  }
+}

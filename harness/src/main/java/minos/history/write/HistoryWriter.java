@@ -1,0 +1,45 @@
+package minos.history.write;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import minos.history.Op;
+
+/**
+ * Appends ops to a file while they happen. Each has reached the operating system when {@link
+ * #append} returns, so a {@code kill -9} of Minos loses none of them. Not thread-safe.
+ */
+public final class HistoryWriter implements AutoCloseable {
+  private final Path file;
+  private final OutputStream out;
+  private final JsonOpPrinter printer = new JsonOpPrinter();
+  private boolean broken;
+
+  /** Creates the file if it does not exist; otherwise appends to it. */
+  public HistoryWriter(Path file) throws IOException {
+    this.file = file;
+    this.out =
+        Files.newOutputStream(
+            file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.APPEND);
+  }
+
+  /**
+   * @throws IOException if the line was not written completely; then nothing more can be appended,
+   *     since only the last line may be truncated
+   */
+  public void append(Op op) throws IOException {
+    if (broken) {
+      throw new IOException(file + ": an earlier line was not written completely");
+    }
+    broken = true;
+    printer.print(op, out);
+    broken = false;
+  }
+
+  @Override
+  public void close() throws IOException {
+    out.close();
+  }
+}

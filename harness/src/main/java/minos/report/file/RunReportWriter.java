@@ -1,0 +1,116 @@
+package minos.report.file;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import minos.check.proof.MissingWrites;
+import minos.history.Op;
+import minos.history.Operation;
+import minos.history.write.JsonLines;
+import minos.report.Contradiction;
+import minos.report.OperationSpan;
+import minos.report.html.HtmlReport;
+import minos.report.html.chart.ContradictionImage;
+import minos.report.run.EarlierOccurrences;
+import minos.report.run.NodeActivity;
+import minos.report.run.RunReport;
+import minos.report.terminal.TerminalReport;
+import minos.results.FileAccessException;
+import minos.results.RunExecution;
+import minos.results.RunFolder;
+
+/** Writes the reports of a run into its folder. */
+public final class RunReportWriter {
+  private static final int LINKED_MAX = 200;
+  private static final String FIGURES = "figures.json";
+
+  private RunReportWriter() {}
+
+  /**
+   * Writes {@code report.html} and {@code figures.json}, and {@code counterexample.*} for a
+   * contradiction.
+   */
+  public static RunReport write(RunExecution.Outcome outcome) throws FileAccessException {
+    RunFolder folder = outcome.folder();
+    RunReport outside = report(outcome);
+    RunReport report =
+        outside.withContext(
+            NodeActivity.of(outcome, outside), EarlierOccurrences.of(outcome, outside));
+    if (report.contradiction().isPresent()) {
+      Contradiction found = report.contradiction().get();
+      folder.write(RunReport.COUNTEREXAMPLE, TerminalReport.counterexample(report, found));
+      folder.write("counterexample.jsonl", jsonLines(found, report.spans()));
+      folder.write("counterexample.svg", ContradictionImage.of(report, found));
+    }
+    folder.write(FIGURES, StatisticsJson.of(report));
+    report = report.withFiles(linked(folder.path()));
+    folder.write("report.html", HtmlReport.of(report));
+    return report;
+  }
+
+  /** Writes only {@code figures.json}, for runs that can be reproduced from their seed. */
+  public static RunReport writeFigures(RunExecution.Outcome outcome) throws FileAccessException {
+    RunReport report = report(outcome);
+    outcome.folder().write(FIGURES, StatisticsJson.of(report));
+    return report;
+  }
+
+  /** Creates the report without writing a file. */
+  public static RunReport report(RunExecution.Outcome outcome) {
+    return RunReport.of(
+        outcome.info(),
+        outcome.folder().path().toString(),
+        outcome.history(),
+        outcome.verdict(),
+        outcome.faults(),
+        outcome.coverage(),
+        outcome.checkNanos());
+  }
+
+  /**
+   * Formats the operations of the contradiction as a separate history, which {@code minos check}
+   * finds invalid for the same reason.
+   */
+  public static String jsonLines(Contradiction found, List<OperationSpan> all) {
+    List<Operation> core = found.core().stream().map(OperationSpan::operation).toList();
+    List<Operation> object =
+        all.stream()
+            .map(OperationSpan::operation)
+            .filter(operation -> Objects.equals(operation.key(), found.key()))
+            .toList();
+    List<Op> ops = new ArrayList<>();
+    for (Operation operation : MissingWrites.added(core, object)) {
+      ops.add(operation.invocation());
+      operation.completion().ifPresent(ops::add);
+    }
+    ops.sort(Comparator.comparingLong(Op::index));
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    try {
+      JsonLines.write(ops, out);
+    } catch (IOException e) {
+      throw new IllegalStateException("unexpected I/O error while formatting the history", e);
+    }
+    return out.toString(StandardCharsets.UTF_8);
+  }
+
+  private static List<String> linked(Path folder) throws FileAccessException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      return files
+          .filter(Files::isRegularFile)
+          .map(file -> folder.relativize(file).toString().replace('\\', '/'))
+          .filter(file -> !file.startsWith("."))
+          .sorted()
+          .limit(LINKED_MAX)
+          .toList();
+    } catch (IOException e) {
+      throw FileAccessException.reading(folder, e);
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package minos.report.file;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.OptionalDouble;
+import minos.report.Contradiction;
+import minos.report.FaultPeriod;
+import minos.report.run.RunReport;
+import minos.report.statistics.FaultImpact;
+import minos.report.statistics.OperationStatistics;
+import minos.report.statistics.ReplicationStatistics;
+import minos.results.JsonTrees;
+import minos.schema.StoredJsonFormat;
+
+/** Writes {@code figures.json}: the statistics of a run. */
+final class StatisticsJson {
+  private StatisticsJson() {}
+
+  static String of(RunReport run) {
+    OperationStatistics figures = run.statistics();
+    ObjectNode root = StoredJsonFormat.FIGURES.newObject();
+    root.put("ops", figures.ops())
+        .put("ok", figures.ok())
+        .put("fail", figures.fail())
+        .put("info", figures.info())
+        .put("nanos", figures.nanos())
+        .put("rate", figures.rate());
+    put(root, run.availability().share(0, run.end()));
+    root.put("p50Nanos", figures.all().p50()).put("p99Nanos", figures.all().p99());
+    ReplicationStatistics replication = run.figures().replication();
+    root.put("okShare", replication.okShare());
+    replication.messages().ifPresent(number -> root.put("messages", number));
+    replication.perOperation().ifPresent(number -> root.put("messagesPerOp", number));
+    replication
+        .stable()
+        .ifPresent(stable ->
+            root.putObject("stable")
+                .put("elements", stable.elements())
+                .put("p50Nanos", stable.p50())
+                .put("p95Nanos", stable.p95())
+                .put("p99Nanos", stable.p99())
+                .put("maxNanos", stable.max()));
+    ObjectNode latencies = root.putObject("latencies");
+    figures
+        .latencies()
+        .forEach((f, latency) ->
+            latencies
+                .putObject(f)
+                .put("ok", latency.count())
+                .put("p50Nanos", latency.p50())
+                .put("p99Nanos", latency.p99())
+                .put("maxNanos", latency.max()));
+    ArrayNode faults = root.putArray("faults");
+    run.faultPeriods()
+        .forEach(fault -> fault(faults.addObject(), fault, run.availability().impactOf(fault)));
+    run.contradiction().ifPresent(found -> contradiction(root.putObject("contradiction"), found));
+    return JsonTrees.text(root);
+  }
+
+  private static void fault(ObjectNode node, FaultPeriod fault, FaultImpact recovery) {
+    node.put("fault", fault.kind())
+        .put("fromNanos", fault.from())
+        .put("toNanos", fault.to())
+        .put("proven", fault.proven())
+        .put("okDuring", recovery.okDuring());
+    put(node, recovery.availability());
+    recovery
+        .nanosToFirstOk()
+        .ifPresentOrElse(
+            nanos -> node.put("recoveryNanos", nanos), () -> node.putNull("recoveryNanos"));
+  }
+
+  private static void contradiction(ObjectNode node, Contradiction found) {
+    node.put("rule", found.rule());
+    node.set("key", JsonTrees.tree(found.key()));
+    node.put("seenNanos", found.seenNanos());
+  }
+
+  private static void put(ObjectNode node, OptionalDouble availability) {
+    availability.ifPresentOrElse(
+        share -> node.put("availability", share), () -> node.putNull("availability"));
+  }
+}

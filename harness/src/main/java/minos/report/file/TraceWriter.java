@@ -1,0 +1,177 @@
+package minos.report.file;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import minos.cluster.Traced;
+import minos.history.format.MalformedHistoryException;
+import minos.history.read.HistoryReader;
+import minos.report.OperationSpan;
+import minos.report.html.trace.TraceFocus;
+import minos.report.html.trace.TracePage;
+import minos.report.run.IndexToTimeReplacer;
+import minos.report.run.NodeActivity;
+import minos.results.ClockOffsetCorrection;
+import minos.results.FaultsJson;
+import minos.results.FileAccessException;
+import minos.results.LeadershipReader;
+import minos.results.NodeEventReader;
+import minos.results.NodeLogMerger;
+import minos.results.RecordedRun;
+import minos.results.RunFolder;
+import minos.results.VerdictJson;
+import minos.trace.MessageLogReader;
+import minos.trace.RunTrace;
+import minos.trace.TraceJsonLines;
+import minos.trace.TraceWindow;
+
+/** Writes the trace of a run into its folder: {@code trace.html} and {@code trace.ndjson}. */
+public final class TraceWriter {
+  public static final String PAGE = "trace.html";
+  public static final String LINES = "trace.ndjson";
+
+  private static final int REASONS_MAX = 2;
+
+  /** Matches the beginning of a reason in a verdict: the checker, the object and the anomaly. */
+  private static final Pattern OBJECT =
+      Pattern.compile("^linearizable key (.{1,80}?): ([a-z ]+): ");
+
+  private TraceWriter() {}
+
+  /** Reads the trace of a run from its files; includes messages only if Minos transported them. */
+  public static RunTrace recorded(RecordedRun run, TraceWindow window) throws FileAccessException {
+    RunFolder folder = run.folder();
+    List<String> nodes = run.info().test().nodeNames();
+    List<Traced> events =
+        new ArrayList<>(
+            NodeEventReader.of(
+                folder,
+                run.info(),
+                ClockOffsetCorrection.of(run.history()),
+                line -> true,
+                window::keeps));
+    if (events.isEmpty()) {
+      events.addAll(LeadershipReader.of(folder, run.info(), run.history()));
+    }
+    Path log = folder.nodes().resolve("messages.jsonl");
+    if (Files.exists(log)) {
+      try (Stream<String> lines = Files.lines(log)) {
+        RunTrace messages =
+            MessageLogReader.of(
+                nodes, run.history(), NodeEventReader.began(run.info()), lines.iterator(), window);
+        events.addAll(messages.events());
+        nodes = messages.nodes();
+      } catch (IOException e) {
+        throw FileAccessException.reading(log, e);
+      } catch (IllegalArgumentException | UncheckedIOException e) {
+        throw new FileAccessException(log + ": " + e.getMessage());
+      }
+    }
+    return trace(run, nodes, window, events);
+  }
+
+  /** Joins the events of a window with the operations and faults of a run. */
+  public static RunTrace trace(
+      RecordedRun run, List<String> nodes, TraceWindow window, List<Traced> events)
+      throws FileAccessException {
+    return new RunTrace(nodes, window.cut(run.history()), FaultsJson.records(run.folder()), events);
+  }
+
+  /**
+   * The part of a run that its trace has; around its contradiction, unless the user chose an end.
+   */
+  public static TraceWindow window(RecordedRun run, long from, OptionalLong to)
+      throws FileAccessException {
+    List<Long> moments =
+        core(run.folder()).stream()
+            .flatMap(span -> Stream.of(span.from(), span.from() + Math.max(0, span.latency())))
+            .toList();
+    return TraceWindow.of(run.history().ops(), from, to, moments);
+  }
+
+  /**
+   * Writes {@code trace.html} and {@code trace.ndjson}.
+   *
+   * @param from start of the part to show, in nanoseconds since the run began
+   * @param to its end
+   */
+  public static void write(RecordedRun run, RunTrace trace, long from, long to)
+      throws FileAccessException {
+    RunFolder folder = run.folder();
+    Path lines = folder.path().resolve(LINES);
+    try (Writer out = Files.newBufferedWriter(lines)) {
+      for (Iterator<String> each = TraceJsonLines.of(trace).iterator(); each.hasNext(); ) {
+        out.append(each.next()).append('\n');
+      }
+    } catch (IOException e) {
+      throw FileAccessException.writing(lines, e);
+    }
+    List<OperationSpan> core = core(folder);
+    Set<Long> refused = new HashSet<>(VerdictJson.refused(folder));
+    refused.retainAll(core.stream().map(OperationSpan::index).toList()); // not of other objects
+    TraceFocus focus = new TraceFocus(reasons(folder, core), core, refused, from, to);
+    folder.write(
+        PAGE, TracePage.of(run.info().test().name() + ": trace", trace, focus, log(run, focus)));
+  }
+
+  /** The sentence about the contradiction; without one, the first reasons for the verdict. */
+  private static List<String> reasons(RunFolder folder, List<OperationSpan> core)
+      throws FileAccessException {
+    Set<Long> known = core.stream().map(OperationSpan::index).collect(Collectors.toSet());
+    List<String> all = VerdictJson.reasons(folder);
+    return all.stream()
+        .filter(reason -> IndexToTimeReplacer.indices(reason).anyMatch(known::contains))
+        .findFirst()
+        .map(reason ->
+            IndexToTimeReplacer.of(OBJECT.matcher(reason).replaceFirst("$2 on key $1: "), core))
+        .map(List::of)
+        .orElseGet(() -> all.stream().limit(REASONS_MAX).toList());
+  }
+
+  private static List<NodeLogMerger.Line> log(RecordedRun run, TraceFocus focus)
+      throws FileAccessException {
+    if (focus.core().isEmpty()) {
+      return NodeActivity.nearest(
+          NodeLogMerger.between(
+              run.folder(),
+              run.info(),
+              ClockOffsetCorrection.of(run.history()),
+              focus.from(),
+              focus.to()),
+          focus.from());
+    }
+    long seen = focus.moment();
+    long first = focus.core().stream().mapToLong(OperationSpan::from).min().orElse(seen);
+    return NodeActivity.nearest(
+        NodeActivity.linesAround(run.folder(), run.info(), run.history(), first, seen).stream()
+            .filter(line -> line.nanos() >= focus.from() && line.nanos() <= focus.to())
+            .toList(),
+        seen);
+  }
+
+  /** The operations of the counterexample in the run's folder. */
+  private static List<OperationSpan> core(RunFolder folder) throws FileAccessException {
+    Path file = folder.path().resolve("counterexample.jsonl");
+    if (!Files.exists(file)) {
+      return List.of();
+    }
+    try {
+      return OperationSpan.of(HistoryReader.readOwn(file).history());
+    } catch (IOException e) {
+      throw FileAccessException.reading(file, e);
+    } catch (MalformedHistoryException e) {
+      throw new FileAccessException(String.valueOf(e.getMessage()));
+    }
+  }
+}

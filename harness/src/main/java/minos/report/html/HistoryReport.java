@@ -1,0 +1,71 @@
+package minos.report.html;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+import minos.history.Columns;
+import minos.report.Contradiction;
+import minos.report.OperationSpan;
+import minos.report.RecordedTimes;
+import minos.report.run.Timeline;
+import minos.report.terminal.CheckReportText;
+import minos.report.terminal.CheckReportText.Summary;
+
+/**
+ * What a page shows of a recorded history.
+ *
+ * @param reasons for the verdict, in whole sentences
+ * @param notes on what the page does not show as it was recorded
+ */
+public record HistoryReport(
+    Summary summary, List<String> reasons, List<String> notes, Timeline timeline) {
+  /** A page with more would take minutes to draw, and nobody could read it. */
+  private static final int DRAWN_MAX = 500_000;
+
+  public static HistoryReport of(Summary summary, Columns history) {
+    RecordedTimes times = RecordedTimes.drawn(history);
+    Optional<Contradiction> found = Contradiction.of(summary.verdict()).map(times::of);
+    int first = found.isPresent() ? firstDrawn(history, found.get()) : 0;
+    int end = Math.min(history.size(), first + DRAWN_MAX);
+    List<OperationSpan> spans =
+        IntStream.range(first, end)
+            .mapToObj(operation -> times.of(OperationSpan.of(history.operation(operation))))
+            .toList();
+    Timeline timeline = new Timeline(spans, found, List.of(), List.of(), 0, OptionalLong.empty());
+    List<String> reasons =
+        CheckReportText.reasons(summary.verdict(), Optional.of(history)).stream()
+            .map(timeline::timed)
+            .toList();
+    return new HistoryReport(summary, reasons, notes(history, first, end), timeline);
+  }
+
+  /** Puts the contradiction in the middle if the page cannot hold the whole history. */
+  private static int firstDrawn(Columns history, Contradiction found) {
+    long index = found.core().getFirst().index();
+    int operation = 0;
+    while (history.operation(operation).invocation().index() != index) {
+      operation++;
+    }
+    return Math.clamp(operation - DRAWN_MAX / 2, 0, Math.max(0, history.size() - DRAWN_MAX));
+  }
+
+  private static List<String> notes(Columns history, int first, int end) {
+    List<String> notes = new ArrayList<>();
+    if (end - first < history.size()) {
+      notes.add(
+          String.format(
+              Locale.ROOT,
+              "The charts show operations %,d to %,d of %,d.",
+              first + 1,
+              end,
+              history.size()));
+    }
+    if (!RecordedTimes.isTimed(history)) {
+      notes.add("The history has no times to show; the charts draw its events 1 ms apart.");
+    }
+    return notes;
+  }
+}

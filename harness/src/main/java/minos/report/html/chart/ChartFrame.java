@@ -1,0 +1,85 @@
+package minos.report.html.chart;
+
+import java.util.List;
+import minos.report.FaultPeriod;
+import minos.report.html.markup.MarkupWriter;
+
+/** Draws the parts that all charts over time have in common: fault bands and the time axis. */
+public final class ChartFrame {
+  static final double WIDTH = 1120;
+  public static final double LEFT = 84;
+  public static final double RIGHT = 1098;
+
+  /** Of the labels of faults, in a wide font such as DejaVu Sans. */
+  static final double CHARACTER_WIDTH = 6.2;
+
+  private ChartFrame() {}
+
+  /** Draws fault bands, with labels at the top as far as they fit. */
+  static void bands(
+      MarkupWriter markup, TimeAxis axis, List<FaultPeriod> faults, double top, double bottom) {
+    double labelled = axis.left();
+    for (FaultPeriod fault : faults) {
+      if (!axis.shows(fault.from(), fault.to())) {
+        continue;
+      }
+      double left = axis.x(fault.from());
+      double width = Math.max(1, axis.x(fault.to()) - left);
+      markup.open("g", "class", fault.proven() ? "band" : "band unproven");
+      markup.leaf("title", fault.label());
+      markup.empty("rect", "x", left, "y", top, "width", width, "height", bottom - top);
+      double textLeft = Math.max(left + 3, labelled);
+      int fits = (int) ((axis.right() - textLeft) / CHARACTER_WIDTH);
+      if (textLeft < left + Math.max(width, 60) && fits > 4) {
+        int room = Math.min(fits, Math.max(10, (int) (width / CHARACTER_WIDTH)));
+        String label = BarLabel.ofFault(fault.label(), room);
+        if (!label.isEmpty()) {
+          markup.leaf("text", label, "x", textLeft, "y", top + 10);
+          labelled = textLeft + label.length() * CHARACTER_WIDTH + 6;
+        }
+      }
+      markup.close();
+    }
+  }
+
+  /** Draws ticks in seconds, and a mark where a period is left out. */
+  static void axis(MarkupWriter markup, TimeAxis axis, double top, double bottom) {
+    markup.open("g", "class", "axis");
+    for (long tick : axis.ticks()) {
+      double x = axis.x(tick);
+      markup.empty("line", "x1", x, "x2", x, "y1", top, "y2", bottom);
+      markup.leaf("text", axis.label(tick), "x", x, "y", bottom + 14, "text-anchor", "middle");
+    }
+    for (TimeAxis.Piece piece : axis.pieces()) {
+      if (piece.cut()) {
+        String gap = axis.label(piece.to() - piece.from());
+        double middle = (piece.left() + piece.right()) / 2;
+        markup.empty(
+            "rect",
+            "class",
+            "cut",
+            "x",
+            piece.left(),
+            "y",
+            top,
+            "width",
+            piece.right() - piece.left(),
+            "height",
+            bottom - top);
+        markup.leaf("text", "… " + gap, "x", middle, "y", top + 10, "text-anchor", "middle");
+      }
+    }
+    markup.close();
+  }
+
+  /** Defines the clip path {@code plot}, which hides everything left and right of the axis. */
+  static void clip(MarkupWriter markup, double bottom) {
+    markup.open("defs").open("clipPath", "id", "plot");
+    markup.empty("rect", "x", LEFT, "y", 0, "width", RIGHT - LEFT, "height", bottom);
+    markup.close().close();
+  }
+
+  public static String shortened(String text, int length) {
+    return text.length() <= length ? text : text.substring(0, Math.max(1, length - 1)) + "…";
+  }
+}

@@ -1,0 +1,276 @@
+package minos.report.html.chart;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import minos.report.FaultPeriod;
+import minos.report.OperationSpan;
+import minos.report.html.chart.TimeAxis.Interval;
+import minos.report.html.markup.FillPatterns;
+import minos.report.html.markup.MarkupWriter;
+import minos.report.html.markup.StyleSheet;
+import minos.report.run.RunReport;
+
+/**
+ * Draws the operations on one object in real time, one lane per process, with faults behind them.
+ *
+ * @param spans operations on this object, ordered by start time
+ * @param core indices of the operations in the contradiction
+ * @param order the longest legal order: indices of its operations, with the state after each
+ * @param refused index of the operation that fits no order, or -1
+ */
+public record ContradictionChart(
+    List<OperationSpan> spans,
+    Set<Long> core,
+    SequencedMap<Long, String> order,
+    long refused,
+    List<FaultPeriod> faults) {
+  private static final int DRAWN_MAX = 300;
+  private static final int FIRST_SHOWN = 24;
+  private static final int LANES_MAX = 40;
+  private static final double LANE_HEIGHT = 28;
+  private static final double BAR_HEIGHT = 19;
+  private static final double TOP = 32;
+  private static final double CHARACTER_WIDTH = 6.3;
+  private static final int OVER_MAX = 30;
+
+  /** Draws a part of a page, with a caption. */
+  public void draw(MarkupWriter markup) {
+    if (spans.isEmpty()) {
+      markup.leaf("p", "No operations to draw.");
+      return;
+    }
+    TimeAxis axis = axis();
+    List<OperationSpan> drawn = drawn(axis);
+    Map<Integer, Integer> lanes = lanes(drawn);
+    markup.open("div", "class", "scroll");
+    markup.open(
+        "svg",
+        "viewBox",
+        "0 0 " + (int) ChartFrame.WIDTH + " " + (int) height(lanes),
+        "role",
+        "img",
+        "aria-label",
+        "Operations by process over time; the table above has the same data");
+    lanes(markup, axis, drawn, lanes);
+    markup.close().close();
+    long shown = drawn.stream().filter(span -> lanes.containsKey(span.process())).count();
+    markup.leaf("p", caption(axis, shown), "class", "note");
+  }
+
+  /** Draws an SVG file that stands alone. */
+  String file() {
+    TimeAxis axis = axis();
+    List<OperationSpan> drawn = drawn(axis);
+    Map<Integer, Integer> lanes = lanes(drawn);
+    int width = (int) ChartFrame.WIDTH;
+    int height = (int) height(lanes);
+    MarkupWriter markup = new MarkupWriter();
+    markup.open(
+        "svg",
+        "xmlns",
+        "http://www.w3.org/2000/svg",
+        "width",
+        width,
+        "height",
+        height,
+        "viewBox",
+        "0 0 " + width + " " + height);
+    markup.style(StyleSheet.PICTURES);
+    FillPatterns.define(markup);
+    markup.empty("rect", "width", width, "height", height, "style", "fill:var(--paper)");
+    lanes(markup, axis, drawn, lanes);
+    return markup.close().image();
+  }
+
+  private static double height(Map<Integer, Integer> lanes) {
+    return bottom(lanes) + 22;
+  }
+
+  private static double bottom(Map<Integer, Integer> lanes) {
+    return TOP + lanes.size() * LANE_HEIGHT;
+  }
+
+  private void lanes(
+      MarkupWriter markup, TimeAxis axis, List<OperationSpan> drawn, Map<Integer, Integer> lanes) {
+    double bottom = bottom(lanes);
+    ChartFrame.bands(markup, axis, faults, TOP - 14, bottom);
+    ChartFrame.axis(markup, axis, TOP, bottom);
+    LabelSpace labels = new LabelSpace();
+    lanes.forEach((process, lane) -> {
+      markup.leaf("text", "process " + process, "class", "lane", "x", 4, "y", middle(lane) + 4);
+      List<OperationSpan> own = drawn.stream().filter(span -> span.process() == process).toList();
+      // What fits no order is the first to get a label.
+      own.stream()
+          .sorted(Comparator.comparing(span -> span.index() != refused))
+          .forEach(span -> bar(markup, axis, span, lane, own, labels));
+    });
+    LinearizationPath.draw(markup, steps(axis, drawn, lanes));
+  }
+
+  private List<LinearizationPath.Step> steps(
+      TimeAxis axis, List<OperationSpan> drawn, Map<Integer, Integer> lanes) {
+    Map<Long, OperationSpan> byIndex = new HashMap<>();
+    drawn.forEach(span -> byIndex.put(span.index(), span));
+    List<LinearizationPath.Step> steps = new ArrayList<>();
+    order.forEach((index, state) -> {
+      OperationSpan span = byIndex.get(index);
+      Integer lane = span == null ? null : lanes.get(span.process());
+      if (span != null && lane != null) {
+        steps.add(
+            new LinearizationPath.Step(
+                state, axis.x(span.from()), axis.x(span.to()), middle(lane) + BAR_HEIGHT / 2));
+      }
+    });
+    return steps;
+  }
+
+  private TimeAxis axis() {
+    List<OperationSpan> inFocus =
+        core.isEmpty()
+            ? spans.subList(0, Math.min(FIRST_SHOWN, spans.size()))
+            : spans.stream().filter(span -> core.contains(span.index())).toList();
+    List<Interval> intervals =
+        inFocus.stream()
+            .map(span -> new Interval(span.from(), span.from() + Math.max(0, span.latency())))
+            .toList();
+    return TimeAxis.around(intervals, ChartFrame.LEFT, ChartFrame.RIGHT);
+  }
+
+  /** The operations to draw: all of the contradiction, and others up to a limit. */
+  private List<OperationSpan> drawn(TimeAxis axis) {
+    List<OperationSpan> drawn = new ArrayList<>();
+    int others = 0;
+    for (OperationSpan span : spans) {
+      if (core.contains(span.index())) {
+        drawn.add(span);
+      } else if (isNear(axis, span) && others++ < DRAWN_MAX) {
+        drawn.add(span);
+      }
+    }
+    return drawn;
+  }
+
+  /**
+   * Whether an operation is near enough to be drawn; one with unknown outcome counts only while its
+   * client waited for it.
+   */
+  private static boolean isNear(TimeAxis axis, OperationSpan span) {
+    return axis.shows(span.from(), span.from() + Math.max(0, span.latency()));
+  }
+
+  /** Lanes for the processes of the contradiction, and for others up to a limit. */
+  private Map<Integer, Integer> lanes(List<OperationSpan> drawn) {
+    Set<Integer> chosen = new LinkedHashSet<>();
+    drawn.stream()
+        .filter(span -> core.contains(span.index()))
+        .forEach(span -> chosen.add(span.process()));
+    drawn.forEach(span -> {
+      if (chosen.size() < LANES_MAX) {
+        chosen.add(span.process());
+      }
+    });
+    Map<Integer, Integer> lanes = new HashMap<>();
+    chosen.stream().sorted().forEach(process -> lanes.put(process, lanes.size()));
+    return lanes;
+  }
+
+  private static double middle(int lane) {
+    return TOP + lane * LANE_HEIGHT + LANE_HEIGHT / 2;
+  }
+
+  private void bar(
+      MarkupWriter markup,
+      TimeAxis axis,
+      OperationSpan span,
+      int lane,
+      List<OperationSpan> own,
+      LabelSpace labels) {
+    double left = axis.x(span.from());
+    double right = axis.x(Math.min(span.to(), limit(axis, span, own)));
+    double width = Math.max(3, right - left);
+    double top = middle(lane) - BAR_HEIGHT / 2;
+    markup.open("g", "class", look(span));
+    markup.leaf("title", title(span));
+    markup.empty("rect", "x", left, "y", top, "width", width, "height", BAR_HEIGHT, "rx", 2);
+    String label = label(span);
+    if (label.length() * CHARACTER_WIDTH < width) {
+      markup.leaf("text", label, "x", left + 4, "y", middle(lane) + 4);
+    } else if (core.contains(span.index())) {
+      String over = BarLabel.ofOperation(label, OVER_MAX);
+      double room = over.length() * CHARACTER_WIDTH;
+      double x = Math.min(left, axis.right() - room);
+      if (labels.take(lane, x, x + room)) {
+        markup.leaf("text", over, "x", x, "y", top - 1, "class", "over");
+      }
+    }
+    markup.close();
+  }
+
+  /**
+   * The time up to which an operation without end is drawn: the start of the next one in its lane,
+   * or the end of the chart.
+   */
+  private static long limit(TimeAxis axis, OperationSpan span, List<OperationSpan> own) {
+    return own.stream()
+        .filter(other -> other.from() > span.from())
+        .mapToLong(OperationSpan::from)
+        .min()
+        .orElse(axis.to());
+  }
+
+  private String look(OperationSpan span) {
+    String outcome = span.outcome().name().toLowerCase(Locale.ROOT);
+    if (span.index() == refused) {
+      return "op " + outcome + " refused";
+    }
+    return core.isEmpty() || core.contains(span.index())
+        ? "op " + outcome
+        : "op " + outcome + " dim";
+  }
+
+  public static String label(OperationSpan span) {
+    String result = span.result();
+    return switch (span.outcome()) {
+      case OK -> span.call() + (result.equals("ok") ? "" : " → " + result.substring(3));
+      case FAIL -> span.call() + " ✗";
+      case INFO, INVOKE -> span.call() + " ?";
+    };
+  }
+
+  public static String title(OperationSpan span) {
+    return "process "
+        + span.process()
+        + ": "
+        + span.call()
+        + " → "
+        + span.result()
+        + (span.node().isEmpty() ? "" : ", answered by " + span.node())
+        + ", from "
+        + RunReport.seconds(span.from())
+        + (span.latency() < 0 ? "" : " to " + RunReport.seconds(span.from() + span.latency()));
+  }
+
+  private String caption(TimeAxis axis, long shown) {
+    Set<Integer> processes = new HashSet<>();
+    spans.forEach(span -> processes.add(span.process()));
+    return String.format(Locale.ROOT, "%,d of %,d", shown, spans.size())
+        + " operations on this key, "
+        + axis.label(axis.from())
+        + " to "
+        + axis.label(axis.to())
+        + ", by "
+        + processes.size()
+        + " processes."
+        + " Filled: ok. Hatched, open at the end (?): unknown. Dashed outline (✗): fail."
+        + (refused >= 0 ? " Thick red outline: the operation that fits no order." : "")
+        + (order.isEmpty() ? "" : " Numbered points: the longest legal order.");
+  }
+}

@@ -1,0 +1,62 @@
+package minos.report.html.chart;
+
+import java.util.List;
+import java.util.Locale;
+import minos.report.html.markup.MarkupWriter;
+
+/** Draws the longest legal order: a numbered point on each operation, where it takes effect. */
+final class LinearizationPath {
+  private static final double RADIUS = 7;
+
+  private LinearizationPath() {}
+
+  /**
+   * An operation in the order.
+   *
+   * @param state of the object after it, in words
+   * @param from horizontal position at which the operation began; {@code to} is where it ended
+   */
+  record Step(String state, double from, double to, double y) {}
+
+  static void draw(MarkupWriter markup, List<Step> steps) {
+    if (steps.isEmpty()) {
+      return;
+    }
+    double[] at = points(steps);
+    StringBuilder path = new StringBuilder();
+    for (int i = 0; i < at.length; i++) {
+      path.append(
+          String.format(Locale.ROOT, "%s%.1f %.1f", i == 0 ? "M" : "L", at[i], y(steps, i)));
+    }
+    markup.open("g", "class", "order").empty("path", "d", path);
+    for (int i = 0; i < at.length; i++) {
+      markup.open("g").leaf("title", "step " + (i + 1) + ": state " + steps.get(i).state());
+      markup.empty("circle", "cx", at[i], "cy", y(steps, i), "r", RADIUS);
+      markup.leaf("text", i + 1, "x", at[i], "y", y(steps, i) + 3.5, "text-anchor", "middle");
+      markup.close();
+    }
+    markup.close();
+  }
+
+  private static double y(List<Step> steps, int i) {
+    return steps.get(i).y();
+  }
+
+  /** Puts each point in the middle of its operation, or as near to it as the order allows. */
+  private static double[] points(List<Step> steps) {
+    double[] points = new double[steps.size()];
+    double latest = Double.MAX_VALUE;
+    for (int i = points.length - 1; i >= 0; i--) {
+      latest = Math.min(latest, steps.get(i).to());
+      points[i] = latest;
+    }
+    double earliest = 0;
+    for (int i = 0; i < points.length; i++) {
+      Step step = steps.get(i);
+      earliest = Math.max(earliest, step.from());
+      points[i] = Math.max(earliest, Math.min(points[i], (step.from() + step.to()) / 2));
+      earliest = points[i];
+    }
+    return points;
+  }
+}

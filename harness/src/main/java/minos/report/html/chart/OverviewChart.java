@@ -1,0 +1,44 @@
+package minos.report.html.chart;
+
+import minos.report.html.markup.MarkupWriter;
+import minos.report.run.Timeline;
+
+/** Draws the whole run: latencies above, outcomes below, faults behind both. */
+public final class OverviewChart {
+  private static final double TOP = 16;
+  private static final double LATENCY_BOTTOM = 216;
+  private static final double OUTCOME_TOP = 232;
+  private static final double BOTTOM = 322;
+
+  private OverviewChart() {}
+
+  public static void draw(Timeline timeline, MarkupWriter markup) {
+    TimeAxis axis = TimeAxis.whole(0, timeline.end(), ChartFrame.LEFT, ChartFrame.RIGHT);
+    markup.open(
+        "svg",
+        "id",
+        "whole",
+        "viewBox",
+        "0 0 1120 " + (int) (BOTTOM + 22),
+        "role",
+        "img",
+        "aria-label",
+        "Latency and outcome of all operations over the whole run");
+    ChartFrame.bands(markup, axis, timeline.faultPeriods(), 2, BOTTOM);
+    ChartFrame.axis(markup, axis, TOP, BOTTOM);
+    new LatencyChart(timeline.spans(), axis, TOP, LATENCY_BOTTOM).draw(markup);
+    new OutcomeChart(timeline.spans(), axis, OUTCOME_TOP, BOTTOM).draw(markup);
+    timeline
+        .contradiction()
+        .ifPresent(found -> {
+          double x = axis.x(found.seenNanos());
+          markup.open("g", "class", "seen").leaf("title", "end of the contradiction");
+          markup.empty("line", "x1", x, "x2", x, "y1", 2, "y2", BOTTOM).close();
+        });
+    ZoomWindow window = ZoomWindow.of(timeline);
+    double left = axis.x(window.from());
+    double width = Math.max(2, axis.x(window.to()) - left);
+    markup.empty("rect", "class", "view", "x", left, "y", 1, "width", width, "height", BOTTOM - 1);
+    markup.close();
+  }
+}

@@ -1,0 +1,317 @@
+package minos.report.html.chart;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import minos.report.Contradiction;
+import minos.report.FaultPeriod;
+import minos.report.OperationSpan;
+import minos.report.html.markup.MarkupWriter;
+import minos.report.run.NodeStates;
+import minos.report.run.RunReport;
+import minos.report.run.Timeline;
+
+/**
+ * Draws node states, faults and the operations of each client on one object. The page also holds
+ * what lies near the visible part, with times in microseconds, so that its script can zoom and
+ * scroll.
+ */
+public final class ZoomChart {
+  /**
+   * The maximum number of operations in the page, the nearest to the visible part; each takes about
+   * 250 bytes.
+   */
+  private static final int OPS_MAX = 2_000;
+
+  private static final int LANES_MAX = 40;
+  private static final double TOP = 18;
+  private static final double NODE_HEIGHT = 13;
+  private static final double LANE_HEIGHT = 22;
+  private static final double CHARACTER_WIDTH = 6.2;
+  private static final int BESIDE_MAX = 24;
+
+  private final Timeline timeline;
+  private final MarkupWriter markup;
+  private final TimeAxis axis;
+  private final Map<Integer, Integer> lanes = new HashMap<>();
+  private final LabelSpace labels = new LabelSpace();
+  private final List<OperationSpan> drawn;
+  private final int ofKey;
+  private final double lanesTop;
+  private final double bottom;
+
+  private ZoomChart(Timeline timeline, MarkupWriter markup) {
+    this.timeline = timeline;
+    this.markup = markup;
+    ZoomWindow window = ZoomWindow.of(timeline);
+    axis = TimeAxis.whole(window.from(), window.to(), ChartFrame.LEFT, ChartFrame.RIGHT);
+    List<OperationSpan> spans = timeline.spansOf(timeline.shownKey());
+    ofKey = spans.size();
+    List<OperationSpan> near = nearest(spans, window);
+    TreeSet<Integer> clients =
+        near.stream()
+            .map(this::client)
+            .distinct()
+            .limit(LANES_MAX)
+            .collect(Collectors.toCollection(TreeSet::new));
+    clients.forEach(client -> lanes.put(client, lanes.size()));
+    drawn =
+        near.stream()
+            .filter(span -> clients.contains(client(span)))
+            .sorted(Comparator.comparingInt(this::layer).thenComparingLong(OperationSpan::from))
+            .toList();
+    lanesTop = TOP + timeline.nodes().size() * NODE_HEIGHT + 8;
+    bottom = lanesTop + lanes.size() * LANE_HEIGHT;
+  }
+
+  public static void draw(Timeline timeline, MarkupWriter markup) {
+    new ZoomChart(timeline, markup).draw();
+  }
+
+  /**
+   * Selects the operations nearest to the window; those of the contradiction come first, so that
+   * they are never left out.
+   */
+  private List<OperationSpan> nearest(List<OperationSpan> spans, ZoomWindow window) {
+    Set<Long> core =
+        timeline.contradiction().stream()
+            .flatMap(found -> found.core().stream())
+            .map(OperationSpan::index)
+            .collect(Collectors.toSet());
+    return spans.stream()
+        .sorted(
+            Comparator.comparingLong(
+                span -> core.contains(span.index()) ? -1 : window.distance(span)))
+        .limit(OPS_MAX)
+        .toList();
+  }
+
+  /**
+   * A client continues as a new process after an unknown outcome, but keeps its lane if the number
+   * of clients is known.
+   */
+  private int client(OperationSpan span) {
+    return timeline.clients() == 0 ? span.process() : span.process() % timeline.clients();
+  }
+
+  private void draw() {
+    markup.open("div", "class", "scroll");
+    markup.open(
+        "svg",
+        "id",
+        "zoom",
+        "viewBox",
+        "0 0 1120 " + (int) (bottom + 22),
+        "role",
+        "img",
+        "aria-label",
+        "Operations by client over time, with faults and node states; the log and the tables have"
+            + " the same data",
+        "data-left",
+        ChartFrame.LEFT,
+        "data-right",
+        ChartFrame.RIGHT,
+        "data-top",
+        TOP,
+        "data-bottom",
+        bottom,
+        "data-end",
+        timeline.end() / 1_000,
+        "data-from",
+        axis.from() / 1_000,
+        "data-to",
+        axis.to() / 1_000);
+    ChartFrame.clip(markup, bottom);
+    ChartFrame.axis(markup, axis, TOP, bottom);
+    markup.open("g", "clip-path", "url(#plot)");
+    timeline.faultPeriods().forEach(this::band);
+    nodes();
+    drawn.stream().filter(span -> layer(span) > 0).forEach(this::keepClear);
+    drawn.forEach(this::operation);
+    markup.close();
+    names();
+    markup.close().close();
+    markup.leaf("p", caption(), "class", "note");
+  }
+
+  private void band(FaultPeriod fault) {
+    item(fault.proven() ? "band" : "band unproven", fault.from(), fault.to(), fault.label());
+    markup.leaf("title", fault.label());
+    bar(fault.from(), fault.to(), 0, bottom);
+    String label = BarLabel.ofFault(fault.label(), room(fault.from(), fault.to()));
+    if (shows(fault.from(), fault.to()) && !label.isEmpty()) {
+      markup.leaf("text", label, "x", axis.x(fault.from()) + 4, "y", 10);
+    }
+    markup.close();
+  }
+
+  private void nodes() {
+    for (int i = 0; i < timeline.nodes().size(); i++) {
+      double top = TOP + i * NODE_HEIGHT;
+      double middle = top + NODE_HEIGHT / 2 - 0.5;
+      markup.empty(
+          "line",
+          "class",
+          "node",
+          "x1",
+          ChartFrame.LEFT,
+          "x2",
+          ChartFrame.RIGHT,
+          "y1",
+          middle,
+          "y2",
+          middle);
+      for (NodeStates.StatePeriod period : timeline.nodes().get(i).periods()) {
+        item(look(period.state()), period.from(), period.to(), "");
+        markup.leaf("title", words(period.words(), period.from(), period.to()));
+        bar(period.from(), period.to(), top + 1, NODE_HEIGHT - 3);
+        markup.close();
+      }
+    }
+  }
+
+  private static String look(NodeStates.State state) {
+    return "node " + state.name().toLowerCase(Locale.ROOT);
+  }
+
+  private void operation(OperationSpan span) {
+    Integer lane = lanes.get(client(span));
+    if (lane == null) {
+      return;
+    }
+    double top = lanesTop + lane * LANE_HEIGHT + 2;
+    String look = look(span);
+    item(look, span.from(), span.waitedUntil(), ContradictionChart.label(span));
+    markup.leaf("title", ContradictionChart.title(span));
+    bar(span.from(), span.waitedUntil(), top, LANE_HEIGHT - 5);
+    label(span, lane, top + LANE_HEIGHT - 9.5);
+    markup.close();
+  }
+
+  /**
+   * The layer of an operation: the contradiction is above all others, and the operation that fits
+   * no order gets its label first.
+   */
+  private int layer(OperationSpan span) {
+    String look = look(span);
+    return look.endsWith(" refused") ? 1 : look.endsWith(" core") ? 2 : 0;
+  }
+
+  private void keepClear(OperationSpan span) {
+    Integer lane = lanes.get(client(span));
+    if (lane != null && shows(span.from(), span.waitedUntil())) {
+      labels.block(lane, axis.x(span.from()), axis.x(span.waitedUntil()));
+    }
+  }
+
+  private String look(OperationSpan span) {
+    String outcome = "op " + span.outcome().name().toLowerCase(Locale.ROOT);
+    if (timeline.contradiction().isEmpty()) {
+      return outcome;
+    }
+    Contradiction found = timeline.contradiction().get();
+    boolean refused = found.refused().orElse(-1) == span.index();
+    boolean core = found.core().stream().anyMatch(one -> one.index() == span.index());
+    return refused ? outcome + " core refused" : core ? outcome + " core" : outcome + " dim";
+  }
+
+  /** Opens a group that the page's script can move; {@code data-b} is missing if it has no end. */
+  private void item(String look, long from, long to, String label) {
+    List<Object> attributes = new ArrayList<>(List.of("class", look, "data-a", from / 1_000));
+    if (to != Long.MAX_VALUE) {
+      attributes.addAll(List.of("data-b", Math.max(from, to) / 1_000));
+    }
+    if (!label.isEmpty()) {
+      attributes.addAll(List.of("data-l", label));
+    }
+    if (!shows(from, to)) {
+      attributes.addAll(List.of("style", "display:none"));
+    }
+    markup.open("g", attributes.toArray());
+  }
+
+  private boolean shows(long from, long to) {
+    return from <= axis.to() && to >= axis.from();
+  }
+
+  private void bar(long from, long to, double top, double height) {
+    double left = from < axis.from() ? axis.left() - 4 : axis.x(from);
+    double right = to > axis.to() ? axis.right() + 4 : axis.x(to);
+    if (shows(from, to)) {
+      markup.empty(
+          "rect", "x", left, "y", top, "width", Math.max(2, right - left), "height", height);
+    } else {
+      markup.empty("rect", "y", top, "height", height);
+    }
+  }
+
+  /**
+   * Labels an operation inside its bar; if there is no room, labels only those of the
+   * contradiction, beside the bar.
+   */
+  private void label(OperationSpan span, int lane, double y) {
+    if (!shows(span.from(), span.waitedUntil())) {
+      return;
+    }
+    String label = ContradictionChart.label(span);
+    String inside = BarLabel.ofOperation(label, room(span.from(), span.waitedUntil()));
+    double left = axis.x(span.from());
+    if (!inside.isEmpty()) {
+      markup.leaf("text", inside, "x", left + 4, "y", y);
+    } else if (layer(span) > 0) {
+      String beside = BarLabel.ofOperation(label, BESIDE_MAX);
+      double width = beside.length() * CHARACTER_WIDTH;
+      double right = axis.x(span.waitedUntil()) + 6;
+      double x = right + width > axis.right() ? left - 6 - width : right;
+      if (labels.take(lane, x, x + width)) {
+        markup.leaf("text", beside, "x", x, "y", y, "class", "over");
+      }
+    }
+  }
+
+  /** How many characters fit into the visible part of a bar. */
+  private int room(long from, long to) {
+    return (int) ((axis.x(to) - axis.x(from) - 8) / CHARACTER_WIDTH);
+  }
+
+  private void names() {
+    for (int i = 0; i < timeline.nodes().size(); i++) {
+      name(timeline.nodes().get(i).node(), TOP + i * NODE_HEIGHT + NODE_HEIGHT / 2 + 3.5);
+    }
+    lanes.forEach((client, lane) ->
+        name(
+            (timeline.clients() == 0 ? "process " : "client ") + client,
+            lanesTop + lane * LANE_HEIGHT + LANE_HEIGHT / 2 + 4));
+  }
+
+  private void name(String text, double y) {
+    markup.leaf("text", ChartFrame.shortened(text, 13), "x", 4, "y", y);
+  }
+
+  private static String words(String words, long from, long to) {
+    return words + ", " + RunReport.seconds(from) + " to " + RunReport.seconds(to);
+  }
+
+  private String caption() {
+    String drawnOps =
+        drawn.size() < ofKey
+            ? "This page holds the nearest %,d of %,d operations on this object; the history has all"
+                .formatted(drawn.size(), ofKey)
+            : "This page holds all %,d operations on this object".formatted(ofKey);
+    return drawnOps
+        + ". Filled: ok. Hatched (?): unknown, drawn"
+        + " while the client waited; it may take effect later. Dashed outline (✗): fail."
+        + (timeline.nodes().isEmpty()
+            ? ""
+            : " Nodes: solid while leader, hatched while down, dotted while paused.")
+        + (timeline.clients() == 0
+            ? ""
+            : " One lane per client; after an unknown outcome it continues as a new process.");
+  }
+}

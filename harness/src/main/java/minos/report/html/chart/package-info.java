@@ -1,0 +1,8 @@
+/**
+ * The charts of operations, faults and contradictions over time, in SVG. Read {@link
+ * minos.report.html.chart.ChartFrame} first.
+ */
+@NullMarked
+package minos.report.html.chart;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,103 @@
+package minos.report.html.markup;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import minos.text.Markup;
+
+/**
+ * Writes HTML and SVG. Text and attribute values are always escaped, names of elements and
+ * attributes come from our own code only, so nothing from a history can become markup.
+ */
+public final class MarkupWriter {
+  private static final Pattern NAME = Pattern.compile("[a-zA-Z][a-zA-Z0-9:-]*");
+
+  private final StringBuilder out = new StringBuilder();
+  private final Deque<String> open = new ArrayDeque<>();
+
+  /**
+   * Opens an element.
+   *
+   * @param attributes names and values in turn
+   */
+  public MarkupWriter open(String element, Object... attributes) {
+    begin(element, attributes);
+    out.append('>');
+    open.push(element);
+    return this;
+  }
+
+  public MarkupWriter close() {
+    out.append("</").append(open.pop()).append('>');
+    return this;
+  }
+
+  /** Writes an element without content. */
+  public MarkupWriter empty(String element, Object... attributes) {
+    begin(element, attributes);
+    out.append("/>");
+    return this;
+  }
+
+  /** Writes an element that contains only text. */
+  public MarkupWriter leaf(String element, Object text, Object... attributes) {
+    return open(element, attributes).text(text).close();
+  }
+
+  public MarkupWriter text(Object text) {
+    out.append(Markup.escaped(text.toString()));
+    return this;
+  }
+
+  /** Writes a style sheet, which is not escaped. */
+  public MarkupWriter style(String sheet) {
+    out.append("<style>").append(sheet).append("</style>");
+    return this;
+  }
+
+  /** Writes a script, which is not escaped and must contain no data. */
+  public MarkupWriter script(String program) {
+    out.append("<script>").append(program).append("</script>");
+    return this;
+  }
+
+  /** Returns an HTML document. */
+  public String document() {
+    return "<!DOCTYPE html>\n" + image();
+  }
+
+  /** Returns an SVG document, or a part of another document. */
+  public String image() {
+    if (!open.isEmpty()) {
+      throw new IllegalStateException("elements left open: " + open);
+    }
+    return out.toString();
+  }
+
+  private void begin(String element, Object... attributes) {
+    out.append('<').append(checked(element));
+    for (int i = 0; i < attributes.length; i += 2) {
+      out.append(' ').append(checked(attributes[i].toString())).append("=\"");
+      out.append(Markup.escaped(value(attributes[i + 1])));
+      out.append('"');
+    }
+  }
+
+  private static String checked(String name) {
+    if (!NAME.matcher(name).matches()) {
+      throw new IllegalArgumentException("not a valid name of an element or attribute: " + name);
+    }
+    return name;
+  }
+
+  /** Rounds coordinates to one decimal, which makes the page much smaller. */
+  private static String value(Object value) {
+    if (!(value instanceof Double number)) {
+      return value.toString();
+    }
+    return number == Math.rint(number)
+        ? Long.toString(Math.round(number))
+        : String.format(Locale.ROOT, "%.1f", number);
+  }
+}

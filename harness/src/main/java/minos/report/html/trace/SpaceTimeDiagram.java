@@ -1,0 +1,385 @@
+package minos.report.html.trace;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import minos.report.FaultPeriod;
+import minos.report.OperationSpan;
+import minos.report.html.chart.ChartFrame;
+import minos.report.html.chart.ContradictionChart;
+import minos.report.html.markup.MarkupWriter;
+import minos.report.html.trace.TraceExcerpt.Cut;
+import minos.report.html.trace.TraceExcerpt.Message;
+import minos.report.run.NodeStates;
+import minos.report.run.RunReport;
+import minos.time.Durations;
+import minos.trace.RunTrace;
+import minos.trace.TracedNodeEvent;
+
+/**
+ * Draws part of a run as a space-time diagram: a lane for each client and node, time downwards,
+ * messages as arrows with their names.
+ */
+final class SpaceTimeDiagram {
+  private static final double LEFT = 62;
+
+  /** The width to the right of the last lane, for the events of the last node. */
+  private static final double RIGHT = 64;
+
+  private static final double TOP = 22;
+  private static final double BAR = 9;
+
+  private static final double CHARACTER_WIDTH = 5.3;
+
+  /** The arrow of a lost message ends after this share of its way, so that it reaches no lane. */
+  private static final double WAY_OF_LOST = 0.9;
+
+  private final TraceExcerpt part;
+  private final TraceFocus focus;
+  private final List<String> types;
+  private final MarkupWriter markup;
+  private final TraceLanes lanes;
+  private final List<FaultPeriod> faults;
+  private final List<NodeStates> states;
+  private final TraceLayout axis;
+
+  /**
+   * @param types of messages; the i-th has the style class {@code t<i>}
+   */
+  SpaceTimeDiagram(
+      RunTrace trace,
+      TraceExcerpt part,
+      TraceFocus focus,
+      List<String> types,
+      MarkupWriter markup) {
+    this.part = part;
+    this.focus = focus;
+    this.types = types;
+    this.markup = markup;
+    lanes = TraceLanes.of(part, LEFT);
+    faults = trace.faults().stream().map(fault -> FaultPeriod.of(fault, trace.end())).toList();
+    states = NodeStates.of(part.nodes(), trace.faults(), trace.nodeEvents(), trace.end());
+    axis = new TraceLayout(marks(), part.cuts(), TOP);
+  }
+
+  void draw() {
+    double width = lanes.right() + RIGHT;
+    double height = axis.end() + TOP;
+    markup.open("div", "class", "space", "tabindex", 0);
+    svg("heads", width, 26);
+    lanes
+        .names()
+        .forEach(name ->
+            markup.leaf(
+                "text",
+                lanes.heading(name),
+                "x",
+                lanes.x(name),
+                "y",
+                17,
+                "text-anchor",
+                lanes.anchor(name)));
+    markup.close();
+    svg("diagram", width, height);
+    arrowHead();
+    grid(width);
+    states.forEach(this::states);
+    part.cuts().forEach(cut -> cut(cut, width));
+    part.messages().forEach(this::lines);
+    if (part.messages().stream().noneMatch(message -> TraceLanes.isClient(message.sent().from()))) {
+      part.operations().forEach(this::answered);
+    }
+    part.operations().forEach(this::operation);
+    part.messages().forEach(this::name);
+    notes();
+    faults.forEach(fault -> fault(fault, width));
+    markup.close().close();
+  }
+
+  private void svg(String look, double width, double height) {
+    String size = "width:%dpx;height:%dpx".formatted((long) width, (long) height);
+    markup.open(
+        "svg",
+        "class",
+        look,
+        "viewBox",
+        "0 0 %d %d".formatted((long) width, (long) height),
+        "preserveAspectRatio",
+        "xMinYMin",
+        "style",
+        size);
+  }
+
+  private void arrowHead() {
+    markup
+        .open("defs")
+        .open(
+            "marker",
+            "id",
+            "arrow",
+            "markerWidth",
+            7,
+            "markerHeight",
+            6,
+            "refX",
+            7,
+            "refY",
+            3,
+            "orient",
+            "auto");
+    markup.empty("path", "d", "M0,0 L7,3 L0,6 z").close().close();
+  }
+
+  private List<TraceLayout.Mark> marks() {
+    List<TraceLayout.Mark> marks = new ArrayList<>();
+    marks.add(new TraceLayout.Mark(part.from(), TraceLayout.NONE));
+    for (Message message : part.messages()) {
+      int column = lanes.column(message.sent().from(), message.sent().to());
+      marks.add(new TraceLayout.Mark(message.sent().nanos(), TraceLayout.NONE));
+      message.lost().ifPresent(lost -> marks.add(new TraceLayout.Mark(lost.nanos(), column)));
+      message.received().stream()
+          .filter(part::shows)
+          .forEach(nanos -> marks.add(new TraceLayout.Mark(nanos, column)));
+    }
+    for (OperationSpan span : part.operations()) {
+      if (part.shows(span.from())) {
+        marks.add(
+            new TraceLayout.Mark(span.from(), lanes.place(TraceExcerpt.CLIENT + span.process())));
+      }
+      if (part.shows(span.waitedUntil())) {
+        marks.add(new TraceLayout.Mark(span.waitedUntil(), TraceLayout.NONE));
+      }
+    }
+    part.notes()
+        .forEach(
+            note -> marks.add(new TraceLayout.Mark(note.nanos(), lanes.place(note.node()) + 1)));
+    for (FaultPeriod fault : faults) {
+      for (long edge : new long[] {fault.from(), fault.to()}) {
+        if (part.shows(edge)) {
+          marks.add(new TraceLayout.Mark(edge, TraceLayout.ALL));
+        }
+      }
+    }
+    return marks;
+  }
+
+  private void grid(double width) {
+    markup.open("g", "class", "axis");
+    for (long nanos : axis.ticks()) {
+      double y = axis.y(nanos);
+      markup.leaf("text", RunReport.seconds(nanos), "x", 4, "y", y + 4);
+      markup.empty("line", "x1", LEFT - 8, "x2", width, "y1", y, "y2", y);
+    }
+    markup.close();
+    for (String name : lanes.names()) {
+      double x = lanes.x(name);
+      markup.empty("line", "x1", x, "x2", x, "y1", 0, "y2", axis.end() + 8, "class", "lane");
+    }
+  }
+
+  private void states(NodeStates node) {
+    for (NodeStates.StatePeriod period : node.periods()) {
+      if (period.from() <= part.to() && period.to() >= part.from()) {
+        double top = axis.y(period.from());
+        markup.open("g", "class", "node " + period.state().name().toLowerCase(Locale.ROOT));
+        markup.leaf("title", period.words());
+        markup.empty(
+            "rect",
+            "x",
+            lanes.x(node.node()) - BAR / 2,
+            "y",
+            top,
+            "width",
+            BAR,
+            "height",
+            Math.max(2, axis.y(period.to()) - top));
+        markup.close();
+      }
+    }
+  }
+
+  private void cut(Cut cut, double width) {
+    double top = axis.y(cut.from()) + 14;
+    double bottom = axis.y(cut.to()) - 10;
+    markup.open("g", "class", "gap");
+    markup.empty("rect", "x", 0, "y", top, "width", width, "height", Math.max(2, bottom - top));
+    String words =
+        "%s cut out, with %,d %s"
+            .formatted(
+                Durations.readable(cut.to() - cut.from()),
+                cut.messages(),
+                cut.messages() == 1 ? "message" : "messages");
+    markup.leaf("text", words, "x", LEFT, "y", (top + bottom) / 2 + 4).close();
+  }
+
+  private void lines(Message message) {
+    double x1 = lanes.x(message.sent().from());
+    double y1 = axis.y(message.sent().nanos());
+    double x2 = lanes.x(message.sent().to());
+    double near = x2 + Math.signum(x1 - x2) * BAR / 2;
+    open(message);
+    for (long received : message.received()) {
+      double y2 = axis.y(received);
+      markup.empty("line", "x1", x1, "y1", y1, "x2", near, "y2", y2, "marker-end", "url(#arrow)");
+    }
+    message
+        .lost()
+        .ifPresent(lost -> {
+          double end = x1 + WAY_OF_LOST * (x2 - x1);
+          double y2 = axis.y(lost.nanos());
+          markup.empty("line", "x1", x1, "y1", y1, "x2", end, "y2", y2);
+          markup.leaf("text", "✕", "x", end, "y", y2 + 4, "text-anchor", "middle");
+        });
+    markup.leaf("title", message.inWords()).close();
+  }
+
+  /** Draws arrows between an operation and the node that answered it, if that node is known. */
+  private void answered(OperationSpan span) {
+    if (lanes.names().contains(span.node())) {
+      String client = TraceExcerpt.CLIENT + span.process();
+      markup.open("g", "class", "asked").leaf("title", ContradictionChart.title(span));
+      if (part.shows(span.from())) {
+        arrow(client, span.node(), axis.y(span.from()));
+      }
+      if (part.shows(span.waitedUntil())) {
+        arrow(span.node(), client, axis.y(span.waitedUntil()));
+      }
+      markup.close();
+    }
+  }
+
+  private void arrow(String from, String to, double y) {
+    double end = lanes.x(to) + Math.signum(lanes.x(from) - lanes.x(to)) * BAR / 2;
+    markup.empty(
+        "line", "x1", lanes.x(from), "y1", y, "x2", end, "y2", y, "marker-end", "url(#arrow)");
+  }
+
+  private void open(Message message) {
+    String look = "m t" + types.indexOf(message.type());
+    markup.open("g", "class", message.lost().isPresent() ? look + " lost" : look);
+  }
+
+  /** Writes the name of a message at the end of its arrow. */
+  private void name(Message message) {
+    List<Long> ends = new ArrayList<>(message.received());
+    message.lost().ifPresent(lost -> ends.add(lost.nanos()));
+    for (long end : ends) {
+      if (part.shows(end)) {
+        double start = lanes.x(message.sent().from());
+        double x = lanes.x(message.sent().to());
+        boolean fromLeft = start <= x;
+        x = message.lost().isPresent() ? start + WAY_OF_LOST * (x - start) : x;
+        open(message);
+        markup.leaf(
+            "text",
+            ChartFrame.shortened(message.type(), (int) ((lanes.width() - 30) / CHARACTER_WIDTH)),
+            "x",
+            x + (fromLeft ? -12 : 12),
+            "y",
+            axis.y(end) - 2,
+            "text-anchor",
+            fromLeft ? "end" : "start",
+            "class",
+            "name");
+        markup.leaf("title", message.inWords()).close();
+      }
+    }
+  }
+
+  private void operation(OperationSpan span) {
+    String client = TraceExcerpt.CLIENT + span.process();
+    double top = axis.y(span.from());
+    double bottom = axis.y(span.waitedUntil());
+    String outcome = "op " + span.outcome().name().toLowerCase(Locale.ROOT);
+    String look =
+        focus.refused().contains(span.index())
+            ? outcome + " refused"
+            : focus.core().isEmpty() || focus.isCore(span) ? outcome : outcome + " dim";
+    markup.open("g", "class", look);
+    markup.leaf("title", ContradictionChart.title(span));
+    markup.empty(
+        "rect",
+        "x",
+        lanes.x(client) - BAR / 2,
+        "y",
+        top,
+        "width",
+        BAR,
+        "height",
+        Math.max(4, bottom - top));
+    markup.leaf(
+        "text",
+        ChartFrame.shortened(
+            ContradictionChart.label(span), (int) ((lanes.width() - 26) / CHARACTER_WIDTH)),
+        "x",
+        lanes.x(client) - BAR,
+        "y",
+        Math.max(top, TOP) + 9,
+        "text-anchor",
+        "end",
+        "class",
+        "over");
+    markup.close();
+  }
+
+  /** Writes the events of all nodes; events of one node at the same instant share a line. */
+  private void notes() {
+    Map<String, List<TracedNodeEvent>> together = new LinkedHashMap<>();
+    for (TracedNodeEvent note : part.notes()) {
+      together
+          .computeIfAbsent(note.node() + " " + note.nanos(), none -> new ArrayList<>())
+          .add(note);
+    }
+    together.values().forEach(this::notes);
+  }
+
+  private void notes(List<TracedNodeEvent> notes) {
+    TracedNodeEvent first = notes.getFirst();
+    boolean key = notes.stream().anyMatch(note -> note.beginsLeadership() || note.endsLeadership());
+    double x = lanes.x(first.node());
+    double y = axis.y(first.nanos()) + TraceLayout.below(namesBeside(first));
+    String words = notes.stream().map(TracedNodeEvent::inWords).collect(Collectors.joining("; "));
+    markup.open("g", "class", key ? "event key" : "event");
+    markup.leaf(
+        "title", notes.stream().map(TracedNodeEvent::line).collect(Collectors.joining("\n")));
+    markup.empty("circle", "cx", x, "cy", axis.y(first.nanos()), "r", 2.5);
+    markup.leaf(
+        "text",
+        ChartFrame.shortened(words, (int) ((lanes.width() - 20) / CHARACTER_WIDTH)),
+        "x",
+        x + BAR,
+        "y",
+        y + 3);
+    markup.close();
+  }
+
+  /** The number of messages whose names stand where the event of a node is to be written. */
+  private int namesBeside(TracedNodeEvent note) {
+    return (int)
+        part.messages().stream()
+            .filter(message ->
+                lanes.column(message.sent().from(), message.sent().to())
+                    == lanes.place(note.node()) + 1)
+            .flatMap(message -> message.received().stream())
+            .filter(received -> received == note.nanos())
+            .count();
+  }
+
+  private void fault(FaultPeriod fault, double width) {
+    if (part.shows(fault.from())) {
+      edge(fault.label(), axis.y(fault.from()), width);
+    }
+    if (fault.healed() && part.shows(fault.to())) {
+      edge("end of " + fault.label(), axis.y(fault.to()), width);
+    }
+  }
+
+  private void edge(String words, double y, double width) {
+    markup.open("g", "class", "edge");
+    markup.empty("line", "x1", LEFT, "x2", width, "y1", y, "y2", y);
+    markup.leaf("text", words, "x", LEFT + 4, "y", y - 2).close();
+  }
+}

@@ -1,0 +1,118 @@
+package minos.report.html.trace;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import minos.history.Op;
+import minos.report.FaultPeriod;
+import minos.report.OperationSpan;
+import minos.report.html.markup.MarkupWriter;
+import minos.report.run.RunReport;
+import minos.results.NodeLogMerger;
+import minos.trace.RunTrace;
+import minos.trace.TracedNodeEvent;
+
+/**
+ * Shows the actions of clients, faults and nodes in a table, ordered by time; the column of each
+ * node contains its log lines and its changes of leadership.
+ */
+final class TimelineTable {
+  private static final int OPERATIONS_MAX = 60;
+
+  /**
+   * @param column 0 for clients, then the nodes; -1 for the whole width
+   */
+  private record Row(long nanos, int column, String text, String look) {}
+
+  private final RunTrace trace;
+  private final TraceFocus focus;
+  private final List<NodeLogMerger.Line> log;
+  private final List<Row> rows = new ArrayList<>();
+
+  /**
+   * @param log lines of all nodes, ordered by time
+   */
+  TimelineTable(RunTrace trace, TraceFocus focus, List<NodeLogMerger.Line> log) {
+    this.trace = trace;
+    this.focus = focus;
+    this.log = log;
+  }
+
+  void write(MarkupWriter markup) {
+    log.forEach(line -> add(line.nanos(), line.node(), line.text(), "says"));
+    operations();
+    long first = rows.stream().mapToLong(Row::nanos).min().orElse(focus.from());
+    long last = rows.stream().mapToLong(Row::nanos).max().orElse(focus.to());
+    for (TracedNodeEvent note : trace.nodeEvents()) {
+      if ((note.beginsLeadership() || note.endsLeadership())
+          && note.nanos() >= first
+          && note.nanos() <= last) {
+        add(note.nanos(), note.node(), note.inWords(), "leads");
+      }
+    }
+    trace.faults().stream()
+        .map(fault -> FaultPeriod.of(fault, trace.end()))
+        .filter(fault -> fault.overlaps(first, last))
+        .forEach(fault -> fault(fault, first, last));
+    rows.sort(Comparator.comparingLong(Row::nanos)); // stable
+    table(markup);
+  }
+
+  private void add(long nanos, String node, String text, String look) {
+    rows.add(new Row(nanos, trace.nodes().indexOf(node) + 1, text, look));
+  }
+
+  /** The operations of the contradiction; without one, the first that did not succeed. */
+  private void operations() {
+    List<OperationSpan> spans =
+        focus.core().isEmpty()
+            ? OperationSpan.of(trace.fullHistory()).stream()
+                .filter(span -> span.from() >= focus.from() && span.from() <= focus.to())
+                .filter(span -> span.outcome() != Op.Type.OK)
+                .limit(OPERATIONS_MAX)
+                .toList()
+            : focus.core();
+    for (OperationSpan span : spans) {
+      String client = "process " + span.process() + ": ";
+      String look = focus.refused().contains(span.index()) ? "client refused" : "client";
+      rows.add(new Row(span.from(), 0, client + span.call() + " …", look));
+      if (span.waitedUntil() != Long.MAX_VALUE) {
+        String end = client + span.call() + " → " + span.result();
+        String node = span.node().isEmpty() ? "" : " (" + span.node() + ")";
+        rows.add(new Row(span.waitedUntil(), 0, end + node, look));
+      }
+    }
+  }
+
+  private void fault(FaultPeriod fault, long first, long last) {
+    String since = fault.from() < first ? " since " + RunReport.seconds(fault.from()) : "";
+    rows.add(new Row(Math.max(first, fault.from()), -1, fault.label() + since, "fault"));
+    if (fault.to() <= last) {
+      rows.add(new Row(fault.to(), -1, "end of " + fault.label(), "fault"));
+    }
+  }
+
+  private void table(MarkupWriter markup) {
+    int columns = trace.nodes().size() + 1;
+    markup.open("div", "class", "space", "tabindex", 0).open("table", "class", "timeline");
+    markup.open("thead").open("tr").leaf("th", "time").leaf("th", "clients");
+    trace.nodes().forEach(node -> markup.leaf("th", node));
+    markup.close().close().open("tbody");
+    for (Row row : rows) {
+      markup.open("tr", "class", row.look());
+      markup.leaf("td", RunReport.seconds(row.nanos()), "class", "number");
+      if (row.column() < 0) {
+        markup.leaf("td", row.text(), "colspan", columns);
+      } else {
+        // A line may use the columns to its right, which are empty.
+        for (int column = 0; column < row.column(); column++) {
+          markup.leaf("td", "");
+        }
+        String node = row.column() == 0 ? "" : trace.nodes().get(row.column() - 1);
+        markup.leaf("td", row.text(), "colspan", columns - row.column(), "data-node", node);
+      }
+      markup.close();
+    }
+    markup.close().close().close();
+  }
+}

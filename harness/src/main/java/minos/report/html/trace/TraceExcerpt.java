@@ -1,0 +1,278 @@
+package minos.report.html.trace;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import minos.cluster.Traced;
+import minos.report.OperationSpan;
+import minos.report.run.RunReport;
+import minos.trace.RunTrace;
+import minos.trace.TracedNodeEvent;
+
+/**
+ * The part of a trace that is drawn: the clients that take part in the contradiction, and the
+ * messages nearest to its operations, as many as fit on a few screens.
+ *
+ * @param clients processes with a lane, sorted
+ * @param nodes with a lane
+ * @param messages ordered by the time at which they were sent
+ * @param operations of these clients
+ * @param notes events of these nodes
+ * @param cuts periods that were left out
+ * @param from the first drawn moment, in nanoseconds since the run began
+ * @param to the last one
+ */
+record TraceExcerpt(
+    List<Integer> clients,
+    List<String> nodes,
+    List<Message> messages,
+    List<OperationSpan> operations,
+    List<TracedNodeEvent> notes,
+    List<Cut> cuts,
+    long from,
+    long to) {
+  static final String CLIENT = "client-";
+
+  private static final int MESSAGES_MAX = 120;
+  private static final int NOTES_MAX = 60;
+  private static final int CLIENTS_MAX = 4;
+  private static final int NODES_MAX = 7;
+  private static final int FIRST_OPERATIONS = 3;
+
+  /** A message with its deliveries or its loss. */
+  record Message(
+      Traced.Sent sent, String type, List<Long> received, Optional<Traced.Dropped> lost) {
+    String inWords() {
+      return "%s from %s to %s, sent at %s, %s%n%s"
+          .formatted(
+              type,
+              sent.from(),
+              sent.to(),
+              RunReport.seconds(sent.nanos()),
+              lost.map(drop -> "lost: " + drop.why())
+                  .orElseGet(() ->
+                      received.isEmpty()
+                          ? "never received"
+                          : "received at " + RunReport.seconds(received.getFirst())),
+              sent.body());
+    }
+
+    Stream<Long> moments() {
+      return Stream.concat(
+          Stream.of(sent.nanos()),
+          Stream.concat(received.stream(), lost.stream().map(Traced::nanos)));
+    }
+  }
+
+  /**
+   * A period without drawn messages.
+   *
+   * @param from the last drawn moment before it
+   * @param to the first one after it
+   * @param messages number of messages in between
+   */
+  record Cut(long from, long to, int messages) {}
+
+  static TraceExcerpt of(RunTrace trace, TraceFocus focus) {
+    List<OperationSpan> spans =
+        OperationSpan.of(trace.fullHistory()).stream()
+            .filter(span -> span.from() <= focus.to() && span.waitedUntil() >= focus.from())
+            .toList();
+    List<OperationSpan> found = spans.stream().filter(focus::isCore).toList();
+    List<OperationSpan> core =
+        found.isEmpty() ? spans.stream().limit(FIRST_OPERATIONS).toList() : found;
+    Set<Integer> clients = clients(core, focus);
+    List<Long> anchors = anchors(trace, core, focus);
+    List<Message> nearest = nearest(all(trace, focus, clients), anchors);
+    Set<String> nodes = nodes(trace, nearest);
+    List<Message> eligible = nearest.stream().filter(message -> isBetween(message, nodes)).toList();
+    List<Message> drawn =
+        eligible.stream()
+            .limit(MESSAGES_MAX)
+            .sorted(Comparator.comparingLong(message -> message.sent().nanos()))
+            .toList();
+    NavigableSet<Long> moments = new TreeSet<>(anchors);
+    moments.addAll(faultEdges(trace, moments));
+    drawn.forEach(message -> message.moments().filter(focus::holds).forEach(moments::add));
+    List<Cut> cuts = cuts(moments, eligible.subList(drawn.size(), eligible.size()));
+    return new TraceExcerpt(
+        clients.stream().sorted().toList(),
+        trace.nodes().stream().filter(nodes::contains).toList(),
+        drawn,
+        spans.stream()
+            .filter(span -> clients.contains(span.process()))
+            .filter(span ->
+                core.contains(span)
+                    || isDrawn(span.from(), moments, cuts)
+                    || isDrawn(span.waitedUntil(), moments, cuts))
+            .toList(),
+        trace.nodeEvents().stream()
+            .filter(note -> nodes.contains(note.node()) && isDrawn(note.nanos(), moments, cuts))
+            .sorted(Comparator.comparingLong(note -> distance(note.nanos(), anchors)))
+            .limit(NOTES_MAX)
+            .sorted(Comparator.comparingLong(TracedNodeEvent::nanos))
+            .toList(),
+        cuts,
+        moments.isEmpty() ? focus.from() : moments.first(),
+        moments.isEmpty() ? focus.from() : moments.last());
+  }
+
+  /** Whether a moment is within the drawn part. */
+  boolean shows(long nanos) {
+    return nanos >= from
+        && nanos <= to
+        && cuts.stream().noneMatch(cut -> nanos > cut.from() && nanos < cut.to());
+  }
+
+  /** When faults began or ended between the first and the last moment. */
+  private static List<Long> faultEdges(RunTrace trace, NavigableSet<Long> moments) {
+    return trace.faults().stream()
+        .flatMap(fault -> Stream.of(fault.appliedNanos(), fault.healedNanos()))
+        .filter(Objects::nonNull)
+        .filter(nanos -> !moments.isEmpty() && nanos > moments.first() && nanos < moments.last())
+        .toList();
+  }
+
+  /**
+   * Selects clients of the contradiction: first that of the operation that fits no order, then
+   * those with the latest operations.
+   */
+  private static Set<Integer> clients(List<OperationSpan> core, TraceFocus focus) {
+    Set<Integer> clients = new LinkedHashSet<>();
+    core.stream()
+        .sorted(
+            Comparator.comparing((OperationSpan span) -> !focus.refused().contains(span.index()))
+                .thenComparing(Comparator.comparingLong(OperationSpan::from).reversed()))
+        .map(OperationSpan::process)
+        .distinct()
+        .limit(CLIENTS_MAX)
+        .forEach(clients::add);
+    return clients;
+  }
+
+  /** The moments that matter: operations of the contradiction, and changes of the leader. */
+  private static List<Long> anchors(RunTrace trace, List<OperationSpan> core, TraceFocus focus) {
+    List<Long> anchors = new ArrayList<>();
+    for (OperationSpan span : core) {
+      anchors.add(span.from());
+      if (span.to() != Long.MAX_VALUE) {
+        anchors.add(span.to());
+      }
+    }
+    long begin = anchors.stream().mapToLong(Long::longValue).min().orElse(focus.from());
+    long end = anchors.stream().mapToLong(Long::longValue).max().orElse(focus.from());
+    trace.nodeEvents().stream()
+        .filter(note -> note.beginsLeadership() && note.nanos() >= begin && note.nanos() <= end)
+        .map(TracedNodeEvent::nanos)
+        .forEach(anchors::add);
+    return anchors.stream().filter(focus::holds).toList();
+  }
+
+  private static List<Message> all(RunTrace trace, TraceFocus focus, Set<Integer> clients) {
+    Map<Long, Traced.Sent> sent = new LinkedHashMap<>();
+    Map<Long, List<Long>> received = new HashMap<>();
+    Map<Long, Traced.Dropped> dropped = new HashMap<>();
+    for (Traced event : trace.events()) {
+      switch (event) {
+        case Traced.Sent out -> {
+          if (focus.holds(out.nanos()) && takesPart(out, trace.nodes(), clients)) {
+            sent.put(out.message(), out);
+          }
+        }
+        case Traced.Received in -> {
+          if (sent.containsKey(in.message())) {
+            received.computeIfAbsent(in.message(), none -> new ArrayList<>()).add(in.nanos());
+          }
+        }
+        case Traced.Dropped drop -> dropped.put(drop.message(), drop);
+        case Traced.Noted noted -> {}
+      }
+    }
+    return sent.values().stream()
+        .map(out ->
+            new Message(
+                out,
+                RunTrace.type(out.body()),
+                received.getOrDefault(out.message(), List.of()),
+                Optional.ofNullable(dropped.get(out.message()))))
+        .toList();
+  }
+
+  private static boolean takesPart(Traced.Sent sent, List<String> nodes, Set<Integer> clients) {
+    return Stream.of(sent.from(), sent.to())
+        .allMatch(
+            end -> nodes.contains(end) || clients.stream().anyMatch(id -> end.equals(CLIENT + id)));
+  }
+
+  private static List<Message> nearest(List<Message> messages, List<Long> anchors) {
+    record Ranked(Message message, long distance) {}
+    return messages.stream()
+        .map(message ->
+            new Ranked(
+                message,
+                message.moments().mapToLong(time -> distance(time, anchors)).min().orElse(0)))
+        .sorted(Comparator.comparingLong(Ranked::distance))
+        .map(Ranked::message)
+        .toList();
+  }
+
+  private static long distance(long nanos, List<Long> anchors) {
+    return anchors.stream().mapToLong(anchor -> Math.abs(anchor - nanos)).min().orElse(nanos);
+  }
+
+  /** The nodes to draw: all of them or, if there are too many, those with the nearest messages. */
+  private static Set<String> nodes(RunTrace trace, List<Message> nearest) {
+    if (trace.nodes().size() <= NODES_MAX) {
+      return new LinkedHashSet<>(trace.nodes());
+    }
+    Set<String> nodes = new LinkedHashSet<>();
+    nearest.stream()
+        .flatMap(message -> Stream.of(message.sent().from(), message.sent().to()))
+        .filter(trace.nodes()::contains)
+        .distinct()
+        .limit(NODES_MAX)
+        .forEach(nodes::add);
+    return nodes;
+  }
+
+  private static boolean isBetween(Message message, Set<String> nodes) {
+    return Stream.of(message.sent().from(), message.sent().to())
+        .allMatch(end -> end.startsWith(CLIENT) || nodes.contains(end));
+  }
+
+  private static List<Cut> cuts(NavigableSet<Long> moments, List<Message> omitted) {
+    Map<Long, Integer> counts = new LinkedHashMap<>();
+    for (Message message : omitted) {
+      Long before = moments.floor(message.sent().nanos());
+      if (before != null && moments.higher(before) != null) {
+        counts.merge(before, 1, Integer::sum);
+      }
+    }
+    List<Cut> cuts = new ArrayList<>();
+    counts.forEach((from, messages) -> {
+      Long to = moments.higher(from);
+      if (to != null) {
+        cuts.add(new Cut(from, to, messages));
+      }
+    });
+    cuts.sort(Comparator.comparingLong(Cut::from));
+    return cuts;
+  }
+
+  private static boolean isDrawn(long nanos, NavigableSet<Long> moments, List<Cut> cuts) {
+    return !moments.isEmpty()
+        && nanos >= moments.first()
+        && nanos <= moments.last()
+        && cuts.stream().noneMatch(cut -> nanos > cut.from() && nanos < cut.to());
+  }
+}

@@ -1,0 +1,140 @@
+package minos.report.html.trace;
+
+import java.util.List;
+import java.util.Locale;
+import minos.report.FaultPeriod;
+import minos.report.html.markup.FillPatterns;
+import minos.report.html.markup.MarkupWriter;
+import minos.report.html.markup.PageScript;
+import minos.report.html.markup.StyleSheet;
+import minos.report.run.RunReport;
+import minos.results.NodeLogMerger;
+import minos.trace.RunTrace;
+
+/**
+ * Writes {@code trace.html}: a {@link SpaceTimeDiagram} with a checkbox for each type of message.
+ * Messages are a {@link SpaceTimeDiagram} with a checkbox for each type; logs are a {@link
+ * TimelineTable}.
+ */
+public final class TracePage {
+  private static final String CSS =
+      """
+      .space{overflow:auto;max-height:calc(100vh - 30px);border:1px solid var(--line);margin:8px 0}
+      .space svg{max-width:none}.heads{min-width:100%;position:sticky;top:0;z-index:1;background:var(--well);font-size:13px;font-weight:600}
+      .lane{stroke:var(--line)}.m{cursor:pointer}.m line{stroke:var(--soft);stroke-width:1}.name,.event text,.edge text{font-size:10px}
+      .name,.event text,.edge text,.gap text{stroke:var(--paper);stroke-width:3px;paint-order:stroke}
+      .m.lost line{stroke:var(--bad);stroke-dasharray:4 3}.m.lost text{fill:var(--bad)}
+      .asked line{stroke:var(--ok);stroke-width:1}.m:hover line{stroke-width:2.5;stroke:var(--ok)}.node.leads rect{opacity:.55}
+      .event circle{fill:var(--ink)}.event text{fill:var(--soft)}.event.key text{fill:var(--good);font-weight:600}
+      .edge line{stroke:var(--info);stroke-dasharray:6 3}.edge text{fill:var(--info);font-weight:600}
+      .gap rect{fill:var(--well)}.gap text{fill:var(--soft);font-size:12px}
+      #arrow path{fill:var(--soft)}.filter{margin:2px 12px 2px 0;font-size:13px}
+      #chosen{white-space:pre-wrap;font-weight:400;font-size:13px}
+      .timeline{table-layout:fixed;margin:0;font-size:12px}.timeline th{position:sticky;top:0;background:var(--well);width:11%;padding:4px 8px;z-index:1}
+      .timeline th:first-child{width:76px}.timeline th:last-child{width:auto}
+      .timeline td{padding:1px 8px;border:0;white-space:pre-wrap}.timeline .says td{font:12px/1.4 ui-monospace,Menlo,Consolas,monospace}
+      .timeline .number{color:var(--soft)}.timeline .client td:not(.number){font-weight:600;color:var(--ok)}.timeline .refused td:not(.number){color:var(--bad)}
+      .timeline .leads td:not(.number){color:var(--good);font-weight:600}.timeline .fault td{color:var(--info);font-weight:600;background:var(--well)}
+      @media(max-width:700px){.timeline,.timeline tbody,.timeline tr{display:block}.timeline thead,.timeline td:empty{display:none}
+      .timeline td{display:inline;padding:0 4px}.timeline tr{padding:2px 4px;border-bottom:1px solid var(--line)}
+      .timeline td[data-node]:not([data-node=""])::before{content:attr(data-node) " ";font-weight:600}}
+      """;
+
+  private TracePage() {}
+
+  /**
+   * @param title of the page, and of the run
+   * @param log lines of all nodes near the contradiction, ordered by time
+   */
+  public static String of(
+      String title, RunTrace trace, TraceFocus focus, List<NodeLogMerger.Line> log) {
+    TraceExcerpt part = TraceExcerpt.of(trace, focus);
+    List<String> types =
+        part.messages().stream().map(TraceExcerpt.Message::type).distinct().sorted().toList();
+    MarkupWriter markup = new MarkupWriter();
+    markup.open("html", "lang", "en").open("head").empty("meta", "charset", "utf-8");
+    markup.empty(
+        "meta", "http-equiv", "Content-Security-Policy", "content", PageScript.TRACE.policy());
+    markup.empty("meta", "name", "viewport", "content", "width=device-width, initial-scale=1");
+    markup.leaf("title", title).style(StyleSheet.CSS + CSS + filters(types)).close().open("body");
+    FillPatterns.write(markup);
+    markup.leaf("h1", title);
+    focus.reasons().forEach(reason -> markup.leaf("p", reason));
+    markup.open("p").leaf("a", "report of this run", "href", "./report.html").close();
+    if (!part.messages().isEmpty()) {
+      messages(markup, trace, part, focus, types);
+    }
+    if (part.messages().isEmpty() || !log.isEmpty()) {
+      markup.leaf("h2", "Clients, faults and node logs");
+      new TimelineTable(trace, focus, log).write(markup);
+      markup.leaf("p", timelineCaption(part, log), "class", "note");
+    }
+    return markup.script(PageScript.TRACE.text()).close().close().document();
+  }
+
+  private static void messages(
+      MarkupWriter markup,
+      RunTrace trace,
+      TraceExcerpt part,
+      TraceFocus focus,
+      List<String> types) {
+    markup.leaf("h2", "Messages");
+    List<String> active =
+        trace.faults().stream()
+            .map(fault -> FaultPeriod.of(fault, trace.end()))
+            .filter(fault -> fault.overlaps(part.from(), part.to()))
+            .map(fault ->
+                "%s (%s to %s)"
+                    .formatted(
+                        fault.label(),
+                        RunReport.seconds(fault.from()),
+                        RunReport.seconds(fault.to())))
+            .toList();
+    if (!active.isEmpty()) {
+      markup.leaf("p", "Active faults: " + String.join("; ", active));
+    }
+    for (int type = 0; type < types.size(); type++) {
+      markup.empty("input", "type", "checkbox", "id", "t" + type, "checked", "checked");
+      markup.leaf("label", types.get(type), "for", "t" + type, "class", "filter");
+    }
+    new SpaceTimeDiagram(trace, part, focus, types, markup).draw();
+    markup.leaf("output", "", "id", "chosen", "aria-live", "polite");
+    markup.leaf("p", caption(trace, part, focus), "class", "note");
+  }
+
+  private static String caption(RunTrace trace, TraceExcerpt part, TraceFocus focus) {
+    int nodes = trace.nodes().size() - part.nodes().size();
+    return "%,d messages between %s and %s"
+            .formatted(
+                part.messages().size(),
+                RunReport.seconds(part.from()),
+                RunReport.seconds(part.to()))
+        + (focus.core().isEmpty() ? "" : ", the nearest to the contradiction")
+        + (nodes == 0 ? "" : "; %d nodes are not shown".formatted(nodes))
+        + ". Bars: operations of clients"
+        + (focus.core().isEmpty() ? "" : ", with a red outline if they fit no order")
+        + "; leaders (solid), nodes that are down (hatched) or paused (dotted). Red arrows were"
+        + " lost. Click an arrow for its content. --from and --to select another part of the run;"
+        + " trace.ndjson has the other messages.";
+  }
+
+  private static String timelineCaption(TraceExcerpt part, List<NodeLogMerger.Line> log) {
+    return (log.isEmpty()
+            ? "The nodes have logged nothing at that time, or not to a place that Minos knows."
+            : "%,d log lines, by the nodes' own timestamps; where these are missing or a fault had changed the clock, by the time at which they arrived."
+                .formatted(log.size()))
+        + (part.messages().isEmpty()
+            ? " Minos does not see the messages between these nodes."
+            : "");
+  }
+
+  /** Style rules that hide a type of message if its box is not checked. */
+  private static String filters(List<String> types) {
+    StringBuilder rules = new StringBuilder();
+    for (int type = 0; type < types.size(); type++) {
+      rules.append(
+          String.format(Locale.ROOT, "#t%d:not(:checked)~.space .t%d{display:none}", type, type));
+    }
+    return rules.toString();
+  }
+}

@@ -1,0 +1,35 @@
+package minos.report.run;
+
+import java.util.List;
+import minos.results.FileAccessException;
+import minos.results.RunExecution;
+import minos.results.runs.EarlierRuns;
+import minos.results.runs.RunSummary;
+
+/**
+ * Earlier runs of the same test that had the same anomaly.
+ *
+ * @param examined number of earlier runs that were searched
+ * @param matching those with the same anomaly and the same flaws, newest first
+ */
+public record EarlierOccurrences(int examined, List<RunSummary> matching) {
+  public static final EarlierOccurrences NONE = new EarlierOccurrences(0, List.of());
+
+  private static final int RUNS_MAX = 200;
+
+  /** Searches earlier runs for the anomaly of this run; returns nothing if this run has none. */
+  public static EarlierOccurrences of(RunExecution.Outcome outcome, RunReport run)
+      throws FileAccessException {
+    if (run.contradiction().isEmpty()) {
+      return NONE;
+    }
+    String rule = run.contradiction().get().rule();
+    String flaws = String.join(",", run.test().deployment().flaws());
+    List<RunSummary> earlier = EarlierRuns.before(outcome.folder(), RUNS_MAX);
+    return new EarlierOccurrences(
+        earlier.size(),
+        earlier.stream()
+            .filter(other -> other.rule().equals(rule) && other.flaws().equals(flaws))
+            .toList());
+  }
+}

@@ -1,0 +1,93 @@
+package minos.report.run;
+
+import java.util.List;
+import java.util.OptionalLong;
+import minos.check.Validity;
+import minos.history.History;
+import minos.report.Contradiction;
+import minos.results.ClockOffsetCorrection;
+import minos.results.FileAccessException;
+import minos.results.LeadershipReader;
+import minos.results.NodeLogMerger;
+import minos.results.RunExecution;
+import minos.results.RunFolder;
+import minos.results.RunInfo;
+import minos.trace.RunTrace;
+
+/**
+ * States and log lines of the nodes in a run.
+ *
+ * @param nodes the states of each node
+ * @param log lines of all nodes, ordered by time: around the contradiction, since the store began
+ *     to fail, or around the end of the run
+ * @param omittedLines number of lines in that period that were left out
+ */
+public record NodeActivity(List<NodeStates> nodes, List<NodeLogMerger.Line> log, int omittedLines) {
+  public static final NodeActivity NONE = new NodeActivity(List.of(), List.of(), 0);
+
+  private static final long AROUND_NANOS = 2_000_000_000L;
+  private static final long BEFORE_MAX_NANOS = 10_000_000_000L;
+  private static final int LINES_MAX = 400;
+
+  /**
+   * @param run the report so far
+   */
+  public static NodeActivity of(RunExecution.Outcome outcome, RunReport run)
+      throws FileAccessException {
+    List<String> names = run.test().nodeNames();
+    RunTrace timeline =
+        new RunTrace(
+            names,
+            new History(List.of()),
+            outcome.faults(),
+            LeadershipReader.of(outcome.folder(), outcome.info(), outcome.history()));
+    List<NodeStates> nodes =
+        NodeStates.of(names, outcome.faults(), timeline.nodeEvents(), run.end());
+    if (run.verdict().validity() == Validity.VALID) {
+      return new NodeActivity(nodes, List.of(), 0);
+    }
+    OptionalLong failure = StoreFailureTrace.startNanos(run);
+    long seen = run.contradiction().map(Contradiction::seenNanos).orElse(run.end());
+    long from = run.contradiction().map(Contradiction::from).orElse(run.end());
+    List<NodeLogMerger.Line> lines =
+        failure.isPresent()
+            ? linesBetween(outcome, failure.getAsLong(), run.end())
+            : linesAround(outcome.folder(), outcome.info(), outcome.history(), from, seen);
+    List<NodeLogMerger.Line> shown = nearest(lines, failure.orElse(seen));
+    return new NodeActivity(nodes, shown, lines.size() - shown.size());
+  }
+
+  private static List<NodeLogMerger.Line> linesBetween(
+      RunExecution.Outcome outcome, long from, long to) throws FileAccessException {
+    return NodeLogMerger.between(
+        outcome.folder(),
+        outcome.info(),
+        ClockOffsetCorrection.of(outcome.history()),
+        from - AROUND_NANOS,
+        to + AROUND_NANOS);
+  }
+
+  /**
+   * The log lines of all nodes around a contradiction.
+   *
+   * @param from when its first operation began
+   * @param seen when its last operation had returned
+   */
+  public static List<NodeLogMerger.Line> linesAround(
+      RunFolder folder, RunInfo info, History history, long from, long seen)
+      throws FileAccessException {
+    return NodeLogMerger.between(
+        folder,
+        info,
+        ClockOffsetCorrection.of(history),
+        Math.max(from - AROUND_NANOS, seen - BEFORE_MAX_NANOS),
+        seen + AROUND_NANOS);
+  }
+
+  /** The lines nearest to a moment, two thirds of them before it. */
+  public static List<NodeLogMerger.Line> nearest(List<NodeLogMerger.Line> lines, long moment) {
+    long earlier = lines.stream().filter(line -> line.nanos() <= moment).count();
+    int from = (int) Math.max(0, Math.min(earlier - LINES_MAX * 2 / 3, lines.size() - LINES_MAX));
+    return lines.subList(from, Math.min(lines.size(), from + LINES_MAX));
+  }
+}

@@ -1,0 +1,228 @@
+package minos.report.run;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import minos.check.Validity;
+import minos.check.Verdict;
+import minos.check.knossos.SecondOpinion;
+import minos.fault.FaultRecord;
+import minos.history.History;
+import minos.report.Contradiction;
+import minos.report.FaultPeriod;
+import minos.report.OperationSpan;
+import minos.report.Paint;
+import minos.report.VerdictReasons;
+import minos.report.statistics.Availability;
+import minos.report.statistics.ClockOffsets;
+import minos.report.statistics.OperationStatistics;
+import minos.report.statistics.ReplicationStatistics;
+import minos.results.RunExecution;
+import minos.results.RunInfo;
+import minos.run.Coverage;
+import minos.run.Test;
+
+/**
+ * Everything that a report shows about a run.
+ *
+ * @param spans client operations, ordered by start time
+ * @param faultPeriods the faults, ordered by request time
+ */
+public record RunReport(
+    RunInfo info,
+    Findings findings,
+    List<OperationSpan> spans,
+    List<FaultPeriod> faultPeriods,
+    Figures figures,
+    Surroundings surroundings) {
+  /** The name of the file that describes the contradiction of a run. */
+  public static final String COUNTEREXAMPLE = "counterexample.txt";
+
+  /**
+   * What the check found.
+   *
+   * @param coverage what clients have tested
+   * @param advice what they have left untested, one sentence each
+   */
+  public record Findings(
+      Verdict verdict,
+      Optional<Contradiction> contradiction,
+      Coverage coverage,
+      List<String> advice,
+      long checkNanos) {}
+
+  /**
+   * What was measured.
+   *
+   * @param availability of the system to clients, over time
+   * @param clockOffsets of nodes with clock faults
+   */
+  public record Figures(
+      OperationStatistics operations,
+      ReplicationStatistics replication,
+      Availability availability,
+      List<ClockOffsets> clockOffsets) {}
+
+  /**
+   * What the results folder has beside the history.
+   *
+   * @param folder of the run, as the user would type it
+   * @param files of the run, relative to its folder
+   * @param nodeActivity states and log lines of the nodes
+   * @param earlierOccurrences earlier runs with the same anomaly
+   */
+  public record Surroundings(
+      String folder,
+      List<String> files,
+      NodeActivity nodeActivity,
+      EarlierOccurrences earlierOccurrences) {}
+
+  public static RunReport of(
+      RunInfo info,
+      String folder,
+      History history,
+      Verdict verdict,
+      List<FaultRecord> faults,
+      Coverage coverage,
+      long checkNanos) {
+    List<OperationSpan> spans = OperationSpan.of(history);
+    OperationStatistics statistics = OperationStatistics.of(spans);
+    long end = history.ops().isEmpty() ? 0 : history.ops().getLast().time();
+    List<FaultPeriod> periods = faults.stream().map(fault -> FaultPeriod.of(fault, end)).toList();
+    return new RunReport(
+        info,
+        new Findings(
+            verdict, Contradiction.of(verdict), coverage, coverage.advice(faults), checkNanos),
+        spans,
+        periods,
+        new Figures(
+            statistics,
+            ReplicationStatistics.of(info, statistics, spans),
+            Availability.of(spans, periods),
+            ClockOffsets.of(history)),
+        new Surroundings(folder, List.of(), NodeActivity.NONE, EarlierOccurrences.NONE));
+  }
+
+  /** A copy with links to these files of the run. */
+  public RunReport withFiles(List<String> linked) {
+    return with(
+        new Surroundings(
+            folder(), linked, surroundings.nodeActivity(), surroundings.earlierOccurrences()));
+  }
+
+  /** A copy with the activity of the nodes and earlier occurrences. */
+  public RunReport withContext(NodeActivity activity, EarlierOccurrences seen) {
+    return with(new Surroundings(folder(), surroundings.files(), activity, seen));
+  }
+
+  private RunReport with(Surroundings others) {
+    return new RunReport(info, findings, spans, faultPeriods, figures, others);
+  }
+
+  public String folder() {
+    return surroundings.folder();
+  }
+
+  public Verdict verdict() {
+    return findings.verdict();
+  }
+
+  public Optional<Contradiction> contradiction() {
+    return findings.contradiction();
+  }
+
+  public OperationStatistics statistics() {
+    return figures.operations();
+  }
+
+  public Availability availability() {
+    return figures.availability();
+  }
+
+  public Test test() {
+    return info.test();
+  }
+
+  /** The reasons for the verdict in whole sentences, the most important first. */
+  public List<String> why() {
+    return VerdictReasons.of(verdict(), contradiction(), "verdict.json").stream()
+        .map(this::timed)
+        .toList();
+  }
+
+  /**
+   * The {@link #why reasons} that only doubt the run, if there is a violation: faults without
+   * evidence, failed servers, an overloaded machine. They do not explain the violation.
+   */
+  public List<String> doubts() {
+    if (verdict().validity() != Validity.INVALID) {
+      return List.of();
+    }
+    Set<String> ofRun =
+        verdict().parts().stream()
+            .filter(part -> part.checker().equals(RunExecution.RUN))
+            .filter(part -> part.validity() == Validity.UNKNOWN)
+            .flatMap(part -> part.reasons().stream())
+            .map(Paint::harmless)
+            .map(this::timed)
+            .collect(Collectors.toSet());
+    return why().stream().filter(ofRun::contains).toList();
+  }
+
+  /** The {@link #why reasons} without the {@link #doubts}. */
+  public List<String> proof() {
+    List<String> doubts = doubts();
+    return why().stream().filter(reason -> !doubts.contains(reason)).toList();
+  }
+
+  /**
+   * Whether the planted flaw was reached, if the run did not detect it; empty if it did, if there
+   * is no flaw, or if that is unknown.
+   */
+  public Optional<String> undetectedFlaw() {
+    OptionalLong deviations = info.flawDeviations();
+    if (deviations.isEmpty() || verdict().validity() == Validity.INVALID) {
+      return Optional.empty();
+    }
+    String flaw = String.join(", ", test().deployment().flaws());
+    return Optional.of(
+        deviations.getAsLong() == 0
+            ? flaw + " was never reached: no node behaved differently from a correct one"
+            : String.format(
+                Locale.ROOT, "%s was reached %,d times, undetected", flaw, deviations.getAsLong()));
+  }
+
+  /** How the verdict of Knossos compares, if it checked the history, too. */
+  public Optional<String> secondOpinion() {
+    return SecondOpinion.in(verdict()).map(opinion -> opinion.comparison().words());
+  }
+
+  /** What charts show of this run. */
+  public Timeline timeline() {
+    return new Timeline(
+        spans,
+        contradiction(),
+        faultPeriods,
+        surroundings.nodeActivity().nodes(),
+        test().clients().concurrency(),
+        StoreFailureTrace.startNanos(this));
+  }
+
+  /** A checker's sentence with the times of operations instead of their indices. */
+  public String timed(String sentence) {
+    return IndexToTimeReplacer.of(sentence, spans);
+  }
+
+  /** The time at which the last operation or fault ended, in nanoseconds since the run began. */
+  public long end() {
+    return timeline().end();
+  }
+
+  /** Formats a time within a run: {@code 14.213 s}. */
+  public static String seconds(long nanos) {
+    return String.format(Locale.ROOT, "%.3f s", nanos / 1e9);
+  }
+}

@@ -1,0 +1,73 @@
+package minos.report.run;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import minos.report.Contradiction;
+import minos.report.FaultPeriod;
+import minos.report.OperationSpan;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a page shows over time: the operations of a run or of a recorded history, and what is known
+ * of faults and nodes.
+ *
+ * @param spans client operations, ordered by start time
+ * @param faultPeriods the faults, ordered by request time
+ * @param nodes the states of each node
+ * @param clients number of clients: after an unknown outcome, a client continues as the process
+ *     whose number is higher by this much; 0 if unknown
+ * @param failingSince when the store began to fail without a wrong answer
+ */
+public record Timeline(
+    List<OperationSpan> spans,
+    Optional<Contradiction> contradiction,
+    List<FaultPeriod> faultPeriods,
+    List<NodeStates> nodes,
+    int clients,
+    OptionalLong failingSince) {
+
+  /** The time at which the last operation or fault ended, in nanoseconds since the run began. */
+  public long end() {
+    long end = 1;
+    for (OperationSpan span : spans) {
+      end = Math.max(end, span.from() + Math.max(0, span.latency()));
+    }
+    for (FaultPeriod fault : faultPeriods) {
+      end = Math.max(end, fault.to());
+    }
+    return end;
+  }
+
+  public List<OperationSpan> spansOf(@Nullable Object key) {
+    return spans.stream().filter(span -> Objects.equals(span.invoked().key(), key)).toList();
+  }
+
+  /**
+   * The key of the object to show: that of the contradiction, else that of the first operation;
+   * null if there is only one object.
+   */
+  public @Nullable Object shownKey() {
+    if (contradiction.isPresent()) {
+      return contradiction.get().key();
+    }
+    return spans.isEmpty() ? null : spans.getFirst().invoked().key();
+  }
+
+  /** Describes the faults that were active during a contradiction. */
+  public List<String> faultsAround(Contradiction found) {
+    return faultPeriods.stream()
+        .filter(fault -> fault.overlaps(found.from(), found.seenNanos()))
+        .map(fault ->
+            "%s (%s to %s)"
+                .formatted(
+                    fault.label(), RunReport.seconds(fault.from()), RunReport.seconds(fault.to())))
+        .toList();
+  }
+
+  /** A checker's sentence with the times of operations instead of their indices. */
+  public String timed(String sentence) {
+    return IndexToTimeReplacer.of(sentence, spans);
+  }
+}

@@ -1,0 +1,119 @@
+package minos.report.statistics;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import minos.history.Op;
+import minos.report.OperationSpan;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How long an added or broadcast element was missing in some reads, as in Jepsen's {@code
+ * set-full}: from the first operation that proves the element exists to the start of the last read
+ * that lacks it. Elements that a later read lost, or that none found, do not count.
+ *
+ * @param elements number of elements
+ * @param p50 in nanoseconds, as the others
+ */
+public record ElementVisibilityLatency(int elements, long p50, long p95, long p99, long max) {
+  private static final Set<String> ADDS = Set.of("add", "broadcast");
+  private static final Set<String> READS = Set.of("read", "read-all");
+
+  /**
+   * Measures all elements; empty if no element was read, or if the elements belong to several
+   * objects.
+   */
+  static Optional<ElementVisibilityLatency> of(List<OperationSpan> spans) {
+    if (spans.stream().noneMatch(span -> ADDS.contains(span.invoked().f()))
+        || spans.stream().anyMatch(span -> span.invoked().key() != null)) {
+      return Optional.empty();
+    }
+    List<OperationSpan> reads =
+        spans.stream()
+            .filter(span -> span.outcome() == Op.Type.OK && READS.contains(span.invoked().f()))
+            .filter(span -> !lists(span).isEmpty())
+            .sorted(Comparator.comparingLong(OperationSpan::from).reversed())
+            .toList();
+    long[] sorted =
+        latencies(reads, provenAt(spans, reads)).stream().mapToLong(Long::longValue).toArray();
+    Arrays.sort(sorted);
+    return sorted.length == 0
+        ? Optional.empty()
+        : Optional.of(
+            new ElementVisibilityLatency(
+                sorted.length,
+                at(sorted, 0.50),
+                at(sorted, 0.95),
+                at(sorted, 0.99),
+                sorted[sorted.length - 1]));
+  }
+
+  /** The lists that a read returned: one, or one for each node. */
+  private static List<Collection<?>> lists(OperationSpan read) {
+    @Nullable Object value = read.ended() == null ? null : read.ended().value();
+    Stream<?> values =
+        value instanceof Map<?, ?> byNode ? byNode.values().stream() : Stream.of(value);
+    List<Collection<?>> lists = new ArrayList<>();
+    values.forEach(each -> {
+      if (each instanceof List<?> list) {
+        lists.add(list);
+      }
+    });
+    return lists;
+  }
+
+  /** When each element was first acknowledged or read. */
+  private static Map<Object, Long> provenAt(List<OperationSpan> spans, List<OperationSpan> reads) {
+    Map<Object, Long> proven = new HashMap<>();
+    for (OperationSpan span : spans) {
+      Object element = span.invoked().value();
+      if (span.outcome() == Op.Type.OK && ADDS.contains(span.invoked().f()) && element != null) {
+        proven.merge(element, span.to(), Math::min);
+      }
+    }
+    for (OperationSpan read : reads) {
+      lists(read)
+          .forEach(list -> list.forEach(element -> proven.merge(element, read.to(), Math::min)));
+    }
+    return proven;
+  }
+
+  /**
+   * @param reads the latest first
+   */
+  private static List<Long> latencies(List<OperationSpan> reads, Map<Object, Long> proven) {
+    Map<Object, Long> open = new HashMap<>(proven);
+    Set<Object> found = new HashSet<>();
+    List<Long> latencies = new ArrayList<>();
+    for (OperationSpan read : reads) {
+      List<Set<?>> lists = lists(read).stream().<Set<?>>map(HashSet::new).toList();
+      for (Iterator<Map.Entry<Object, Long>> left = open.entrySet().iterator(); left.hasNext(); ) {
+        Map.Entry<Object, Long> element = left.next();
+        if (lists.stream().allMatch(list -> list.contains(element.getKey()))) {
+          found.add(element.getKey());
+        } else {
+          left.remove();
+          if (found.contains(element.getKey())) {
+            latencies.add(Math.max(0, read.from() - element.getValue()));
+          }
+        }
+      }
+    }
+    open.keySet().stream().filter(found::contains).forEach(element -> latencies.add(0L));
+    return latencies;
+  }
+
+  /** Returns a quantile of sorted numbers by the nearest-rank method. */
+  private static long at(long[] sorted, double quantile) {
+    return sorted[(int) Math.ceil(quantile * sorted.length) - 1];
+  }
+}

@@ -1,0 +1,38 @@
+package minos.report.statistics;
+
+import java.util.Locale;
+import minos.check.anomaly.transaction.TransactionSteps;
+import minos.history.Columns;
+
+/**
+ * The number of operations in a history by outcome, and the number of objects.
+ *
+ * @param info operations with unknown outcome, including those that never completed
+ */
+public record OperationCounts(long ok, long fail, long info, long keys) {
+
+  public static OperationCounts of(Columns columns) {
+    return new OperationCounts(
+        columns.count(Columns.OK),
+        columns.count(Columns.FAIL),
+        columns.count(Columns.INFO) + columns.count(Columns.OPEN),
+        Math.max(columns.keys(), new TransactionSteps(columns).keys()));
+  }
+
+  public long ops() {
+    return ok + fail + info;
+  }
+
+  @Override
+  public String toString() {
+    return String.format(
+        Locale.ROOT,
+        "%,d ops (%,d ok, %,d fail, %,d info) · %d %s",
+        ops(),
+        ok,
+        fail,
+        info,
+        keys,
+        keys == 1 ? "key" : "keys");
+  }
+}

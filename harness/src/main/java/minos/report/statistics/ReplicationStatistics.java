@@ -1,0 +1,66 @@
+package minos.report.statistics;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import minos.report.OperationSpan;
+import minos.results.RunInfo;
+import minos.time.Durations;
+
+/**
+ * The cost and the speed of replication: messages per operation, and the time until all nodes have
+ * an element.
+ *
+ * @param okShare share of the operations that succeeded
+ * @param messages number of messages between nodes; empty if unknown
+ * @param perOperation the same for each operation
+ */
+public record ReplicationStatistics(
+    double okShare,
+    OptionalLong messages,
+    OptionalDouble perOperation,
+    Optional<ElementVisibilityLatency> stable) {
+  private static final double PERCENT = 100;
+
+  public static ReplicationStatistics of(
+      RunInfo info, OperationStatistics operations, List<OperationSpan> spans) {
+    OptionalLong messages = info.messages();
+    return new ReplicationStatistics(
+        operations.ops() == 0 ? 0 : (double) operations.ok() / operations.ops(),
+        messages,
+        messages.isEmpty() || operations.ops() == 0
+            ? OptionalDouble.empty()
+            : OptionalDouble.of((double) messages.getAsLong() / operations.ops()),
+        ElementVisibilityLatency.of(spans));
+  }
+
+  /** The lines for reports, each with its label; none if the number of messages is unknown. */
+  public Map<String, String> lines() {
+    Map<String, String> lines = new LinkedHashMap<>();
+    if (perOperation.isEmpty()) {
+      return lines;
+    }
+    lines.put(
+        "network",
+        String.format(
+            Locale.ROOT,
+            "%.2f messages between nodes per operation; %.2f %% of the operations succeeded",
+            perOperation.getAsDouble(),
+            PERCENT * okShare));
+    stable.ifPresent(latency ->
+        lines.put(
+            "stable",
+            "%,d elements; time until every read finds an element: p50 %s, p95 %s, p99 %s, max %s"
+                .formatted(
+                    latency.elements(),
+                    Durations.readable(latency.p50()),
+                    Durations.readable(latency.p95()),
+                    Durations.readable(latency.p99()),
+                    Durations.readable(latency.max()))));
+    return lines;
+  }
+}

@@ -1,0 +1,123 @@
+package minos.report.terminal;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import minos.check.Validity;
+import minos.check.Verdict;
+import minos.history.Columns;
+import minos.history.read.event.MissingEventCounts;
+import minos.report.Contradiction;
+import minos.report.Paint;
+import minos.report.RecordedTimes;
+import minos.report.VerdictReasons;
+import minos.report.WordWrap;
+import minos.report.statistics.OperationCounts;
+import minos.time.Durations;
+
+/** Formats the results of {@code minos check} for a terminal. */
+public final class CheckReportText {
+  private static final String INDENT = "  ";
+
+  private CheckReportText() {}
+
+  /**
+   * The facts that one line of output shows.
+   *
+   * @param name of the file or folder
+   * @param property that a valid history has: {@code linearizable}
+   * @param model it was checked against, and where that choice came from
+   * @param omissions what the malformed lines held that were ignored
+   */
+  public record Summary(
+      String name,
+      String property,
+      String model,
+      OperationCounts counts,
+      MissingEventCounts omissions,
+      Verdict verdict,
+      long nanos) {
+    /** How the history was checked, and what of it was left out. */
+    public String circumstances() {
+      long skipped = omissions.lines();
+      String omitted = omissions.words();
+      return model
+          + " · "
+          + counts
+          + (skipped == 0
+              ? ""
+              : " · %,d malformed %s ignored".formatted(skipped, skipped == 1 ? "line" : "lines"))
+          + (omitted.isEmpty() ? "" : " (" + omitted + ")")
+          + " · checked in "
+          + Durations.readable(nanos);
+    }
+  }
+
+  /** Formats the verdict as one line. */
+  public static String line(Summary summary, Paint paint) {
+    Validity validity = summary.verdict().validity();
+    return Paint.harmless(summary.name())
+        + ": "
+        + paint.verdict(validity, VerdictLine.verdict(validity, summary.property()))
+        + " · "
+        + summary.circumstances()
+        + "\n";
+  }
+
+  /**
+   * Formats the reasons for the verdict without a history, so that only the operations of the
+   * contradiction have times.
+   */
+  public static String details(Verdict verdict, boolean explain, Paint paint, int columns) {
+    return details(verdict, Optional.empty(), explain, paint, columns);
+  }
+
+  /**
+   * The reasons for the verdict, and the contradiction if there is one.
+   *
+   * @param history that was checked, whose times name its operations
+   * @param explain whether to explain the contradiction step by step
+   * @param columns maximum line width
+   */
+  public static String details(
+      Verdict verdict, Optional<Columns> history, boolean explain, Paint paint, int columns) {
+    List<String> lines = new ArrayList<>();
+    Optional<Contradiction> shown = contradiction(verdict, history);
+    HistoryIndexToTimeReplacer times = times(shown, history);
+    reasons(verdict, shown, times).stream()
+        .flatMap(reason -> WordWrap.of(Paint.harmless(reason), columns - INDENT.length()).stream())
+        .forEach(line -> lines.add(INDENT + line));
+    shown.ifPresent(found -> {
+      ContradictionText.brief(found, "--json lists all of them", paint, columns - INDENT.length())
+          .forEach(line -> lines.add(INDENT + line));
+      if (explain) {
+        ContradictionText.explained(found, times::timed, columns - INDENT.length())
+            .forEach(line -> lines.add(INDENT + line));
+      }
+    });
+    return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+  }
+
+  /** The reasons for the verdict in whole sentences, which name operations by their times. */
+  public static List<String> reasons(Verdict verdict, Optional<Columns> history) {
+    Optional<Contradiction> shown = contradiction(verdict, history);
+    return reasons(verdict, shown, times(shown, history));
+  }
+
+  private static List<String> reasons(
+      Verdict verdict, Optional<Contradiction> shown, HistoryIndexToTimeReplacer times) {
+    return VerdictReasons.of(verdict, shown, "--json").stream().map(times::timed).toList();
+  }
+
+  private static Optional<Contradiction> contradiction(Verdict verdict, Optional<Columns> history) {
+    Optional<Contradiction> recorded = Contradiction.of(verdict);
+    return history.isEmpty() ? recorded : recorded.map(RecordedTimes.of(history.get())::of);
+  }
+
+  private static HistoryIndexToTimeReplacer times(
+      Optional<Contradiction> shown, Optional<Columns> history) {
+    return new HistoryIndexToTimeReplacer(
+        history, shown.map(Contradiction::core).orElse(List.of()));
+  }
+}

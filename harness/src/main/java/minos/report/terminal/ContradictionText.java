@@ -1,0 +1,109 @@
+package minos.report.terminal;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import minos.history.Op;
+import minos.report.Contradiction;
+import minos.report.OperationSpan;
+import minos.report.Paint;
+import minos.report.WordWrap;
+import minos.report.run.RunReport;
+import minos.text.TextTable;
+
+/** Formats the smallest contradiction for a terminal and for {@code counterexample.txt}. */
+final class ContradictionText {
+  private static final List<String> HEADINGS =
+      List.of("from", "to", "process", "node", "op", "result");
+  private static final String INDENT = "  ";
+  private static final String STEP = "  - ";
+  private static final int ROWS_MAX = 24;
+
+  private ContradictionText() {}
+
+  /** A table of all operations. */
+  static List<String> full(Contradiction found, Paint paint) {
+    return table(found, found.core(), paint);
+  }
+
+  /**
+   * A table of the operations around the one that fits no order.
+   *
+   * @param rest tells the reader where to find the others
+   */
+  static List<String> brief(Contradiction found, String rest, Paint paint, int columns) {
+    List<OperationSpan> shown = found.excerpt(ROWS_MAX);
+    List<String> lines = table(found, shown, paint);
+    int before = found.core().indexOf(shown.getFirst());
+    int after = found.core().size() - shown.size() - before;
+    if (before + after > 0) {
+      lines.addAll(
+          WordWrap.of(
+              "not shown: %,d operations before these, %,d after; %s"
+                  .formatted(before, after, rest),
+              columns));
+    }
+    return lines;
+  }
+
+  /** Lists the faults that were active during the contradiction. */
+  static List<String> faults(List<String> faults, int columns) {
+    String around =
+        faults.isEmpty()
+            ? "no fault was active"
+            : "active faults: " + Paint.harmless(String.join("; ", faults));
+    return WordWrap.of(around, columns);
+  }
+
+  private static List<String> table(Contradiction found, List<OperationSpan> shown, Paint paint) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        (shown.size() < found.core().size()
+                ? "part of the smallest contradiction"
+                : "the smallest contradiction")
+            + (found.key() == null ? "" : ", key " + found.key()));
+    List<List<String>> rows = new ArrayList<>(List.of(HEADINGS));
+    // Without times, the indices of the events show what was concurrent.
+    boolean timed = !RunReport.seconds(found.from()).equals(RunReport.seconds(found.seenNanos()));
+    shown.forEach(span -> rows.add(row(span, timed)));
+    List<String> table = TextTable.lines(rows);
+    lines.add(paint.quiet(INDENT + table.getFirst()));
+    for (int i = 0; i < shown.size(); i++) {
+      String line = INDENT + table.get(i + 1);
+      boolean refused = found.refused().orElse(-1) == shown.get(i).index();
+      lines.add(refused ? paint.refused(line + "   <- fits no order") : line);
+    }
+    return lines;
+  }
+
+  /**
+   * Explains step by step why no order is legal.
+   *
+   * @param timed replaces indices of operations by times
+   */
+  static List<String> explained(Contradiction found, UnaryOperator<String> timed, int columns) {
+    List<String> lines = new ArrayList<>(List.of("why no order is legal"));
+    for (String sentence : found.explanation().get()) {
+      lines.addAll(WordWrap.hanging(STEP, Paint.harmless(timed.apply(sentence)), columns));
+    }
+    return lines;
+  }
+
+  private static String end(OperationSpan span, boolean timed) {
+    Op ended = span.ended();
+    if (ended == null || ended.type() == Op.Type.INFO) {
+      return "open";
+    }
+    return timed ? RunReport.seconds(ended.time()) : "op " + ended.index();
+  }
+
+  private static List<String> row(OperationSpan span, boolean timed) {
+    return List.of(
+        timed ? RunReport.seconds(span.from()) : "op " + span.index(),
+        end(span, timed),
+        Integer.toString(span.process()),
+        Paint.harmless(span.node()),
+        Paint.harmless(span.call()),
+        Paint.harmless(span.result()));
+  }
+}

@@ -1,0 +1,76 @@
+package minos.report.terminal;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import minos.report.FaultPeriod;
+import minos.report.run.RunReport;
+import minos.run.Coverage;
+
+/** Formats what a run has tested, in a few lines. */
+public final class CoverageText {
+  /** With more nodes, the line would be too long to read; verdict.json has them all. */
+  private static final int NODES_MAX = 9;
+
+  private CoverageText() {}
+
+  /** Empty if no operation succeeded. */
+  public static List<String> of(RunReport run) {
+    Coverage coverage = run.findings().coverage();
+    if (coverage.total().reads() + coverage.total().changes() == 0) {
+      return List.of();
+    }
+    List<String> lines = new ArrayList<>(List.of(successes(coverage)));
+    List<String> events = new ArrayList<>();
+    coverage
+        .leaderChanges()
+        .ifPresent(
+            changes -> events.add(changes + (changes == 1 ? " leader change" : " leader changes")));
+    faults(run.faultPeriods()).ifPresent(events::add);
+    if (!events.isEmpty()) {
+      lines.add(String.join(" · ", events));
+    }
+    if (!run.findings().advice().isEmpty()) {
+      lines.add(String.join(" ", run.findings().advice()));
+    }
+    return lines;
+  }
+
+  /** Formats {@code reads/changes ok: n1 310/122 · n2 0/0}. */
+  private static String successes(Coverage coverage) {
+    boolean isByNode = !coverage.nodes().isEmpty() && coverage.nodes().size() <= NODES_MAX;
+    return "reads/changes ok: "
+        + (isByNode
+            ? coverage.nodes().entrySet().stream()
+                .map(node -> node.getKey() + " " + pair(node.getValue()))
+                .collect(Collectors.joining(" · "))
+            : pair(coverage.total()));
+  }
+
+  private static String pair(Coverage.Successes successes) {
+    return String.format(Locale.ROOT, "%,d/%,d", successes.reads(), successes.changes());
+  }
+
+  private static Optional<String> faults(List<FaultPeriod> all) {
+    List<FaultPeriod> proven = all.stream().filter(FaultPeriod::proven).toList();
+    List<FaultPeriod> weak =
+        proven.stream().filter(fault -> !fault.effective() || !fault.observed()).toList();
+    if (proven.isEmpty()) {
+      return Optional.empty();
+    }
+    String count =
+        "%d of %d faults effective and observed"
+            .formatted(proven.size() - weak.size(), proven.size());
+    return Optional.of(weak.isEmpty() ? count : count + "; " + flaw(weak.getFirst()));
+  }
+
+  private static String flaw(FaultPeriod fault) {
+    return "not %s at %s: %s"
+        .formatted(
+            fault.kind(),
+            RunReport.seconds(fault.from()),
+            fault.exposure().missed().or(fault.exposure()::unobserved).orElse(""));
+  }
+}

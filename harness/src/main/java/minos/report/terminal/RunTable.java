@@ -1,0 +1,92 @@
+package minos.report.terminal;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalDouble;
+import minos.check.Validity;
+import minos.report.Paint;
+import minos.report.statistics.FaultImpact;
+import minos.results.JsonTrees;
+import minos.results.runs.RunSummary;
+import minos.text.TextTable;
+import minos.time.Durations;
+import org.jspecify.annotations.Nullable;
+
+/** Formats runs as a table for a terminal. */
+public final class RunTable {
+  private static final List<String> HEADINGS =
+      List.of("verdict", "in", "seed", "flaws", "ops", "avail", "p99", "recovery", "path", "why");
+  private static final int WHY_MIN = 12;
+
+  private RunTable() {}
+
+  /**
+   * Formats a heading and one line per run; empty if there are no runs.
+   *
+   * @param columns maximum line width; only the reason is truncated, except for unreadable runs
+   */
+  public static List<String> of(List<RunSummary> runs, Paint paint, int columns) {
+    if (runs.isEmpty()) {
+      return List.of();
+    }
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(HEADINGS);
+    runs.forEach(run -> rows.add(row(run)));
+    List<String> lines = new ArrayList<>(TextTable.lines(rows));
+    lines.set(0, paint.quiet(lines.getFirst()));
+    for (int i = 0; i < runs.size(); i++) {
+      String line = shortened(lines.get(i + 1), rows.get(i + 1), columns);
+      lines.set(i + 1, painted(line, runs.get(i), paint));
+    }
+    return lines;
+  }
+
+  /** The summary as one line of JSON. */
+  public static String json(RunSummary run) {
+    ObjectNode node = (ObjectNode) JsonTrees.tree(run);
+    node.remove("modified");
+    return node.toString();
+  }
+
+  /** Formats a duration; empty if unknown. */
+  public static String nanos(@Nullable Long nanos) {
+    return nanos == null ? "" : Durations.readable(nanos);
+  }
+
+  /** Formats a share; empty if unknown. */
+  public static String share(@Nullable Double share) {
+    return share == null ? "" : FaultImpact.percent(OptionalDouble.of(share));
+  }
+
+  private static List<String> row(RunSummary run) {
+    return List.of(
+        run.verdict(),
+        run.world(),
+        run.isReadable() ? Long.toString(run.seed()) : "",
+        run.flaws(),
+        run.ops() == 0 ? "" : String.format(Locale.ROOT, "%,d", run.ops()),
+        share(run.availability()),
+        nanos(run.p99Nanos()),
+        nanos(run.recoveryNanos()),
+        run.path(),
+        Paint.harmless(run.rule().isEmpty() ? run.why() : run.rule()).strip());
+  }
+
+  private static String shortened(String line, List<String> row, int columns) {
+    boolean whole = row.getFirst().equals(RunSummary.UNREADABLE) || row.getLast().isEmpty();
+    int max = Math.max(columns, line.length() - row.getLast().length() + WHY_MIN);
+    return whole || line.length() <= max ? line : line.substring(0, max - 1) + "…";
+  }
+
+  private static String painted(String line, RunSummary run, Paint paint) {
+    String verdict = run.verdict();
+    for (Validity validity : Validity.values()) {
+      if (verdict.equals(validity.name().toLowerCase(Locale.ROOT))) {
+        return paint.verdict(validity, verdict) + line.substring(verdict.length());
+      }
+    }
+    return line;
+  }
+}

@@ -1,0 +1,89 @@
+package minos.report.terminal;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+import minos.report.FaultPeriod;
+import minos.report.run.RunReport;
+import minos.report.statistics.Availability;
+import minos.report.statistics.FaultImpact;
+import minos.report.statistics.OperationStatistics;
+import minos.time.Durations;
+
+/** Formats the statistics of a run in lines of text. */
+public final class StatisticsText {
+  private StatisticsText() {}
+
+  /**
+   * Formats rate and latencies: {@code 100.4 ops/s · read p50 1.20 ms, p99 8.10 ms · write ...}.
+   */
+  static String operations(OperationStatistics figures) {
+    StringBuilder line =
+        new StringBuilder(String.format(Locale.ROOT, "%,.1f ops/s", figures.rate()));
+    figures
+        .latencies()
+        .forEach((f, latency) ->
+            line.append(" · ")
+                .append(f)
+                .append(" p50 ")
+                .append(Durations.readable(latency.p50()))
+                .append(", p99 ")
+                .append(Durations.readable(latency.p99())));
+    return line.toString();
+  }
+
+  /**
+   * Formats one line per family of faults: how many were requested, proven and healed, and the
+   * recovery.
+   */
+  static List<String> faults(RunReport run) {
+    Map<String, List<FaultPeriod>> families = new LinkedHashMap<>();
+    for (FaultPeriod fault : run.faultPeriods()) {
+      families.computeIfAbsent(fault.family(), family -> new ArrayList<>()).add(fault);
+    }
+    List<String> lines = new ArrayList<>();
+    families.forEach((family, faults) -> lines.add(family(family, faults, run.availability())));
+    return lines;
+  }
+
+  /** Formats the same as {@link #faults}, but for all faults together. */
+  public static String allFaults(RunReport run) {
+    return run.faultPeriods().isEmpty()
+        ? "No fault was injected."
+        : family("Faults", run.faultPeriods(), run.availability());
+  }
+
+  private static String family(String family, List<FaultPeriod> faults, Availability progress) {
+    long proven = faults.stream().filter(FaultPeriod::proven).count();
+    long healed = faults.stream().filter(FaultPeriod::healed).count();
+    long nanos = faults.stream().mapToLong(fault -> fault.to() - fault.from()).sum();
+    return String.format(
+        Locale.ROOT,
+        "%s: %d requested, %d proven, %d healed, active for %s; %s",
+        family,
+        faults.size(),
+        proven,
+        healed,
+        Durations.readable(nanos),
+        recovery(faults, progress));
+  }
+
+  private static String recovery(List<FaultPeriod> faults, Availability progress) {
+    long during = 0;
+    long worst = 0;
+    for (FaultPeriod fault : faults) {
+      FaultImpact recovery = progress.impactOf(fault);
+      during += recovery.okDuring();
+      OptionalLong first = recovery.nanosToFirstOk();
+      if (first.isEmpty()) {
+        return String.format(Locale.ROOT, "%,d ops ok meanwhile, no recovery", during);
+      }
+      worst = Math.max(worst, first.getAsLong());
+    }
+    String time = worst == 0 ? "at once" : "within " + Durations.readable(worst);
+    return String.format(Locale.ROOT, "%,d ops ok meanwhile, recovery %s", during, time);
+  }
+}

@@ -1,0 +1,114 @@
+package minos.report.terminal;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import minos.report.Contradiction;
+import minos.report.Paint;
+import minos.report.WordWrap;
+import minos.report.run.RunReport;
+import minos.report.run.StoreFailureTrace;
+import minos.results.RepeatCommandBuilder;
+import minos.text.MinosCommandName;
+
+/** Formats the report of a run for a terminal. */
+public final class TerminalReport {
+
+  private static final String INDENT = "  ";
+  private static final String LABEL = INDENT + "%-7s ";
+  private static final int UNBROKEN = Integer.MAX_VALUE;
+
+  private TerminalReport() {}
+
+  /**
+   * @param columns maximum line width; paths and commands are never wrapped
+   */
+  public static String of(RunReport run, Paint paint, int columns) {
+    List<String> lines = new ArrayList<>();
+    String word = VerdictLine.verdict(run);
+    lines.add(
+        paint.verdict(run.verdict().validity(), word) + Paint.harmless(VerdictLine.details(run)));
+    lines.addAll(labelled("why", run.proof(), columns));
+    lines.addAll(knownBug(run));
+    run.contradiction()
+        .ifPresent(found -> {
+          lines.add("");
+          int width = columns - INDENT.length();
+          Stream.concat(
+                  ContradictionText.brief(found, whereToFindAll(run), paint, width).stream(),
+                  ContradictionText.faults(run.timeline().faultsAround(found), width).stream())
+              .forEach(line -> lines.add(INDENT + line));
+          lines.add("");
+        });
+    lines.addAll(labelled("also", run.doubts(), columns));
+    run.undetectedFlaw()
+        .ifPresent(words -> lines.addAll(labelled("flaw", List.of(words), columns)));
+    lines.addAll(labelled("ops", List.of(StatisticsText.operations(run.statistics())), columns));
+    run.secondOpinion()
+        .ifPresent(words -> lines.addAll(labelled("checker", List.of(words), columns)));
+    run.figures()
+        .replication()
+        .lines()
+        .forEach((label, line) -> lines.addAll(labelled(label, List.of(line), columns)));
+    lines.addAll(labelled("faults", StatisticsText.faults(run), columns));
+    lines.addAll(labelled("tested", CoverageText.of(run), columns));
+    lines.addAll(folderAndCommands(run));
+    return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+  }
+
+  /** Formats a short report, for one of many runs: reasons, folder and command. */
+  public static String brief(RunReport run, int columns) {
+    List<String> lines = new ArrayList<>(labelled("why", run.proof(), columns));
+    lines.addAll(knownBug(run));
+    lines.addAll(labelled("also", run.doubts(), columns));
+    lines.addAll(folderAndCommands(run));
+    return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+  }
+
+  private static List<String> knownBug(RunReport run) {
+    return run.info().knownBug().stream()
+        .flatMap(bug -> Stream.of("known bug: " + bug.violation(), "           " + bug.report()))
+        .map(line -> INDENT + Paint.harmless(line))
+        .toList();
+  }
+
+  private static List<String> folderAndCommands(RunReport run) {
+    List<String> lines = new ArrayList<>(labelled("folder", List.of(run.folder()), UNBROKEN));
+    lines.addAll(labelled("repeat", List.of(run.info().repeatCommand(run.folder())), UNBROKEN));
+    lines.addAll(labelled("logs", StoreFailureTrace.command(run).stream().toList(), UNBROKEN));
+    return lines;
+  }
+
+  /** Tells where to find all operations, and how to find a smaller run. */
+  private static String whereToFindAll(RunReport run) {
+    return "all are in %s in the run's folder; %s shrink %s finds a smaller run"
+        .formatted(
+            RunReport.COUNTEREXAMPLE,
+            MinosCommandName.get(),
+            RepeatCommandBuilder.quoted(run.folder()));
+  }
+
+  /** Formats the content of {@code counterexample.txt}. */
+  public static String counterexample(RunReport run, Contradiction found) {
+    List<String> lines = new ArrayList<>(List.of(Paint.harmless(VerdictLine.of(run)), ""));
+    run.verdict().reasons().forEach(reason -> lines.add(run.timed(Paint.harmless(reason))));
+    lines.add("");
+    lines.addAll(ContradictionText.full(found, Paint.NONE));
+    lines.addAll(ContradictionText.faults(run.timeline().faultsAround(found), UNBROKEN));
+    lines.add("");
+    lines.addAll(ContradictionText.explained(found, run::timed, UNBROKEN));
+    lines.addAll(List.of("", "repeat: " + run.info().repeatCommand(run.folder())));
+    return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+  }
+
+  /** Formats values with a label in front; each value has its own line. */
+  public static List<String> labelled(String label, List<String> values, int columns) {
+    List<String> lines = new ArrayList<>();
+    for (String value : values) {
+      String first = LABEL.formatted(lines.isEmpty() ? label : "");
+      lines.addAll(WordWrap.hanging(first, value, columns));
+    }
+    return lines;
+  }
+}

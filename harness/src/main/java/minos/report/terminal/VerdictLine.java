@@ -1,0 +1,130 @@
+package minos.report.terminal;
+
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import minos.check.StoreFailure;
+import minos.check.Validity;
+import minos.check.anomaly.Isolation;
+import minos.cluster.Deployment;
+import minos.fault.Fault;
+import minos.report.Contradiction;
+import minos.report.FaultPeriod;
+import minos.report.run.RunReport;
+import minos.report.statistics.OperationStatistics;
+import minos.run.Test;
+
+/**
+ * Formats a run as one line: {@code NOT LINEARIZABLE · register key 3 · raft-kv x5 · partition,kill
+ * · seed 8123 · 3,012 ops (2,911 ok, 71 fail, 30 info)}.
+ */
+public final class VerdictLine {
+  private static final int PROGRAM_MAX = 30;
+
+  private static final String LINEARIZABLE = "linearizable";
+
+  private VerdictLine() {}
+
+  public static String of(RunReport run) {
+    return verdict(run) + details(run);
+  }
+
+  public static String verdict(RunReport run) {
+    return StoreFailure.in(run.verdict())
+        .map(failure -> failure.words().toUpperCase(Locale.ROOT))
+        .orElseGet(() -> verdict(run.verdict().validity(), property(run.verdict().checker())));
+  }
+
+  public static String verdict(Validity validity) {
+    return verdict(validity, LINEARIZABLE);
+  }
+
+  /**
+   * The property that a checker verifies: the consistency model after which it is named, otherwise
+   * {@code valid}.
+   */
+  public static String property(String checker) {
+    boolean known = checker.equals(LINEARIZABLE) || Isolation.named(checker).isPresent();
+    return known ? checker : "valid";
+  }
+
+  /**
+   * @param property that a valid history has
+   */
+  public static String verdict(Validity validity, String property) {
+    String name = property.toUpperCase(Locale.ROOT);
+    return switch (validity) {
+      case VALID -> name;
+      case UNKNOWN -> "UNKNOWN";
+      case INVALID -> "NOT " + name;
+    };
+  }
+
+  /** The line without its first part, the verdict. */
+  public static String details(RunReport run) {
+    Test test = run.test();
+    String key =
+        run.contradiction().map(Contradiction::key).map(failing -> " key " + failing).orElse("");
+    String flaws =
+        test.deployment().flaws().isEmpty()
+            ? ""
+            : " (flaw " + String.join(", ", test.deployment().flaws()) + ")";
+    String faults =
+        test.faults().kinds().isEmpty()
+            ? "no faults"
+            : test.faults().kinds().stream()
+                .map(name -> realName(name, run))
+                .distinct()
+                .collect(Collectors.joining(","));
+    return " · "
+        + test.clients().workload()
+        + key
+        + " · "
+        + run.info().storeName().orElseGet(() -> tested(test.deployment()))
+        + " x"
+        + test.deployment().nodes()
+        + flaws
+        + " · "
+        + faults
+        + " · seed "
+        + test.seed()
+        + " · "
+        + counts(run.statistics());
+  }
+
+  /** The name of a selected fault; {@code kill-one} if {@code kill-leader} never found a leader. */
+  private static String realName(String selected, RunReport run) {
+    Set<String> happened =
+        run.faultPeriods().stream().map(FaultPeriod::kind).collect(Collectors.toSet());
+    return happened.contains(selected) || !selected.contains("-")
+        ? selected
+        : Fault.recorded(selected)
+            .map(fault -> fault.withoutLeader().label())
+            .filter(happened::contains)
+            .orElse(selected);
+  }
+
+  /**
+   * The name of the system, with the user's program or store description if there is one: {@code
+   * exec db.yaml}.
+   */
+  public static String tested(Deployment deployment) {
+    String program =
+        deployment.program().stream()
+            .map(word -> word.substring(word.lastIndexOf('/') + 1))
+            .collect(Collectors.joining(" "));
+    String shown =
+        program.length() > PROGRAM_MAX ? program.substring(0, PROGRAM_MAX) + "..." : program;
+    return shown.isEmpty() ? deployment.system() : deployment.system() + " " + shown;
+  }
+
+  public static String counts(OperationStatistics figures) {
+    return String.format(
+        Locale.ROOT,
+        "%,d ops (%,d ok, %,d fail, %,d info)",
+        figures.ops(),
+        figures.ok(),
+        figures.fail(),
+        figures.info());
+  }
+}

@@ -1,0 +1,114 @@
+package minos.history.read;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import minos.history.format.MalformedHistoryException;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@DisplayName("A file beyond the limits")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class HistoryLimitsTest {
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "{\"process\": \"|a line of more than 50 MB, the limit",
+        "0 :invoke :write \"|a line of more than 50 MB, the limit",
+        "{:process \"|a word or text of more than 50 MB, the limit",
+        "process,type,f;\"|a cell of more than 50 MB, the limit",
+      })
+  void is_refused_with_the_limit(String begin, String message) {
+    InputStream in =
+        new SequenceInputStream(
+            new ByteArrayInputStream(begin.replace(';', '\n').getBytes(StandardCharsets.UTF_8)),
+            new Endless());
+
+    MalformedHistoryException refused =
+        assertThrows(MalformedHistoryException.class, () -> HistoryReader.load(in, "h", false));
+
+    assertTrue(String.valueOf(refused.getMessage()).contains(message), refused.getMessage());
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "{\"process\":0,\"type\":\"invoke\",\"f\":\"write\",\"value\":*}|1,000",
+        "[{\"process\":0,\"type\":\"invoke\",\"f\":\"write\",\"value\":*}]|1,000",
+        "process,type,f,value;0,invoke,write,*|1,000",
+        "{:process 0 :type :invoke :f :write :value *}|500",
+        "0 :invoke :write *|500",
+      })
+  void is_refused_with_the_number_of_nested_brackets(String text, String limit) {
+    String nested = text.replace(';', '\n').replace("*", "[".repeat(2_000) + "]".repeat(2_000));
+    InputStream in = new ByteArrayInputStream(nested.getBytes(StandardCharsets.UTF_8));
+
+    MalformedHistoryException refused =
+        assertThrows(MalformedHistoryException.class, () -> HistoryReader.load(in, "h", false));
+
+    assertTrue(
+        String.valueOf(refused.getMessage())
+            .endsWith("more than " + limit + " nested brackets, the limit"),
+        refused.getMessage());
+  }
+
+  @Test
+  void is_refused_early_if_it_will_not_fit_in_memory(@TempDir Path folder) throws Exception {
+    Path file = folder.resolve("long.jsonl");
+    try (Writer out = Files.newBufferedWriter(file)) {
+      for (int i = 0; i < 400_000; i++) {
+        out.write(
+            "{\"process\":0,\"type\":\"invoke\",\"f\":\"write\",\"value\":%d}\n".formatted(i));
+        out.write("{\"process\":0,\"type\":\"ok\",\"f\":\"write\",\"value\":%d}\n".formatted(i));
+      }
+    }
+    Process minos =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx24m",
+                "-cp",
+                System.getProperty(
+                    "surefire.test.class.path", System.getProperty("java.class.path")),
+                "minos.cli.Main",
+                "check",
+                file.toString())
+            .redirectErrorStream(true)
+            .start();
+
+    String answer = new String(minos.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+    assertTrue(answer.contains("too long for a heap of"), answer);
+    assertTrue(answer.contains("it needs about"), answer);
+  }
+
+  /** The letter x without end. */
+  private static final class Endless extends InputStream {
+    @Override
+    public int read() {
+      return 'x';
+    }
+
+    @Override
+    public int read(byte[] bytes, int from, int length) {
+      Arrays.fill(bytes, from, from + length, (byte) 'x');
+      return length;
+    }
+  }
+}

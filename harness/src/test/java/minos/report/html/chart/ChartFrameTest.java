@@ -1,0 +1,62 @@
+package minos.report.html.chart;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import minos.fault.FaultExposure;
+import minos.report.FaultPeriod;
+import minos.report.html.markup.MarkupWriter;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The frame of a chart over time")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class ChartFrameTest {
+  private static final Pattern LABEL = Pattern.compile("<text x=\"([\\d.]+)\"[^>]*>([^<]+)</text>");
+
+  /** Measured in Chromium with DejaVu Sans, in which a letter at 10 px is 6 px wide. */
+  @Test
+  void keeps_the_labels_of_faults_apart_that_overlap() {
+    List<FaultPeriod> faults =
+        LongStream.range(0, 12)
+            .mapToObj(i -> {
+              String kind = i % 2 == 0 ? "members-demote-minority" : "partition-leader";
+              long from = i * 10_000_000_000L;
+              return new FaultPeriod(
+                  kind,
+                  kind + " n1",
+                  from,
+                  from + 22_000_000_000L,
+                  true,
+                  true,
+                  List.of(),
+                  FaultExposure.FULL);
+            })
+            .toList();
+    MarkupWriter markup = new MarkupWriter();
+    markup.open("svg");
+
+    ChartFrame.bands(
+        markup,
+        TimeAxis.whole(0, 120_000_000_000L, ChartFrame.LEFT, ChartFrame.RIGHT),
+        faults,
+        2,
+        100);
+
+    double free = 0;
+    int labels = 0;
+    Matcher label = LABEL.matcher(markup.close().document());
+    while (label.find()) {
+      double left = Double.parseDouble(label.group(1));
+      assertTrue(left >= free, label.group(2) + " at " + left + " overlaps the label before it");
+      free = left + label.group(2).length() * 6.0;
+      labels++;
+    }
+    assertTrue(labels > 5, labels + " labels");
+  }
+}
