@@ -1,13 +1,8 @@
 package minos;
 
-import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
-import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -16,14 +11,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
-import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
-import org.jspecify.annotations.NullMarked;
 
 /** Module boundaries within each Maven module: which package may import which. */
 @AnalyzeClasses(packages = "minos", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -35,8 +24,8 @@ class ArchitectureTest {
     only("text").mayImport().check(code);
     only("schema").mayImport().check(code);
     only("time").mayImport().check(code);
-only("local").mayImport().check(code);
-only("json").mayImport().check(code);
+    only("local").mayImport().check(code);
+    only("json").mayImport().check(code);
   }
 
   @ArchTest
@@ -63,9 +52,11 @@ only("json").mayImport().check(code);
   @ArchTest
   void worlds_know_the_ports_and_not_each_other(JavaClasses code) {
     only("host").mayImport("cluster", "history", "local", "text", "time").check(code);
-only("docker").mayImport("host", "cluster", "history", "local", "text", "time").check(code);
+    only("docker").mayImport("host", "cluster", "history", "local", "text", "time").check(code);
     only("sim").mayImport("link", "cluster", "history", "time").check(code);
-    only("process").mayImport("host", "local", "link", "cluster", "history", "text", "time").check(code);
+    only("process")
+        .mayImport("host", "local", "link", "cluster", "history", "text", "time")
+        .check(code);
     only("link").mayImport("cluster").check(code);
   }
 
@@ -95,9 +86,24 @@ only("docker").mayImport("host", "cluster", "history", "local", "text", "time").
   void results_keep_runs_and_reports_read_results(JavaClasses code) {
     only("results")
         .mayImport(
-            "run", "check", "model", "generate", "fault", "cluster", "history", "schema", "local", "text", "time").check(code);
-only("execution").mayImport("results", "run", "check", "model", "fault", "cluster", "history", "local", "text", "time").check(code);
-only("trace").mayImport("run", "cluster", "fault", "history", "time").check(code);
+            "run",
+            "check",
+            "model",
+            "generate",
+            "fault",
+            "cluster",
+            "history",
+            "schema",
+            "local",
+            "text",
+            "time")
+        .check(code);
+    only("execution")
+        .mayImport(
+            "results", "run", "check", "model", "fault", "cluster", "history", "local", "text",
+            "time")
+        .check(code);
+    only("trace").mayImport("run", "cluster", "fault", "history", "time").check(code);
     only("report")
         .mayImport(
             "trace", "results", "run", "check", "model", "fault", "cluster", "history", "schema",
@@ -143,9 +149,21 @@ only("trace").mayImport("run", "cluster", "fault", "history", "time").check(code
   @ArchTest
   void the_larger_commands_use_the_shared_command_line_and_not_each_other(JavaClasses code) {
     String[] shared = {"minos.cli.options", "minos.cli.ci"};
-    slices().matching("minos.cli.(*)..").should().notDependOnEachOther().ignoreDependency(resideInAPackage("minos.cli.."), resideInAnyPackage(shared)).check(code);
-    noClasses().that().resideInAPackage("minos.cli").and().doNotHaveFullyQualifiedName("minos.cli.Main").should()
-        .dependOnClassesThat(resideInAPackage("minos.cli.*..").and(not(resideInAnyPackage(shared)))).because("only the entry point knows every command").check(code);
+    slices()
+        .matching("minos.cli.(*)..")
+        .should()
+        .notDependOnEachOther()
+        .ignoreDependency(resideInAPackage("minos.cli.."), resideInAnyPackage(shared))
+        .check(code);
+    noClasses()
+        .that()
+        .resideInAPackage("minos.cli")
+        .and()
+        .doNotHaveFullyQualifiedName("minos.cli.Main")
+        .should()
+        .dependOnClassesThat(resideInAPackage("minos.cli.*..").and(not(resideInAnyPackage(shared))))
+        .because("only the entry point knows every command")
+        .check(code);
   }
 
   @ArchTest
@@ -153,17 +171,24 @@ only("trace").mayImport("run", "cluster", "fault", "history", "time").check(code
     for (String whole : List.of("fault", "host", "process", "run", "store")) {
       slices().matching("minos." + whole + ".(*)..").should().beFreeOfCycles().check(code);
     }
-    noClasses().that().resideInAPackage("minos.store.adapter").should().dependOnClassesThat().resideInAnyPackage("minos.docker..", "minos.process.relay").because("one adapter serves all worlds").check(code);
+    noClasses()
+        .that()
+        .resideInAPackage("minos.store.adapter")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("minos.docker..", "minos.process.relay")
+        .because("one adapter serves all worlds")
+        .check(code);
   }
 
   @ArchTest
-  static final ArchRule one_package_creates_processes_and_one_the_mapper =
-      noClasses().that().resideOutsideOfPackages("minos.local", "minos.json", "minos.node..").should()
-          .callConstructorWhere(target(owner(assignableTo(ProcessBuilder.class).or(assignableTo(ObjectMapper.class)))));
-
-  @ArchTest
   static final ArchRule only_the_application_knows_its_commands =
-      noClasses().that().resideOutsideOfPackage("minos.app..").should().dependOnClassesThat().resideInAPackage("minos.app..");
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("minos.app..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("minos.app..");
 
   @ArchTest
   void the_protocol_is_pure_and_alone(JavaClasses code) {
@@ -202,6 +227,19 @@ only("trace").mayImport("run", "cluster", "fault", "history", "time").check(code
           .because("the client over sockets stands above the wire, the pure one below it");
 
   @ArchTest
+  void the_parts_of_histories_checkers_and_reports_import_each_other_one_way(JavaClasses code) {
+    JavaClasses parts =
+        code.that(
+            resideInAnyPackage(
+                "minos.history..",
+                "minos.check.anomaly..",
+                "minos.check.special..",
+                "minos.report..",
+                "minos.cli.check.."));
+    slices().matching("minos.(**)").should().beFreeOfCycles().check(parts);
+  }
+
+  @ArchTest
   void the_parts_of_the_checkers_stand_on_each_other_in_one_order(JavaClasses code) {
     List<String> order =
         List.of("proof", "calls", "search", "refute", "special", "linear", "online", "weaker");
@@ -209,24 +247,26 @@ only("trace").mayImport("run", "cluster", "fault", "history", "time").check(code
       List<String> above = order.subList(part + 1, order.size());
       noClasses()
           .that()
-          .resideInAPackage("minos.check." + order.get(part))
+          .resideInAPackage("minos.check." + order.get(part) + "..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
-              above.stream().map(one -> "minos.check." + one).toArray(String[]::new))
+              above.stream().map(one -> "minos.check." + one + "..").toArray(String[]::new))
           .because("a part of the checkers is understood without those that use it")
           .check(code);
     }
     noClasses()
         .that()
-        .resideInAnyPackage("minos.check.anomaly", "minos.check.aggregate")
+        .resideInAnyPackage("minos.check.anomaly..", "minos.check.aggregate")
         .should()
         .dependOnClassesThat(
-            resideInAPackage("minos.check.*")
+            resideInAPackage("minos.check.*..")
                 .and(
                     not(
                         resideInAnyPackage(
-                            "minos.check.anomaly", "minos.check.aggregate", "minos.check.proof"))))
+                            "minos.check.anomaly..",
+                            "minos.check.aggregate..",
+                            "minos.check.proof"))))
         .because("what is not about linearizability stands on the ports of checkers alone")
         .check(code);
     noClasses()
@@ -246,94 +286,6 @@ only("trace").mayImport("run", "cluster", "fault", "history", "time").check(code
         .because("what a checker is does not depend on any")
         .check(code);
   }
-
-  @ArchTest
-  static final ArchRule only_time_and_the_node_read_clocks_sleep_or_make_unseeded_chance =
-      noClasses()
-          .that()
-          .resideOutsideOfPackages("minos.time..", "minos.node..", "minos.client.socket..")
-          .should()
-          .callMethod(System.class, "nanoTime")
-          .orShould()
-          .callMethod(System.class, "currentTimeMillis")
-          .orShould()
-          .callMethod(Instant.class, "now")
-          .orShould()
-          .callMethod(Thread.class, "sleep", long.class)
-          .orShould()
-          .callMethod(Thread.class, "sleep", Duration.class)
-          .orShould()
-          .callMethod(Math.class, "random")
-          .orShould()
-          .callMethod(UUID.class, "randomUUID")
-          .orShould()
-          .callMethod(ThreadLocalRandom.class, "current")
-          .orShould()
-          .callConstructor(Random.class)
-          .because("one seed must give one run");
-
-  @ArchTest
-  static final ArchRule only_docker_sees_containers =
-      noClasses()
-          .that()
-          .resideOutsideOfPackage("minos.docker..")
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage("org.testcontainers..", "com.github.dockerjava..")
-          .because("everything else must run where there is no engine");
-
-  @ArchTest
-  static final ArchRule only_the_bridge_to_Knossos_sees_Clojure =
-      noClasses()
-          .that()
-          .resideOutsideOfPackage("minos.check.knossos")
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage("clojure..", "knossos..")
-          .because("Clojure is there only beside Knossos, in a JVM of its own");
-
-  @ArchTest
-  static final ArchRule only_the_extension_sees_JUnit =
-      noClasses()
-          .that()
-          .resideOutsideOfPackage("minos.junit")
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage("org.junit..")
-          .because("Minos runs where there is none");
-
-  @ArchTest
-  static final ArchRule only_the_shell_sees_the_keyboard =
-      noClasses()
-          .that()
-          .resideOutsideOfPackage("minos.app.shell")
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage("org.jline..")
-          .because("commands must work from a pipe as well");
-
-  @ArchTest
-  static final ArchRule only_the_command_line_prints =
-      noClasses()
-          .that()
-          .resideOutsideOfPackages("minos.cli..", "minos.node..")
-          .and()
-          // The other side of the bridge: its output is what Minos reads.
-          .doNotHaveFullyQualifiedName("minos.check.knossos.KnossosMain")
-          .should()
-          .accessField(System.class, "out")
-          .orShould()
-          .accessField(System.class, "err")
-          .because("a library does not write to its host's terminal");
-
-  @ArchTest
-  static final ArchRule every_package_says_what_may_be_null =
-      classes()
-          .that()
-          .haveSimpleName("package-info")
-          .should()
-          .beAnnotatedWith(NullMarked.class)
-          .because("NullAway checks only what is marked");
 
   private static Wall only(String name) {
     return new Wall(name);

@@ -1,13 +1,13 @@
 package minos.cli;
 
-import minos.execution.RunRequest;
-import minos.results.RunOutcome;
 import minos.cluster.ClusterFailed;
-import minos.report.RunReport;
-import minos.report.RunReportWriter;
-import minos.report.TerminalReport;
-import minos.results.FileAccessException;
 import minos.execution.RunExecution;
+import minos.execution.RunRequest;
+import minos.report.file.RunReportWriter;
+import minos.report.run.RunReport;
+import minos.report.terminal.TerminalReport;
+import minos.results.FileAccessException;
+import minos.results.RunOutcome;
 import minos.time.RealTime;
 
 /** Runs a test, and shows its progress and report on the console. */
@@ -19,8 +19,7 @@ public final class ConsoleTestRun {
   }
 
   /** Runs the test, writes its files, and prints the report. */
-  public RunOutcome execute(RunRequest request)
-      throws FileAccessException, ClusterFailed {
+  public RunOutcome execute(RunRequest request) throws FileAccessException, ClusterFailed {
     RunOutcome outcome = executeWithoutReport(request);
     report(outcome);
     return outcome;

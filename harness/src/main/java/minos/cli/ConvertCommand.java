@@ -1,6 +1,5 @@
 package minos.cli;
 
-import minos.cli.options.HistoryFieldsOption;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -14,14 +13,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.zip.GZIPOutputStream;
+import minos.cli.options.HistoryFieldsOption;
 import minos.history.Columns;
-import minos.history.HistoryFormat;
-import minos.history.HistoryReader;
-import minos.history.LoadedHistory;
-import minos.history.MalformedHistoryException;
 import minos.history.convert.ExportTarget;
 import minos.history.convert.HistoryConverter;
 import minos.history.convert.NotRepresentableException;
+import minos.history.format.HistoryFormat;
+import minos.history.format.MalformedHistoryException;
+import minos.history.read.HistoryReader;
+import minos.history.read.LoadedHistory;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import org.jspecify.annotations.Nullable;

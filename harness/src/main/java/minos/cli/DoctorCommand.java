@@ -1,11 +1,11 @@
 package minos.cli;
 
-import minos.cli.options.ResultsOption;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
 import minos.check.knossos.KnossosInstaller;
 import minos.check.knossos.KnossosMissingException;
+import minos.cli.options.ResultsOption;
 import minos.cluster.ClusterFailed;
 import minos.docker.ContainerCluster;
 import minos.docker.setup.DockerInstaller;

@@ -1,11 +1,9 @@
 package minos.cli;
 
-import minos.local.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import minos.check.Validity;
@@ -14,6 +12,7 @@ import minos.history.convert.ExportTarget;
 import minos.history.convert.JepsenFolderWriter;
 import minos.history.convert.KnossosFolderWriter;
 import minos.history.convert.NotRepresentableException;
+import minos.local.Folders;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import minos.results.VerdictJson;
@@ -70,7 +69,6 @@ final class ExportFolderWriter {
       return files.findAny().isEmpty();
     }
   }
-
 
   /** The verdict that Jepsen or Minos stored with the history, as {@code results.edn}. */
   private static String results(Path source) throws IOException, FileAccessException {

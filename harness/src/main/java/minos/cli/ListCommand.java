@@ -1,6 +1,5 @@
 package minos.cli;
 
-import minos.cli.options.TestOptions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import minos.check.aggregate.AggregateChecks;
+import minos.cli.options.TestOptions;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.fault.NamedFaults;

@@ -1,14 +1,5 @@
 package minos.cli;
 
-import minos.cli.ci.CiErrorReport;
-import minos.cli.folder.CleanCommand;
-import minos.cli.run.HuntCommand;
-import minos.cli.options.OptionConverters;
-import minos.cli.run.ReplayCommand;
-import minos.cli.folder.ResultsCommand;
-import minos.cli.run.RunCommand;
-import minos.cli.folder.ServeCommand;
-import minos.cli.run.TraceCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -29,6 +20,15 @@ import minos.cli.bench.RouterBenchCommand;
 import minos.cli.bench.ShrinkBenchCommand;
 import minos.cli.bench.SimBenchCommand;
 import minos.cli.check.CheckCommand;
+import minos.cli.ci.CiErrorReport;
+import minos.cli.folder.CleanCommand;
+import minos.cli.folder.ResultsCommand;
+import minos.cli.folder.ServeCommand;
+import minos.cli.options.OptionConverters;
+import minos.cli.run.HuntCommand;
+import minos.cli.run.ReplayCommand;
+import minos.cli.run.RunCommand;
+import minos.cli.run.TraceCommand;
 import minos.cli.shrink.ShrinkCommand;
 import minos.cli.suite.MergeCommand;
 import minos.cli.suite.SuiteCommand;
@@ -138,7 +138,7 @@ public final class Main {
     Stream.of(
             new CheckBenchCommand(console),
             new HarnessBenchCommand(console),
-            new HistoryReadBenchCommand(console),
+            new HistoryReadBenchCommand(console, Main.class),
             new RouterBenchCommand(console),
             new SimBenchCommand(console, catalogue),
             new ShrinkBenchCommand(console, catalogue))

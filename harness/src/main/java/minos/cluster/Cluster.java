@@ -1,28 +1,26 @@
 package minos.cluster;
 
-import minos.cluster.capability.ClusterInternals;
-import minos.cluster.capability.ClientSource;
-import minos.cluster.capability.ServerHealth;
-import minos.cluster.capability.StoreFaults;
-import minos.cluster.capability.LeaderSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
+import minos.cluster.capability.ClientSource;
+import minos.cluster.capability.ClusterInternals;
+import minos.cluster.capability.LeaderSource;
+import minos.cluster.capability.ServerHealth;
+import minos.cluster.capability.StoreFaults;
 import minos.time.Polling;
 
 /** A running system under test. */
-public interface Cluster extends ClientSource, LeaderSource, StoreFaults, ServerHealth, ClusterInternals, AutoCloseable {
+public interface Cluster
+    extends ClientSource, LeaderSource, StoreFaults, ServerHealth, ClusterInternals, AutoCloseable {
   /** The nodes in the order of their names; fixed for the life of the cluster. */
   List<Node> nodes();
 
   Network network();
-
 
   /**
    * The current leader; empty if there is none, or if the system has no leaders. If several nodes
@@ -30,13 +28,10 @@ public interface Cluster extends ClientSource, LeaderSource, StoreFaults, Server
    */
   Optional<String> leader();
 
-
   /** The members of the cluster, if they can be changed. */
   default Optional<Members> members() {
     return Optional.empty();
   }
-
-
 
   /**
    * Waits until a condition holds, in the time of the cluster.
@@ -48,16 +43,12 @@ public interface Cluster extends ClientSource, LeaderSource, StoreFaults, Server
   }
 
   @Override
-  default List<String> primaries() { return leader().stream().toList(); }
-
-
-
+  default List<String> primaries() {
+    return leader().stream().toList();
+  }
 
   /** Versions, image id and node settings, for run.json. */
   Map<String, String> description();
-
-
-
 
   /**
    * Notes for the user about the store that do not affect the verdict, one line each. Asked after
@@ -66,12 +57,6 @@ public interface Cluster extends ClientSource, LeaderSource, StoreFaults, Server
   default List<String> remarks() {
     return List.of();
   }
-
-
-
-
-
-
 
   /** Copies the logs of all nodes, also of those that are down, to {@code folder/<node>/...}. */
   void collectLogs(Path folder) throws IOException;

@@ -1,6 +1,5 @@
 package minos.cluster;
 
-import minos.json.JsonTrees;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import minos.json.JsonTrees;
 
 /** Reads the term, role and commit index that a line of a server's log states. */
 public final class LogLineState {

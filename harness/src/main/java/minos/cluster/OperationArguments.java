@@ -2,6 +2,7 @@ package minos.cluster;
 
 import minos.history.Op;
 import org.jspecify.annotations.Nullable;
+
 /** Reads the key and the arguments of an operation for a client, and checks their types. */
 public final class OperationArguments {
   /** The key for operations that name no key. */
@@ -27,5 +28,4 @@ public final class OperationArguments {
     }
     throw new IllegalArgumentException(op.f() + " needs a whole number, not " + value);
   }
-
 }

@@ -1,19 +1,17 @@
 package minos.cluster;
 
-import minos.cluster.capability.ClientRouting;
-import minos.cluster.capability.StorePromises;
-import minos.cluster.capability.NodeCounts;
-import minos.cluster.capability.WorldSupport;
-import minos.cluster.capability.PlantableFlaws;
-import minos.cluster.capability.RunDefaults;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
+import minos.cluster.capability.ClientRouting;
+import minos.cluster.capability.NodeCounts;
+import minos.cluster.capability.PlantableFlaws;
+import minos.cluster.capability.RunDefaults;
+import minos.cluster.capability.StorePromises;
+import minos.cluster.capability.WorldSupport;
 import minos.time.Time;
 
 /**
@@ -22,7 +20,8 @@ import minos.time.Time;
  * <p>{@link #start} must return only when every node is running, or throw after removing everything
  * that it created.
  */
-public interface SystemUnderTest extends WorldSupport, NodeCounts, RunDefaults, ClientRouting, StorePromises, PlantableFlaws {
+public interface SystemUnderTest
+    extends WorldSupport, NodeCounts, RunDefaults, ClientRouting, StorePromises, PlantableFlaws {
   /** A description for lists and help, in one sentence. */
   String summary();
 
@@ -33,11 +32,6 @@ public interface SystemUnderTest extends WorldSupport, NodeCounts, RunDefaults, 
   default String storeName() {
     return name();
   }
-
-
-
-
-
 
   /** Whether the user must provide the program of its nodes. */
   default boolean needsProgram() {
@@ -54,32 +48,10 @@ public interface SystemUnderTest extends WorldSupport, NodeCounts, RunDefaults, 
     return this;
   }
 
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
   /** The passwords and tokens of the store, which are masked in everything that a run writes. */
   default Secrets secrets() {
     return Secrets.NONE;
   }
-
-
-
-
-
-
-
 
   /**
    * Starts a cluster.

@@ -1,7 +1,8 @@
 package minos.cluster;
 
-import java.util.Set;
 import java.util.Locale;
+import java.util.Set;
+
 /** Where nodes run, in the order in which Minos chooses. Code asks for its properties. */
 public enum World {
   /** Nodes run as processes in containers, in real time. */
@@ -11,7 +12,12 @@ public enum World {
   /** Nodes run as plain processes on this machine, on a network that Minos provides. */
   PROCESS("processes on this machine", Property.RELAYED_MESSAGES);
 
-  private enum Property { VIRTUAL_TIME, IMAGES, OUTLIVES_MINOS, RELAYED_MESSAGES }
+  private enum Property {
+    VIRTUAL_TIME,
+    IMAGES,
+    OUTLIVES_MINOS,
+    RELAYED_MESSAGES
+  }
 
   private final String summary;
 
@@ -24,20 +30,34 @@ public enum World {
   }
 
   /** The name in the form that users write. */
-  public String label() { return name().toLowerCase(Locale.ROOT); }
+  public String label() {
+    return name().toLowerCase(Locale.ROOT);
+  }
 
   /** Why a run takes place here if nothing else decides, in a few words. */
-  public String summary() { return summary; }
+  public String summary() {
+    return summary;
+  }
 
   /** Whether time passes only as Minos simulates it, so that a seed always gives the same run. */
-  public boolean hasVirtualTime() { return properties.contains(Property.VIRTUAL_TIME); }
+  public boolean hasVirtualTime() {
+    return properties.contains(Property.VIRTUAL_TIME);
+  }
 
   /** Whether servers start from container images instead of commands. */
-  public boolean runsImages() { return properties.contains(Property.IMAGES); }
+  public boolean runsImages() {
+    return properties.contains(Property.IMAGES);
+  }
 
-  /** Whether nodes and faults remain if Minos is killed, so that they need a journal and healing. */
-  public boolean outlivesMinos() { return properties.contains(Property.OUTLIVES_MINOS); }
+  /**
+   * Whether nodes and faults remain if Minos is killed, so that they need a journal and healing.
+   */
+  public boolean outlivesMinos() {
+    return properties.contains(Property.OUTLIVES_MINOS);
+  }
 
   /** Whether real programs send their messages through Minos, which can delay and record them. */
-  public boolean relaysMessages() { return properties.contains(Property.RELAYED_MESSAGES); }
+  public boolean relaysMessages() {
+    return properties.contains(Property.RELAYED_MESSAGES);
+  }
 }

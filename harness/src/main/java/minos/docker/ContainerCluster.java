@@ -1,25 +1,31 @@
 package minos.docker;
 
-import minos.docker.network.ContainerReachability;
-import minos.docker.engine.EngineRequirements;
-import minos.docker.image.ImagePuller;
-import minos.docker.node.KeptClusterHealer;
 import java.util.ArrayList;
-import minos.docker.engine.LeftoverRemover;
-import minos.text.MinosCommandName;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import minos.cluster.BrokenOff;
 import minos.cluster.Cluster;
-import minos.cluster.StartProgress;
-import java.util.List;
-import minos.host.cluster.StoreAdapter;
 import minos.cluster.ClusterFailed;
-import minos.time.Time;
+import minos.cluster.StartProgress;
+import minos.docker.engine.EngineRequirements;
+import minos.docker.engine.LeftoverRemover;
+import minos.docker.image.ImagePuller;
+import minos.docker.network.ContainerReachability;
+import minos.docker.node.KeptClusterHealer;
 import minos.host.cluster.ServerCluster;
+import minos.host.cluster.StoreAdapter;
+import minos.text.MinosCommandName;
+import minos.time.Time;
+
 /** Starts a cluster in containers, for a system under test that is written in Java. */
 public final class ContainerCluster extends ServerCluster {
-  private ContainerCluster(Containers containers, Function<Containers, Service> service, Time time, StartProgress progress) throws ClusterFailed {
+  private ContainerCluster(
+      Containers containers,
+      Function<Containers, Service> service,
+      Time time,
+      StartProgress progress)
+      throws ClusterFailed {
     super(containers, () -> service.apply(containers), time, progress);
   }
 
@@ -92,7 +98,6 @@ public final class ContainerCluster extends ServerCluster {
     return start(asked, own, spec, service, time, StartProgress.NONE);
   }
 
-
   /**
    * Starts the nodes and waits until they are ready.
    *
@@ -101,9 +106,18 @@ public final class ContainerCluster extends ServerCluster {
    * @param spec creates the spec from the image's name
    * @param service creates the service from the started nodes, which may not serve yet
    */
-  public static Cluster start(String asked, Image own, Function<String, ContainerSpec> spec, Function<Containers, Service> service, Time time, StartProgress progress) throws ClusterFailed {
-    Containers.Preparation preparation = engine -> spec.apply(asked.isEmpty() ? own.ensure(engine) : present(engine, asked));
-    return new ContainerCluster(Containers.start(preparation, time, progress), service, time, progress);
+  public static Cluster start(
+      String asked,
+      Image own,
+      Function<String, ContainerSpec> spec,
+      Function<Containers, Service> service,
+      Time time,
+      StartProgress progress)
+      throws ClusterFailed {
+    Containers.Preparation preparation =
+        engine -> spec.apply(asked.isEmpty() ? own.ensure(engine) : present(engine, asked));
+    return new ContainerCluster(
+        Containers.start(preparation, time, progress), service, time, progress);
   }
 
   /** Checks the image before anything is created. */
@@ -115,5 +129,4 @@ public final class ContainerCluster extends ServerCluster {
     }
     return image;
   }
-
 }

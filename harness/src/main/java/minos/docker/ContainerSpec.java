@@ -1,11 +1,11 @@
 package minos.docker;
 
-import minos.host.clock.ServerClocks;
-import minos.docker.engine.DockerLabels;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import minos.cluster.StoredFiles;
+import minos.docker.engine.DockerLabels;
+import minos.host.clock.ServerClocks;
 
 /**
  * The specification of a cluster in containers.
@@ -32,7 +32,8 @@ public record ContainerSpec(
    * @param command command of the node; empty for that of the image
    * @param ports ports for clients; published if the Docker host is another machine
    * @param dataPath folder in the container that is kept on a volume
-   * @param files files in the container that are collected with the logs, see {@link minos.host.cluster.FileGlob}
+   * @param files files in the container that are collected with the logs, see {@link
+   *     minos.host.cluster.FileGlob}
    * @param layout which of its files are logs or snapshots
    * @param diskMegabytes size of its own file system for the data folder; 0 for an ordinary volume
    * @param settings what few containers need

@@ -1,46 +1,35 @@
 package minos.docker;
 
-import minos.host.clock.PreloadedLibraryClockProbe;
-import minos.local.CommandResult;
-import minos.docker.engine.VolumeAccessCheck;
-import minos.host.cluster.HostServers;
-import minos.docker.node.Cgroup;
-import minos.docker.node.ContainerCommand;
-import minos.docker.engine.ContainerLogs;
-import minos.host.net.HostNetwork;
-import minos.docker.node.ContainerNode;
-import minos.docker.network.ContainerReachability;
-import minos.docker.node.DockerObjectManager;
-import minos.docker.engine.EngineErrorExplainer;
-import minos.docker.image.ImageProgram;
-import minos.docker.engine.LeftoverRemover;
-import minos.host.disk.LoopDisk;
-import minos.host.disk.LoopDiskSaboteur;
-import minos.docker.node.NodeShell;
-import minos.host.ParallelTasks;
-import minos.docker.network.PublishedPorts;
-import minos.docker.node.SelfReportedClockProbe;
-import minos.docker.network.Subnet;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
-import minos.local.MachineLoad;
-import minos.cluster.Network;
-import minos.cluster.Node;
 import minos.cluster.StartProgress;
+import minos.docker.engine.EngineErrorExplainer;
+import minos.docker.engine.LeftoverRemover;
+import minos.docker.engine.VolumeAccessCheck;
+import minos.docker.image.ImageProgram;
+import minos.docker.network.ContainerReachability;
+import minos.docker.network.PublishedPorts;
+import minos.docker.network.Subnet;
+import minos.docker.node.Cgroup;
+import minos.docker.node.ContainerNode;
+import minos.docker.node.DockerObjectManager;
+import minos.docker.node.NodeShell;
+import minos.docker.node.SelfReportedClockProbe;
+import minos.host.clock.PreloadedLibraryClockProbe;
+import minos.host.cluster.HostServers;
+import minos.host.disk.LoopDisk;
+import minos.local.CommandResult;
 import minos.time.Time;
-import minos.time.WallClock;
 
 /**
  * The containers and the network of a cluster. Each node keeps its address and disk when it is
@@ -57,14 +46,18 @@ public final class Containers extends HostServers<ContainerNode> {
   /** Whether nobody else uses the engine, so that it is closed with the containers. */
   private boolean ownsEngine;
 
-  private Containers(Engine engine, ContainerSpec spec, DockerObjectManager construction, Thread onExit, Time time) throws ClusterFailed {
+  private Containers(
+      Engine engine, ContainerSpec spec, DockerObjectManager construction, Thread onExit, Time time)
+      throws ClusterFailed {
     super(construction.make(), time);
     this.engine = engine;
     this.reach = ContainerReachability.of(engine);
     this.spec = spec;
     this.construction = construction;
     this.onExit = onExit;
-    nodes.stream().filter(node -> node.spec().settings().settableClocks()).forEach(node -> useClocks(node, new PreloadedLibraryClockProbe(node.host())));
+    nodes.stream()
+        .filter(node -> node.spec().settings().settableClocks())
+        .forEach(node -> useClocks(node, new PreloadedLibraryClockProbe(node.host())));
   }
 
   /** Prepares the images of a cluster. */
@@ -72,11 +65,15 @@ public final class Containers extends HostServers<ContainerNode> {
     ContainerSpec specIn(Engine engine) throws ClusterFailed;
   }
 
-  /** Connects to the engine, and starts containers that close the connection when they are closed. */
-  public static Containers start(Preparation preparation, Time time, StartProgress progress) throws ClusterFailed {
+  /**
+   * Connects to the engine, and starts containers that close the connection when they are closed.
+   */
+  public static Containers start(Preparation preparation, Time time, StartProgress progress)
+      throws ClusterFailed {
     Engine engine = Engine.connect();
     try {
-      Containers containers = start(engine, new NodeShell(engine), preparation.specIn(engine), time, progress);
+      Containers containers =
+          start(engine, new NodeShell(engine), preparation.specIn(engine), time, progress);
       containers.ownsEngine = true;
       return containers;
     } catch (ClusterFailed | RuntimeException e) {
@@ -97,7 +94,6 @@ public final class Containers extends HostServers<ContainerNode> {
     return start(engine, new NodeShell(engine), spec, time, StartProgress.NONE);
   }
 
-
   static Containers start(
       Engine engine, NodeShell shell, ContainerSpec spec, Time time, StartProgress progress)
       throws ClusterFailed {
@@ -112,7 +108,7 @@ public final class Containers extends HostServers<ContainerNode> {
       for (ContainerNode node : containers.nodes) {
         node.takeOwnDisks();
       }
-if (spec.keep()) {
+      if (spec.keep()) {
         containers.forgetExit();
       }
       return containers;
@@ -124,7 +120,6 @@ if (spec.keep()) {
       throw e;
     }
   }
-
 
   /** Why nodes cannot have their own disks here, in one line; empty if they can. */
   public static Optional<String> diskObstacle() {
@@ -165,8 +160,6 @@ if (spec.keep()) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
   }
-
-
 
   /**
    * The address of a node's port for clients on this machine, see {@link ContainerReachability}. It
@@ -212,7 +205,7 @@ if (spec.keep()) {
    */
   public LocalCommand.Result runInside(String node, Duration limit, String... words) {
     CommandResult result = node(node).host().runBesideServer(limit, words);
-return new LocalCommand.Result(result.exit(), result.output());
+    return new LocalCommand.Result(result.exit(), result.output());
   }
 
   /**
@@ -227,12 +220,9 @@ return new LocalCommand.Result(result.exit(), result.output());
     }
   }
 
-
-
-
   /** Image, engine and addresses, for run.json. */
   @Override
-public Map<String, String> description() {
+  public Map<String, String> description() {
     Map<String, String> words = new TreeMap<>();
     words.put("image", spec.image());
     words.put("image-id", Images.id(engine, spec.image()).orElse("unknown"));
@@ -249,15 +239,15 @@ public Map<String, String> description() {
    * and copies the files that the spec names; also of nodes that are down.
    */
   @Override
-public void collectLogs(Path folder) throws IOException {
+  public void collectLogs(Path folder) throws IOException {
     for (ContainerNode node : nodes) {
-      node.collectLogs( Files.createDirectories(folder.resolve(node.name())));
+      node.collectLogs(Files.createDirectories(folder.resolve(node.name())));
     }
   }
 
   /** Describes how to inspect and how to remove a kept cluster. */
   @Override
-public List<String> howToReach() {
+  public List<String> howToReach() {
     String first = spec.containerName(spec.nodes().getFirst());
     return List.of(
         "kept    " + String.join(", ", spec.nodes().stream().map(spec::containerName).toList()),
@@ -266,10 +256,14 @@ public List<String> howToReach() {
   }
 
   @Override
-  public void close() { end(!spec.keep()); }
+  public void close() {
+    end(!spec.keep());
+  }
 
   @Override
-  public void remove() { end(true); }
+  public void remove() {
+    end(true);
+  }
 
   private void end(boolean removes) {
     super.close();

@@ -1,48 +1,43 @@
 package minos.docker;
 
-import java.util.ServiceConfigurationError;
-import org.testcontainers.dockerclient.TransportConfig;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
-import org.testcontainers.dockerclient.DockerClientProviderStrategy;
-import java.util.concurrent.TimeUnit;
-import minos.docker.engine.DockerClientLogging;
-import minos.docker.engine.DockerSettings;
-import minos.docker.engine.EnginePing;
-import minos.docker.engine.SshTunnel;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Version;
-import com.github.dockerjava.transport.DockerHttpClient;
-import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceConfigurationError;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import minos.cluster.ClusterFailed;
-import org.testcontainers.shaded.com.github.dockerjava.core.DefaultDockerClientConfig;
-import org.testcontainers.shaded.com.github.dockerjava.core.DockerClientImpl;
+import minos.docker.engine.DockerClientLogging;
+import minos.docker.engine.DockerSettings;
+import minos.docker.engine.EnginePing;
+import minos.docker.engine.SshTunnel;
+import org.testcontainers.dockerclient.DockerClientProviderStrategy;
+import org.testcontainers.dockerclient.TransportConfig;
 
-/** A connection to a Docker engine, with the settings and the client of Testcontainers, but without its start-up checks, which pull a helper image. */
+/**
+ * A connection to a Docker engine, with the settings and the client of Testcontainers, but without
+ * its start-up checks, which pull a helper image.
+ */
 public final class Engine implements AutoCloseable {
   /** The beginning of the error message if no engine responds. */
   static final String NO_ANSWER = "no Docker engine responds";
 
-
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-/** Includes loading the client, which takes many seconds on a busy machine. */
-private static final Duration CONNECT_LIMIT = Duration.ofSeconds(20);
+  /** Includes loading the client, which takes many seconds on a busy machine. */
+  private static final Duration CONNECT_LIMIT = Duration.ofSeconds(20);
 
-private final DockerClient client;
+  private final DockerClient client;
   private final Way way;
   private final Version version;
 
@@ -64,14 +59,15 @@ private final DockerClient client;
   }
 
   private Engine(Way way, DockerClient client) {
-this.client = client;
-this.way = way;
+    this.client = client;
+    this.way = way;
     this.version = client.versionCmd().exec();
   }
 
   /**
-   * Connects to the engine: that of the user's Testcontainers settings, DOCKER_HOST or the Docker context, otherwise the usual sockets.
-   * Fails at once, or after three seconds if an engine accepts but does not respond.
+   * Connects to the engine: that of the user's Testcontainers settings, DOCKER_HOST or the Docker
+   * context, otherwise the usual sockets. Fails at once, or after three seconds if an engine
+   * accepts but does not respond.
    *
    * @throws ClusterFailed if none responds; the message lists the tried addresses
    */
@@ -84,13 +80,15 @@ this.way = way;
     }
     try {
       return connect(new DockerSettings(System.getenv()).engines());
-    } catch (RuntimeException | ServiceConfigurationError e) { throw new ClusterFailed("invalid Docker configuration: " + reason(e), e);
+    } catch (RuntimeException | ServiceConfigurationError e) {
+      throw new ClusterFailed("invalid Docker configuration: " + reason(e), e);
     }
   }
 
   static Engine connect(List<TransportConfig> engines) throws ClusterFailed {
     List<String> refusals = new ArrayList<>();
-    for (TransportConfig engine : engines) { URI endpoint = engine.getDockerHost();
+    for (TransportConfig engine : engines) {
+      URI endpoint = engine.getDockerHost();
       try {
         Way way = Way.to(endpoint);
         Optional<String> refusal = EnginePing.refusal(way.socket(), PATIENCE);
@@ -105,11 +103,13 @@ this.way = way;
     throw new ClusterFailed(NO_ANSWER + " (" + String.join("; ", refusals) + ")");
   }
 
-
   /** Connects on another thread, since the client has no time limit. */
   private static Engine answering(Way way, TransportConfig engine) throws ClusterFailed {
-    TransportConfig config = TransportConfig.builder().dockerHost(way.socket()).sslConfig(engine.getSslConfig()).build();
-    FutureTask<Engine> connection = new FutureTask<>(() -> new Engine(way, DockerClientProviderStrategy.getClientForConfig(config)));
+    TransportConfig config =
+        TransportConfig.builder().dockerHost(way.socket()).sslConfig(engine.getSslConfig()).build();
+    FutureTask<Engine> connection =
+        new FutureTask<>(
+            () -> new Engine(way, DockerClientProviderStrategy.getClientForConfig(config)));
     Thread.ofPlatform().daemon().name("minos-engine").start(connection);
     try {
       return connection.get(CONNECT_LIMIT.toSeconds(), TimeUnit.SECONDS);
@@ -117,13 +117,13 @@ this.way = way;
       if (e instanceof InterruptedException) {
         Thread.currentThread().interrupt();
       }
-      String why = e instanceof TimeoutException ? "no response within " + CONNECT_LIMIT.toSeconds() + " s" : reason(e);
+      String why =
+          e instanceof TimeoutException
+              ? "no response within " + CONNECT_LIMIT.toSeconds() + " s"
+              : reason(e);
       throw new ClusterFailed(NO_ANSWER + " at " + way.endpoint() + ": " + why, e);
     }
   }
-
-
-
 
   /** The error of an engine or its client in one short line. */
   public static String reason(Throwable failure) {

@@ -1,22 +1,30 @@
 package minos.docker;
 
-import java.util.List;
-import minos.docker.engine.VolumeAccessCheck;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
-import minos.cluster.Capability;
 import java.util.Optional;
+import minos.cluster.Capability;
+import minos.docker.engine.VolumeAccessCheck;
+
 /** The faults that this engine, its kernel and this user cannot inject into any container. */
 public final class EngineFaultLimits {
   private EngineFaultLimits() {}
 
-  /** @param image has the tools for network faults */
+  /**
+   * @param image has the tools for network faults
+   */
   public static Map<Capability, String> of(String image) {
     Map<Capability, String> lacks = new EnumMap<>(Capability.class);
     lacks.putAll(Kernel.of(image).lacks());
     add(lacks, Containers.clientCutObstacle(), Capability.PARTITION_CLIENT);
     add(lacks, Containers.limitObstacle(), Capability.CPU, Capability.MEMORY);
-    add(lacks, VolumeAccessCheck.obstacle(), Capability.DISK_ROT, Capability.WIPE, Capability.WIPE_RESTART);
+    add(
+        lacks,
+        VolumeAccessCheck.obstacle(),
+        Capability.DISK_ROT,
+        Capability.WIPE,
+        Capability.WIPE_RESTART);
     return lacks;
   }
 

@@ -1,10 +1,5 @@
 package minos.docker;
 
-import minos.local.Folders;
-import minos.docker.image.BuildContextArchive;
-import minos.docker.image.BuildOutput;
-import minos.docker.engine.DockerLabels;
-import minos.docker.engine.TemporaryFolders;
 import com.github.dockerjava.api.command.BuildImageCmd;
 import com.github.dockerjava.api.command.BuildImageResultCallback;
 import com.github.dockerjava.api.command.InspectImageResponse;
@@ -29,6 +24,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import minos.cluster.ClusterFailed;
 import minos.cluster.StartProgress;
+import minos.docker.engine.DockerLabels;
+import minos.docker.engine.TemporaryFolders;
+import minos.docker.image.BuildContextArchive;
+import minos.docker.image.BuildOutput;
+import minos.local.Folders;
 import minos.text.MinosCommandName;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

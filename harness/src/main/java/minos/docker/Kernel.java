@@ -1,6 +1,5 @@
 package minos.docker;
 
-import minos.docker.image.OneShotContainer;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -8,6 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
+import minos.docker.image.OneShotContainer;
 
 /**
  * Finds out which network faults are available, such as delayed or lost packets: that depends on

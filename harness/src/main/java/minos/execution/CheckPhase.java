@@ -1,11 +1,5 @@
 package minos.execution;
 
-import minos.results.FaultsJson;
-import minos.results.FileAccessException;
-import minos.results.RunFolder;
-import minos.results.RunInfo;
-import minos.results.RunVerdicts;
-import minos.results.VerdictJson;
 import java.util.List;
 import java.util.Optional;
 import minos.check.Checker;
@@ -13,9 +7,14 @@ import minos.check.Verdict;
 import minos.check.knossos.SecondOpinionChecker;
 import minos.cluster.ServerLogFormat;
 import minos.history.History;
-import minos.history.HistoryTooLongException;
+import minos.history.format.HistoryTooLongException;
+import minos.results.FaultsJson;
+import minos.results.FileAccessException;
+import minos.results.RunFolder;
+import minos.results.RunInfo;
 import minos.results.RunOutcome;
-import minos.run.RunChecker;
+import minos.results.RunVerdicts;
+import minos.results.VerdictJson;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -86,10 +85,7 @@ final class CheckPhase {
    */
   private TimedCheck.CheckedHistory checkedHistory(RunFolder folder, Optional<LiveChecker> live)
       throws FileAccessException {
-    Checker checker =
-        SecondOpinionChecker.of(
-            request.run().checker(),
-            request.knossos());
+    Checker checker = SecondOpinionChecker.of(request.run().checker(), request.knossos());
     try {
       TimedCheck.CheckedHistory recorded = check.check(folder, checker);
       return live.map(one -> recorded.withVerdict(one.combinedWith(recorded.verdict())))

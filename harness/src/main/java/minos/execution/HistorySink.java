@@ -1,11 +1,11 @@
 package minos.execution;
 
-import minos.results.FileAccessException;
-import minos.results.RunFolder;
 import java.io.IOException;
 import java.util.function.Consumer;
-import minos.history.HistoryWriter;
 import minos.history.Op;
+import minos.history.write.HistoryWriter;
+import minos.results.FileAccessException;
+import minos.results.RunFolder;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the operations of a run to its history file, and remembers the first failure. */

@@ -1,8 +1,5 @@
 package minos.execution;
 
-import minos.results.FileAccessException;
-import minos.results.RunFolder;
-import minos.results.RunInfo;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,6 +10,9 @@ import minos.check.Verdict;
 import minos.cluster.KnownBug;
 import minos.cluster.ObservedViolation;
 import minos.fault.FaultRecord;
+import minos.results.FileAccessException;
+import minos.results.RunFolder;
+import minos.results.RunInfo;
 
 /** Recognizes known bugs of the tested store in what a run found. */
 final class KnownBugRecorder {

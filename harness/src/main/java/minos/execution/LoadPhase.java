@@ -1,8 +1,5 @@
 package minos.execution;
 
-import minos.results.RunVerdicts;
-import minos.results.logs.NodeEventReader;
-import minos.results.RunInfo;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,21 +19,20 @@ import minos.cluster.Capability;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.UnexpectedReplyException;
-import minos.cluster.World;
-import minos.fault.inject.ActiveFaultJournal;
 import minos.fault.FaultRecord;
-import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
+import minos.fault.inject.ActiveFaultJournal;
 import minos.history.Op;
-import minos.run.trust.AvailabilityCheck;
+import minos.results.RunInfo;
+import minos.results.RunVerdicts;
+import minos.results.logs.NodeEventReader;
 import minos.run.Coverage;
-import minos.run.loop.FinalRequestCheck;
-import minos.run.RunChecker;
 import minos.run.RunPlan;
 import minos.run.RunResult;
-import minos.run.trust.RunTrustCheck;
+import minos.run.loop.FinalRequestCheck;
 import minos.run.loop.Runner;
-import minos.run.Test;
+import minos.run.trust.AvailabilityCheck;
+import minos.run.trust.RunTrustCheck;
 import minos.time.Time;
 import minos.time.WallClock;
 import org.slf4j.Logger;
@@ -109,8 +105,8 @@ final class LoadPhase {
     Optional<LiveChecker> live = liveChecker();
     try {
       warnOfUnknownLeader(request.run().faults(cluster));
-RunPlan plan = request.run().plan(cluster);
-Runner active = runner(plan, cluster, time, sink, journal, live);
+      RunPlan plan = request.run().plan(cluster);
+      Runner active = runner(plan, cluster, time, sink, journal, live);
       RunInfo begun = withStartTime(info, active);
       runner.set(Optional.of(active));
       if (stopAsked) {
@@ -132,8 +128,7 @@ Runner active = runner(plan, cluster, time, sink, journal, live);
           live);
     } catch (UnexpectedReplyException e) {
       live.ifPresent(LiveChecker::close);
-      Verdict wrong =
-          Verdict.invalid(RunVerdicts.RUN, "A client received " + e.getMessage() + ".");
+      Verdict wrong = Verdict.invalid(RunVerdicts.RUN, "A client received " + e.getMessage() + ".");
       return new Result(info, secrets.mask(wrong), List.of(), Coverage.NONE, live);
     } catch (RuntimeException e) {
       LOG.error("the run was aborted", e);
@@ -190,8 +185,7 @@ Runner active = runner(plan, cluster, time, sink, journal, live);
 
   /** Empty if the workload is not checked for linearizability. */
   private Optional<LiveChecker> liveChecker() {
-    if (!(request.run().checker()
-        instanceof Linearizability linear)) {
+    if (!(request.run().checker() instanceof Linearizability linear)) {
       if (request.failFast()) {
         listener.warning(
             "--fail-fast has no effect: this workload can be checked only after the run");

@@ -1,43 +1,30 @@
 package minos.execution;
 
-import minos.results.RunVerdicts;
-import minos.time.WallClock;
-import minos.results.RunOutcome;
-import minos.results.ActiveFaultJournalFile;
-import minos.results.FileAccessException;
-import minos.results.KilledRuns;
-import minos.results.RunFolder;
-import minos.results.RunInfo;
-import minos.results.SoftwareVersions;
-import minos.results.VerdictJson;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import minos.check.Limits;
 import minos.check.Verdict;
-import minos.check.knossos.Knossos;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.fault.inject.ActiveFaultJournal;
-import minos.fault.FaultRecord;
-import minos.generate.Seed;
-import minos.history.History;
-import minos.run.Coverage;
-import minos.run.PartSeeds;
-import minos.run.loop.RunAbortedException;
-import minos.run.RunPlan;
+import minos.results.ActiveFaultJournalFile;
+import minos.results.FileAccessException;
+import minos.results.KilledRuns;
+import minos.results.RunFolder;
+import minos.results.RunInfo;
+import minos.results.RunOutcome;
+import minos.results.RunVerdicts;
+import minos.results.SoftwareVersions;
+import minos.results.VerdictJson;
 import minos.run.Test;
-import minos.run.Workload;
-import minos.time.RealTime;
+import minos.run.loop.RunAbortedException;
 import minos.time.Time;
-import minos.time.VirtualTime;
+import minos.time.WallClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,8 +47,6 @@ public final class RunExecution {
 
   private volatile boolean cutOff;
 
-
-
   public RunExecution(RunRequest request, RunListener listener) {
     this.request = request;
     this.listener = listener;
@@ -79,7 +64,7 @@ public final class RunExecution {
   public RunOutcome execute() throws FileAccessException, ClusterFailed {
     Test test = request.test();
     Instant started = WallClock.system().now();
-RunFolder folder = RunFolder.create(request.results(), test.name(), started);
+    RunFolder folder = RunFolder.create(request.results(), test.name(), started);
     RunInfo info =
         new RunInfo(
             test,
@@ -156,7 +141,7 @@ RunFolder folder = RunFolder.create(request.results(), test.name(), started);
   private LoadPhase.Result run(RunFolder folder, RunInfo info, HistorySink sink)
       throws ClusterFailed, FileAccessException {
     Time time = request.run().newTime();
-loop.set(Optional.of(time));
+    loop.set(Optional.of(time));
     if (cutOff) {
       end(time);
     }
@@ -196,9 +181,9 @@ loop.set(Optional.of(time));
       listener.progress(starting, "");
     }
     SystemUnderTest.Setup setup =
-        request.run().setup(name(folder),
-                request.keepsCluster(),
-                request.checksInvariants())
+        request
+            .run()
+            .setup(name(folder), request.keepsCluster(), request.checksInvariants())
             .leavingLogsIn(folder.nodes())
             .telling(listener::progress);
     return request.system().start(setup, time);
@@ -206,10 +191,12 @@ loop.set(Optional.of(time));
 
   /** Starts a fault journal if faults outlive a killed process. */
   private ActiveFaultJournal journal(RunFolder folder) throws FileAccessException {
-    return request.test().deployment().world().outlivesMinos() ? ActiveFaultJournalFile.begin(folder, name(folder), request.keepsCluster()) : ActiveFaultJournal.NONE;
-}
+    return request.test().deployment().world().outlivesMinos()
+        ? ActiveFaultJournalFile.begin(folder, name(folder), request.keepsCluster())
+        : ActiveFaultJournal.NONE;
+  }
 
-private String name(RunFolder folder) {
+  private String name(RunFolder folder) {
     return request.test().name() + "-" + folder.path().getFileName();
   }
 
@@ -235,7 +222,6 @@ private String name(RunFolder folder) {
       warn("could not collect the nodes' logs: " + e.getMessage());
     }
   }
-
 
   private void warn(String line) {
     LOG.warn("{}", line);

@@ -1,6 +1,5 @@
 package minos.execution;
 
-import minos.results.RunFolder;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
@@ -9,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.FileAppender;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
+import minos.results.RunFolder;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 

@@ -1,21 +1,14 @@
 package minos.execution;
 
-import minos.results.RunOutcome;
-import minos.run.ParallelRuns;
-import minos.results.FileAccessException;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import minos.cluster.ClusterFailed;
+import minos.results.FileAccessException;
+import minos.results.RunOutcome;
+import minos.run.ParallelRuns;
 
 /** A series of runs with their files, which the user can stop. */
 public final class RunSeries {
@@ -27,16 +20,22 @@ public final class RunSeries {
     R of(A asked) throws FileAccessException, ClusterFailed;
   }
 
-
   /**
-   * Performs all tasks, except those that have not begun when {@link #stop} is called; see {@link ParallelRuns#inOrder}.
+   * Performs all tasks, except those that have not begun when {@link #stop} is called; see {@link
+   * ParallelRuns#inOrder}.
    */
   public <A, R> void runAll(
       Iterator<A> all, int ahead, int together, Work<A, R> work, Consumer<R> listener)
       throws FileAccessException, ClusterFailed {
-    ParallelRuns.Work<A, Optional<R>> unlessStopped = asked -> stopped ? Optional.empty() : Optional.of(work.of(asked));
+    ParallelRuns.Work<A, Optional<R>> unlessStopped =
+        asked -> stopped ? Optional.empty() : Optional.of(work.of(asked));
     try {
-      ParallelRuns.inOrder(all, ahead, together, unlessStopped, (asked, result) -> result.orThrow(Exception.class).ifPresent(listener));
+      ParallelRuns.inOrder(
+          all,
+          ahead,
+          together,
+          unlessStopped,
+          (asked, result) -> result.orThrow(Exception.class).ifPresent(listener));
     } catch (FileAccessException | ClusterFailed | RuntimeException e) {
       throw e;
     } catch (Exception e) {
@@ -69,5 +68,4 @@ public final class RunSeries {
   public void removeClusters() {
     active.forEach(RunExecution::removeCluster);
   }
-
 }

@@ -1,6 +1,5 @@
 package minos.execution;
 
-import minos.results.FileAccessException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -16,6 +15,7 @@ import minos.check.Verdict;
 import minos.cluster.Secrets;
 import minos.fault.FaultRecord;
 import minos.history.Op;
+import minos.results.FileAccessException;
 
 /**
  * Masks secrets in what a run records. In JSON it changes only texts that come from the store, so

@@ -1,12 +1,5 @@
 package minos.execution;
 
-import minos.results.logs.ClockOffsetCorrection;
-import minos.results.FileAccessException;
-import minos.cluster.LogLineState;
-import minos.results.logs.NodeLogMerger;
-import minos.results.RunFolder;
-import minos.results.RunInfo;
-import minos.results.RunVerdicts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -14,10 +7,17 @@ import java.util.Map;
 import java.util.Optional;
 import minos.check.StoreFailure;
 import minos.check.Verdict;
+import minos.cluster.LogLineState;
 import minos.cluster.ServerLogFormat;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
 import minos.history.History;
+import minos.results.FileAccessException;
+import minos.results.RunFolder;
+import minos.results.RunInfo;
+import minos.results.RunVerdicts;
+import minos.results.logs.ClockOffsetCorrection;
+import minos.results.logs.NodeLogMerger;
 
 /**
  * Checks two properties of Raft in the logs of any store: each term has at most one leader, and the

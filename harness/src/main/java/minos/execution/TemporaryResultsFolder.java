@@ -1,21 +1,19 @@
 package minos.execution;
 
-import minos.results.RunOutcome;
-import minos.local.Folders;
-import minos.results.FileAccessException;
-import minos.results.RunFolder;
-import minos.results.RunInfo;
-import minos.results.RunVerdicts;
-import minos.results.VerdictJson;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import minos.check.Validity;
 import minos.check.Verdict;
+import minos.local.Folders;
+import minos.results.FileAccessException;
+import minos.results.RunFolder;
+import minos.results.RunInfo;
+import minos.results.RunOutcome;
+import minos.results.RunVerdicts;
+import minos.results.VerdictJson;
 import minos.run.trust.RunTrustCheck;
 
 /** Runs whose files are deleted, except for those that are moved to the results of the user. */
@@ -46,8 +44,7 @@ public final class TemporaryResultsFolder implements AutoCloseable {
    *
    * @param how it was shrunk, see {@link RunInfo#shrunk(String)}
    */
-  public RunOutcome keep(RunOutcome outcome, String how, Path results)
-      throws FileAccessException {
+  public RunOutcome keep(RunOutcome outcome, String how, Path results) throws FileAccessException {
     RunInfo info = outcome.info().shrunk(how);
     RunFolder from = outcome.folder();
     RunFolder to = RunFolder.create(results, info.test().name(), info.started());
@@ -111,5 +108,4 @@ public final class TemporaryResultsFolder implements AutoCloseable {
   public void close() {
     Folders.deleteTemporary(folder);
   }
-
 }

@@ -1,7 +1,5 @@
 package minos.execution;
 
-import minos.results.FileAccessException;
-import minos.results.RunFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,13 +15,14 @@ import minos.check.knossos.KnossosModel;
 import minos.check.linear.Linearizability;
 import minos.check.proof.Witness;
 import minos.history.Columns;
-import minos.history.FieldNames;
 import minos.history.History;
-import minos.history.HistoryReader;
-import minos.history.HistoryTooLongException;
-import minos.history.JsonLines;
-import minos.history.LoadedHistory;
-import minos.history.MalformedHistoryException;
+import minos.history.format.FieldNames;
+import minos.history.format.HistoryTooLongException;
+import minos.history.format.MalformedHistoryException;
+import minos.history.read.HistoryReader;
+import minos.history.read.LoadedHistory;
+import minos.results.FileAccessException;
+import minos.results.RunFolder;
 import minos.time.RealTime;
 
 /**
@@ -75,7 +74,7 @@ public final class TimedCheck {
     }
   }
 
-  public CheckedHistory check(JsonLines.Reading reading, Checker checker) {
+  public CheckedHistory check(HistoryReader.Reading reading, Checker checker) {
     long begin = clock.nanos();
     Verdict verdict =
         ComposedChecker.guarded(checker.name(), () -> checker.check(reading.history(), budget()));
@@ -131,5 +130,4 @@ public final class TimedCheck {
       throw FileAccessException.reading(file, e);
     }
   }
-
 }

@@ -1,11 +1,5 @@
 package minos.fault;
 
-import minos.fault.target.AutomaticTargetNodes;
-import minos.fault.inject.ClockFaultInjector;
-import minos.fault.target.FaultTarget;
-import minos.fault.inject.FileCorruptor;
-import minos.fault.inject.ResourceLimitInjector;
-import minos.fault.inject.WipeInjector;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,6 +12,8 @@ import minos.cluster.Grudge.Manner;
 import minos.cluster.Node;
 import minos.cluster.Trouble;
 import minos.fault.Fault.Family;
+import minos.fault.target.AutomaticTargetNodes;
+import minos.fault.target.FaultTarget;
 import minos.fault.target.TargetChooser.RequiredState;
 import minos.generate.Seed;
 
@@ -90,8 +86,7 @@ public enum BuiltInFaultType implements FaultType {
       CrashPoint.BEFORE_SNAPSHOT_NAMED, "after writing a snapshot, before renaming it into place"),
   CRASH_AFTER_SNAPSHOT_NAMED(
       CrashPoint.AFTER_SNAPSHOT_NAMED, "after renaming a snapshot into place, before the fsync"),
-  CLOCK_JUMP(
-      Family.CLOCK, Capability.CLOCK_WALL, "the wall clock jumps", NodeChanges::jump),
+  CLOCK_JUMP(Family.CLOCK, Capability.CLOCK_WALL, "the wall clock jumps", NodeChanges::jump),
   CLOCK_STROBE(
       Family.CLOCK,
       Capability.CLOCK_WALL,
@@ -118,24 +113,33 @@ public enum BuiltInFaultType implements FaultType {
       Capability.DISK_SLOW,
       "every fsync takes longer",
       seed -> new NodeChange.SlowFsyncs(seed.between(20, 400))),
-  DISK_FULL(Family.DISK, Capability.DISK_TROUBLE, "no file can grow (ENOSPC)", seed -> NodeChange.Plain.FULL),
-  DISK_FAIL(Family.DISK, Capability.DISK_TROUBLE, "one fsync fails (EIO)", seed -> NodeChange.Plain.FAIL),
+  DISK_FULL(
+      Family.DISK,
+      Capability.DISK_TROUBLE,
+      "no file can grow (ENOSPC)",
+      seed -> NodeChange.Plain.FULL),
+  DISK_FAIL(
+      Family.DISK, Capability.DISK_TROUBLE, "one fsync fails (EIO)", seed -> NodeChange.Plain.FAIL),
   MEMBERS_REMOVE(
       Family.MEMBERS,
       Capability.MEMBERSHIP,
-      "removes several members at the same time, and adds them again later", seed -> NodeChange.Plain.REMOVE),
+      "removes several members at the same time, and adds them again later",
+      seed -> NodeChange.Plain.REMOVE),
   MEMBERS_REPLACE(
       Family.MEMBERS,
       Capability.MEMBERSHIP,
-      "two administrators remove and add a member at the same time", seed -> NodeChange.Plain.REPLACE),
+      "two administrators remove and add a member at the same time",
+      seed -> NodeChange.Plain.REPLACE),
   MEMBERS_DEMOTE(
       Family.MEMBERS,
       Capability.MEMBER_ROLES,
-      "removes voters in one change and adds them back as learners; promotes them later", seed -> NodeChange.Plain.DEMOTE),
+      "removes voters in one change and adds them back as learners; promotes them later",
+      seed -> NodeChange.Plain.DEMOTE),
   MEMBERS_TRANSFER(
       Family.MEMBERS,
       Capability.MEMBER_ROLES,
-      "transfers leadership to the chosen nodes at the same time", seed -> NodeChange.Plain.TRANSFER),
+      "transfers leadership to the chosen nodes at the same time",
+      seed -> NodeChange.Plain.TRANSFER),
   CPU_THROTTLE(
       Family.RESOURCES,
       Capability.CPU,
@@ -210,16 +214,25 @@ public enum BuiltInFaultType implements FaultType {
   /**
    * @param amount draws what it does to one node
    */
-  BuiltInFaultType(Family family, Capability needs, String summary, Function<Seed, NodeChange> amount) {
+  BuiltInFaultType(
+      Family family, Capability needs, String summary, Function<Seed, NodeChange> amount) {
     this(family, needs, summary, Optional.empty(), node -> {}, amount);
   }
 
   BuiltInFaultType(CrashPoint point, String when) {
-    this(Family.CRASH, Capability.CRASH_POINT, "crashes " + when, seed -> new NodeChange.Crash(point));
+    this(
+        Family.CRASH,
+        Capability.CRASH_POINT,
+        "crashes " + when,
+        seed -> new NodeChange.Crash(point));
   }
 
   BuiltInFaultType(FileCorruption corruption, String summary) {
-    this(Family.DISK, Capability.DISK_ROT, summary, seed -> new NodeChange.Corruption(corruption, seed.state()));
+    this(
+        Family.DISK,
+        Capability.DISK_ROT,
+        summary,
+        seed -> new NodeChange.Corruption(corruption, seed.state()));
   }
 
   BuiltInFaultType(Trouble trouble) {
@@ -342,5 +355,7 @@ public enum BuiltInFaultType implements FaultType {
     };
   }
 
-  private static NodeChange noChange(Seed seed) { throw new IllegalStateException("the faults of this type have no change for each node"); }
+  private static NodeChange noChange(Seed seed) {
+    throw new IllegalStateException("the faults of this type have no change for each node");
+  }
 }

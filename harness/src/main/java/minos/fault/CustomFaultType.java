@@ -1,7 +1,5 @@
 package minos.fault;
 
-import minos.fault.target.AutomaticTargetNodes;
-import minos.fault.target.ExplicitTargetNodes;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -10,6 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import minos.cluster.Capability;
 import minos.fault.Fault.Family;
+import minos.fault.target.AutomaticTargetNodes;
+import minos.fault.target.ExplicitTargetNodes;
 import minos.fault.target.TargetChooser.RequiredState;
 
 /**

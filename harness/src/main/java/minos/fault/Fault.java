@@ -1,11 +1,5 @@
 package minos.fault;
 
-import minos.fault.target.AutomaticTargetNodes;
-import minos.fault.target.ExplicitTargetNodes;
-import minos.fault.target.FaultTarget;
-import minos.fault.target.NamedPartitionShape;
-import minos.fault.target.PartitionShape;
-import minos.fault.target.TargetNodes;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import minos.cluster.Capability;
+import minos.fault.target.AutomaticTargetNodes;
+import minos.fault.target.ExplicitTargetNodes;
+import minos.fault.target.FaultTarget;
+import minos.fault.target.NamedPartitionShape;
+import minos.fault.target.PartitionShape;
+import minos.fault.target.TargetNodes;
 import minos.generate.Generator.Invocation;
 
 /** A fault to inject into a cluster; its target nodes are usually not chosen yet. */
@@ -45,9 +45,11 @@ public sealed interface Fault {
    */
   record Resolved(Fault original, FaultValue value) implements Fault {
     /** See {@link FaultValue#read}. */
-    public static Resolved read(Fault original, Object stored) { return new Resolved(original, FaultValue.read(original.family(), stored)); }
+    public static Resolved read(Fault original, Object stored) {
+      return new Resolved(original, FaultValue.read(original.family(), stored));
+    }
 
-/** All nodes that it names. */
+    /** All nodes that it names. */
     public Set<String> named() {
       return value.nodes();
     }
@@ -69,7 +71,8 @@ public sealed interface Fault {
 
     @Override
     public Invocation operation() {
-      return new Invocation(type().operation(), null, value.stored(), Map.of("as", original.label()));
+      return new Invocation(
+          type().operation(), null, value.stored(), Map.of("as", original.label()));
     }
   }
 
@@ -227,7 +230,6 @@ public sealed interface Fault {
     return new Invocation(type().operation(), null, value);
   }
 
-
   /**
    * Whether a majority of the nodes is not affected: they run, are fully connected, and have no
    * one-way link to any other node. False if it only slows them.
@@ -236,8 +238,7 @@ public sealed interface Fault {
    */
   default boolean leavesMajority(FaultValue value, List<String> nodes) {
     return switch (family()) {
-      case PARTITION ->
-          type().isBetweenNodes() && value.grudge().leavesMajority(nodes);
+      case PARTITION -> type().isBetweenNodes() && value.grudge().leavesMajority(nodes);
       case KILL, PAUSE -> 2 * (nodes.size() - value.nodes().size()) > nodes.size();
       case PACKETS, CLOCK, DISK, CRASH, WIPE, MEMBERS, RESOURCES, UPGRADE, CUSTOM -> false;
     };

@@ -3,7 +3,6 @@ package minos.fault;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -42,14 +41,15 @@ public record FaultRecord(
     boolean leavesMajority,
     FaultExposure exposure) {
 
-
   /** The name of what really happened: {@code kill-one} if {@code kill-leader} found no leader. */
   public String label() {
     return (exposure.missedLeader() ? fault.withoutLeader() : fault).label();
   }
 
   /** Its value as the history and faults.json hold it. */
-  public @Nullable Object storedValue() { return value == null ? null : value.stored(); }
+  public @Nullable Object storedValue() {
+    return value == null ? null : value.stored();
+  }
 
   /** Whether it hit what it was aimed at: the leader, or a disk that the server wrote to. */
   public boolean effective() {
@@ -101,7 +101,8 @@ public record FaultRecord(
    * that it hit and the others.
    */
   public Collection<List<String>> sides(List<String> all) {
-    FaultValue hit = value; Function<String, Object> side = nodes()::contains;
+    FaultValue hit = value;
+    Function<String, Object> side = nodes()::contains;
     if (fault.family() == Fault.Family.PARTITION && hit != null && !nodes().isEmpty()) {
       Grudge grudge = hit.grudge();
       side =
@@ -126,7 +127,7 @@ public record FaultRecord(
    */
   public Set<String> nodes() {
     return value == null ? Set.of() : value.nodes();
-}
+  }
 
   /** Whether the fault is proven to have taken effect on all its targets. */
   public boolean proven() {

@@ -1,6 +1,5 @@
 package minos.fault;
 
-import minos.cluster.capability.WorldSupport;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -10,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import minos.cluster.Capability;
 import minos.cluster.Deployment;
-import minos.cluster.SystemUnderTest;
+import minos.cluster.capability.WorldSupport;
 
 /**
  * Which faults a cluster supports.

@@ -1,9 +1,5 @@
 package minos.fault;
 
-import minos.fault.target.AutomaticTargetNodes;
-import minos.fault.target.ExplicitTargetNodes;
-import minos.fault.target.FaultTarget;
-import minos.fault.target.NamedPartitionShape;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +8,10 @@ import minos.cluster.Capability;
 import minos.cluster.Grudge.Manner;
 import minos.cluster.Trouble;
 import minos.fault.Fault.Family;
+import minos.fault.target.AutomaticTargetNodes;
+import minos.fault.target.ExplicitTargetNodes;
+import minos.fault.target.FaultTarget;
+import minos.fault.target.NamedPartitionShape;
 import minos.fault.target.TargetChooser.RequiredState;
 import minos.generate.Seed;
 
@@ -61,7 +61,9 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
   }
 
   /** Draws the change of one node, for the families whose values are {@link FaultValue.Changes}. */
-  default NodeChange drawChange(Seed seed) { throw new IllegalStateException(label() + " has no change for each node"); }
+  default NodeChange drawChange(Seed seed) {
+    throw new IllegalStateException(label() + " has no change for each node");
+  }
 
   /** How partitions of this type treat packets. */
   default Manner manner() {

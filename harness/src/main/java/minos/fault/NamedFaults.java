@@ -1,9 +1,5 @@
 package minos.fault;
 
-import minos.fault.target.AutomaticTargetNodes;
-import minos.fault.target.ExplicitTargetNodes;
-import minos.fault.target.FaultTarget;
-import minos.fault.target.NamedPartitionShape;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
@@ -14,6 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import minos.cluster.Capability;
+import minos.fault.target.AutomaticTargetNodes;
+import minos.fault.target.ExplicitTargetNodes;
+import minos.fault.target.FaultTarget;
+import minos.fault.target.NamedPartitionShape;
 import minos.generate.Seed;
 import minos.text.ClosestMatch;
 

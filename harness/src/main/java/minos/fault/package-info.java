@@ -1,4 +1,8 @@
-/** Faults as values: their types, what they have hit, and their records. Read {@link minos.fault.Fault} first. {@code target} says whom they hit, {@code schedule} when, and {@code inject} does it. */
+/**
+ * Faults as values: their types, what they have hit, and their records. Read {@link
+ * minos.fault.Fault} first. {@code target} says whom they hit, {@code schedule} when, and {@code
+ * inject} does it.
+ */
 @NullMarked
 package minos.fault;
 

@@ -9,9 +9,6 @@ import org.jspecify.annotations.Nullable;
  * Splits the values {@code [key, value]} of Jepsen's independent workloads into keys and values.
  */
 public final class IndependentTuples {
-  /** The note that {@link #takeApart} adds for the user. */
-  static final String TAKEN_APART = "values [key value] were split: one object for each key";
-
   /** First elements of operations within transactions, such as {@code [:append x 1]}. */
   private static final Set<String> STEPS =
       Set.of("r", "w", "read", "write", "append", "send", "poll");
@@ -23,7 +20,7 @@ public final class IndependentTuples {
    *
    * @return whether they were split
    */
-  static boolean takeApart(ColumnsBuilder columns) {
+  public static boolean takeApart(ColumnsBuilder columns) {
     if (!areIn(columns)) {
       return false;
     }
@@ -66,7 +63,7 @@ public final class IndependentTuples {
   }
 
   /** Whether the value of an invocation without a key has the form {@code [key, value]}. */
-  static boolean isLikeTuple(Op op) {
+  public static boolean isLikeTuple(Op op) {
     return op.type() == Op.Type.INVOKE
         && op.key() == null
         && op.value() instanceof List<?> pair

@@ -1,9 +1,10 @@
 package minos.host;
 
+import java.time.Duration;
 import java.util.List;
 import minos.cluster.FaultNotInjected;
-import java.time.Duration;
 import minos.local.CommandResult;
+
 /**
  * The place where one server runs, such as a container or a machine. Network and clock faults need
  * nothing else from a world.

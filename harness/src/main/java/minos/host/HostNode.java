@@ -1,22 +1,24 @@
 package minos.host;
 
-import java.util.concurrent.CopyOnWriteArrayList;
-import minos.cluster.FaultNotInjected;
-import java.time.Duration;
-import java.util.Optional;
-import minos.host.disk.LoopDiskSaboteur;
-import minos.cluster.Node;
 import java.nio.file.Path;
-import minos.cluster.DiskUse;
-import minos.cluster.Saboteur;
-import minos.time.Polling;
-import java.util.Map;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import minos.cluster.DiskUse;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node;
 import minos.cluster.Node.State;
 import minos.cluster.NodeClock;
+import minos.cluster.Saboteur;
 import minos.host.ServerProcess.Signal;
+import minos.host.disk.LoopDiskSaboteur;
+import minos.time.Polling;
 
-/** A node that is a server on a {@link Host}; it keeps its address and data when it is restarted. */
+/**
+ * A node that is a server on a {@link Host}; it keeps its address and data when it is restarted.
+ */
 public class HostNode implements Node {
   private static final Duration LIMIT = Duration.ofSeconds(10);
 
@@ -48,19 +50,29 @@ public class HostNode implements Node {
     this.process = process;
   }
 
-  public Host host() { return host; }
+  public Host host() {
+    return host;
+  }
 
   @Override
-  public String name() { return host.name(); }
+  public String name() {
+    return host.name();
+  }
 
   /** Sets the listener, before the first start. */
-  public void onStart(StartListener next) { listener = Optional.of(next); }
+  public void onStart(StartListener next) {
+    listener = Optional.of(next);
+  }
 
   /** Enables clock faults. */
-  public void use(NodeClock settable) { clock = Optional.of(settable); }
+  public void use(NodeClock settable) {
+    clock = Optional.of(settable);
+  }
 
   /** Enables the faults that the server injects into itself. */
-  public void use(Saboteur inside) { saboteur = Optional.of(inside); }
+  public void use(Saboteur inside) {
+    saboteur = Optional.of(inside);
+  }
 
   /**
    * Enables disk faults.
@@ -129,24 +141,36 @@ public class HostNode implements Node {
   }
 
   @Override
-  public State state() throws FaultNotInjected { return lost ? State.LOST : process.state(); }
-
-  @Override
-  public NodeClock clock() throws FaultNotInjected {
-    return clock.orElseThrow(() -> new FaultNotInjected(name() + " was started without libfaketime, so its clocks cannot be set"));
+  public State state() throws FaultNotInjected {
+    return lost ? State.LOST : process.state();
   }
 
   @Override
-  public String program() throws FaultNotInjected { return process.program(); }
+  public NodeClock clock() throws FaultNotInjected {
+    return clock.orElseThrow(() ->
+        new FaultNotInjected(
+            name() + " was started without libfaketime, so its clocks cannot be set"));
+  }
 
   @Override
-  public String output() { return process.output(); }
+  public String program() throws FaultNotInjected {
+    return process.program();
+  }
 
   @Override
-  public String lastWords() { return process.lastWords(); }
+  public String output() {
+    return process.output();
+  }
+
+  @Override
+  public String lastWords() {
+    return process.lastWords();
+  }
 
   /** The exit code and the last error of the process. */
-  public String howItEnded() { return "%s %s; last output: %s".formatted(name(), process.fate(), lastWords()); }
+  public String howItEnded() {
+    return "%s %s; last output: %s".formatted(name(), process.fate(), lastWords());
+  }
 
   @Override
   public void killForGood() throws FaultNotInjected {
@@ -248,6 +272,7 @@ public class HostNode implements Node {
     }
   }
 
-
-  private void requireGone() throws FaultNotInjected { require("down", process::hasEnded); }
+  private void requireGone() throws FaultNotInjected {
+    require("down", process::hasEnded);
+  }
 }

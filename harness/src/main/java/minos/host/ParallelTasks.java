@@ -1,6 +1,5 @@
 package minos.host;
 
-import minos.docker.Engine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;

@@ -5,7 +5,6 @@ import java.util.Deque;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Set;
-import minos.cluster.World;
 import minos.run.PartSeeds.Part;
 import minos.run.Test;
 

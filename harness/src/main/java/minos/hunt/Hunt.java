@@ -1,16 +1,10 @@
 package minos.hunt;
 
-import minos.run.ParallelRuns;
-import minos.time.Attempt;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
@@ -19,9 +13,11 @@ import minos.cluster.World;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
 import minos.generate.Seed;
+import minos.run.ParallelRuns;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.run.WorkloadSettings;
+import minos.time.Attempt;
 import minos.time.RealTime;
 
 /**
@@ -120,17 +116,23 @@ public final class Hunt {
       List<FlawHunt> open, long share, int threads, Consumer<FlawResult> listener)
       throws ClusterFailed {
     List<FlawHunt> left = new ArrayList<>();
-    ParallelRuns.inOrder(open.iterator(), open.size(), threads, hunt -> isOver(hunt, isWithoutFlaw(hunt) ? share : share / 2), (hunt, isOver) -> {
-      if (isOver instanceof Attempt.Failed<Boolean>) { stop(); }
-      if (isOver.orThrow(ClusterFailed.class)) {
-        listener.accept(hunt.result());
-      } else {
-        left.add(hunt);
-      }
-    });
-return left;
+    ParallelRuns.inOrder(
+        open.iterator(),
+        open.size(),
+        threads,
+        hunt -> isOver(hunt, isWithoutFlaw(hunt) ? share : share / 2),
+        (hunt, isOver) -> {
+          if (isOver instanceof Attempt.Failed<Boolean>) {
+            stop();
+          }
+          if (isOver.orThrow(ClusterFailed.class)) {
+            listener.accept(hunt.result());
+          } else {
+            left.add(hunt);
+          }
+        });
+    return left;
   }
-
 
   /** Starts no further trial. Thread-safe. */
   public void stop() {

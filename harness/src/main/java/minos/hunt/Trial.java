@@ -1,11 +1,8 @@
 package minos.hunt;
 
-import minos.run.RunnableTest;
-import minos.time.Time;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,20 +19,18 @@ import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.UnexpectedReplyException;
-import minos.fault.FaultSupport;
 import minos.history.History;
 import minos.history.Op;
-import minos.run.loop.RunAbortedException;
-import minos.run.RunChecker;
-import minos.run.RunPlan;
 import minos.run.RunResult;
-import minos.run.trust.RunTrustCheck;
-import minos.run.loop.Runner;
+import minos.run.RunnableTest;
 import minos.run.Test;
 import minos.run.Workload;
+import minos.run.loop.RunAbortedException;
+import minos.run.loop.Runner;
+import minos.run.trust.RunTrustCheck;
 import minos.time.CpuTime;
 import minos.time.RealTime;
-import minos.time.VirtualTime;
+import minos.time.Time;
 
 /** One simulated run of a hunt, which returns what the detectors found and stores nothing. */
 public record Trial(Test test, Workload workload, SystemUnderTest system) {
@@ -91,7 +86,6 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
     }
   }
 
-
   /**
    * @param detectors the detectors to use
    */
@@ -133,17 +127,14 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
       throws ClusterFailed {
     long begun = CpuTime.nanos();
     RunnableTest run = new RunnableTest(test, workload, system);
-Time time = run.newTime();
-SystemUnderTest.Setup setup = run.setup(test.name(), false, detectors.contains(BugDetector.INVARIANT));
-List<Op> history = new ArrayList<>();
+    Time time = run.newTime();
+    SystemUnderTest.Setup setup =
+        run.setup(test.name(), false, detectors.contains(BugDetector.INVARIANT));
+    List<Op> history = new ArrayList<>();
     try (Cluster cluster = system.start(setup, time)) {
       coverage.ifPresent(it -> it.watch(cluster));
       Runner runner =
-          new Runner(
-              run.plan(cluster), cluster,
-              time,
-              history::add,
-              status -> requireTime(isOver));
+          new Runner(run.plan(cluster), cluster, time, history::add, status -> requireTime(isOver));
       RunResult result = runner.run();
       long ended = time.nanos();
       coverage.ifPresent(it -> it.add(history, ended - runner.nanos()));
@@ -187,10 +178,9 @@ List<Op> history = new ArrayList<>();
     }
   }
 
-
   private static Validity check(Checker checker, List<Op> history) {
     RealTime clock = new RealTime();
-    
+
     Budget budget = new Budget(Limits.DEFAULT, clock::nanos);
     return ComposedChecker.guarded(
             checker.name(), () -> checker.check(new History(history), budget))

@@ -11,14 +11,14 @@ import minos.check.Limits;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.linear.Linearizability;
+import minos.execution.TimedCheck;
 import minos.history.History;
-import minos.history.JsonLines;
+import minos.history.read.HistoryReader;
 import minos.model.Model;
 import minos.model.Models;
-import minos.report.CheckReportText;
 import minos.report.Paint;
-import minos.report.VerdictLine;
-import minos.execution.TimedCheck;
+import minos.report.terminal.CheckReportText;
+import minos.report.terminal.VerdictLine;
 
 /** Records concurrent calls on a Java object and checks whether they are linearizable. */
 public final class Minos {
@@ -93,7 +93,7 @@ public final class Minos {
     }
     Verdict verdict =
         new TimedCheck(Limits.DEFAULT)
-            .check(new JsonLines.Reading(recorded, List.of()), new Linearizability(model))
+            .check(new HistoryReader.Reading(recorded, List.of()), new Linearizability(model))
             .verdict();
     if (verdict.validity() != Validity.VALID) {
       throw new AssertionError(

@@ -6,10 +6,14 @@ public record CommandResult(int exit, String output) {
   private static final int NOT_EXECUTABLE = 126;
   static final int NOT_FOUND = 127;
 
-  public boolean succeeded() { return exit == 0; }
+  public boolean succeeded() {
+    return exit == 0;
+  }
 
   /** Whether the program does not exist, or cannot be executed. */
-  public boolean lacksProgram() { return exit == NOT_EXECUTABLE || exit == NOT_FOUND; }
+  public boolean lacksProgram() {
+    return exit == NOT_EXECUTABLE || exit == NOT_FOUND;
+  }
 
   /** Why it failed, in a few words. */
   public String failure() {

@@ -1,19 +1,22 @@
 package minos.local;
 
-import java.util.stream.Stream;
-import java.util.Comparator;
-import java.nio.file.LinkOption;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.io.IOException;
-import java.util.function.Predicate;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
 /** Deletes folders with all that they contain. */
 public final class Folders {
   private Folders() {}
 
   /** Deletes a folder or a file, if it exists; does not follow links. */
-  public static void delete(Path folder) throws IOException { deleteUnless(folder, file -> false); }
+  public static void delete(Path folder) throws IOException {
+    deleteUnless(folder, file -> false);
+  }
 
   /** Deletes everything except these files, and these folders themselves. */
   public static void deleteUnless(Path folder, Predicate<Path> isKept) throws IOException {

@@ -1,20 +1,21 @@
 package minos.local;
 
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import java.util.TreeMap;
 import java.io.File;
-import java.util.concurrent.CompletableFuture;
-import java.util.Arrays;
-import java.util.concurrent.TimeUnit;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.io.IOException;
-import java.util.Map;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
 /**
  * A program to start on this machine.
  *
@@ -22,9 +23,13 @@ import java.util.List;
  * @param environment variables in addition to those of Minos
  */
 public record LocalProgram(List<String> words, Path folder, Map<String, String> environment) {
-  public static LocalProgram of(String... words) { return of(List.of(words)); }
+  public static LocalProgram of(String... words) {
+    return of(List.of(words));
+  }
 
-  public static LocalProgram of(List<String> words) { return new LocalProgram(words, Path.of(""), Map.of()); }
+  public static LocalProgram of(List<String> words) {
+    return new LocalProgram(words, Path.of(""), Map.of());
+  }
 
   /** The Java that runs Minos. */
   public static LocalProgram java() {
@@ -42,10 +47,13 @@ public record LocalProgram(List<String> words, Path folder, Map<String, String> 
         .findFirst();
   }
 
+  public LocalProgram in(Path other) {
+    return new LocalProgram(words, other, environment);
+  }
 
-  public LocalProgram in(Path other) { return new LocalProgram(words, other, environment); }
-
-  public LocalProgram with(String variable, String value) { return with(Map.of(variable, value)); }
+  public LocalProgram with(String variable, String value) {
+    return with(Map.of(variable, value));
+  }
 
   public LocalProgram with(Map<String, String> variables) {
     Map<String, String> all = new TreeMap<>(environment);
@@ -53,10 +61,13 @@ public record LocalProgram(List<String> words, Path folder, Map<String, String> 
     return new LocalProgram(words, folder, all);
   }
 
-  public LocalProgram and(String... more) { return and(List.of(more)); }
+  public LocalProgram and(String... more) {
+    return and(List.of(more));
+  }
 
   public LocalProgram and(List<String> more) {
-    return new LocalProgram(Stream.concat(words.stream(), more.stream()).toList(), folder, environment);
+    return new LocalProgram(
+        Stream.concat(words.stream(), more.stream()).toList(), folder, environment);
   }
 
   /** For callers that choose where its streams go. */
@@ -67,17 +78,25 @@ public record LocalProgram(List<String> words, Path folder, Map<String, String> 
   }
 
   /** Starts it; its errors are part of its output. */
-  public Process start() throws IOException { return builder().redirectErrorStream(true).start(); }
+  public Process start() throws IOException {
+    return builder().redirectErrorStream(true).start();
+  }
 
   /** Starts it without input; its output and errors are appended to a file. */
   public Process startInto(Path log) throws IOException {
-    Process process = builder().redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())).start();
+    Process process =
+        builder()
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+            .start();
     process.getOutputStream().close();
     return process;
   }
 
   /** Runs it to its end; after the limit, kills it with its descendants. */
-  public CommandResult run(Duration limit) { return run(limit, ""); }
+  public CommandResult run(Duration limit) {
+    return run(limit, "");
+  }
 
   public CommandResult run(Duration limit, String input) {
     try {
@@ -99,7 +118,11 @@ public record LocalProgram(List<String> words, Path folder, Map<String, String> 
   /** Runs it like {@link #run}, but appends its command and its output to a file. */
   public CommandResult runInto(Duration limit, Path log) {
     try {
-      Files.writeString(log, "\n$ " + String.join(" ", words) + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+      Files.writeString(
+          log,
+          "\n$ " + String.join(" ", words) + "\n",
+          StandardOpenOption.CREATE,
+          StandardOpenOption.APPEND);
       return new CommandResult(await(startInto(log), limit), "");
     } catch (IOException e) {
       return new CommandResult(CommandResult.NOT_FOUND, String.valueOf(e.getMessage()));

@@ -1,4 +1,7 @@
-/** Programs, folders and the load of this machine; the only package that creates processes. Imports nothing of Minos. Read {@link minos.local.LocalProgram} first. */
+/**
+ * Programs, folders and the load of this machine; the only package that creates processes. Imports
+ * nothing of Minos. Read {@link minos.local.LocalProgram} first.
+ */
 @NullMarked
 package minos.local;
 

@@ -1,10 +1,10 @@
 package minos.process;
 
-import minos.local.LocalProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import minos.local.LocalProgram;
 
 /**
  * Kills the programs of a cluster and removes their folder if Minos dies first; runs as a shell
@@ -40,7 +40,8 @@ final class CleanupWatchdog implements AutoCloseable {
     try {
       started =
           Optional.of(
-              LocalProgram.of("sh", "-c", SCRIPT, "minos-watch", folder.toString()).builder()
+              LocalProgram.of("sh", "-c", SCRIPT, "minos-watch", folder.toString())
+                  .builder()
                   .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                   .redirectError(ProcessBuilder.Redirect.DISCARD)
                   .start());

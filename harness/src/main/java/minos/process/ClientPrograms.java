@@ -1,13 +1,13 @@
 package minos.process;
 
-import minos.local.LocalProgram;
-import minos.local.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import minos.cluster.ClusterFailed;
+import minos.local.Folders;
+import minos.local.LocalProgram;
 
 /**
  * The client programs of a run, and the folder with their output. They are killed with the cluster,
@@ -32,8 +32,7 @@ public final class ClientPrograms implements AutoCloseable {
    *     continues
    * @throws IOException if the program does not exist or cannot be started
    */
-  public ClientProgram start(
-      String name, LocalProgram command, ClientProgram.Listener listener)
+  public ClientProgram start(String name, LocalProgram command, ClientProgram.Listener listener)
       throws IOException {
     programs.removeIf(ClientProgram::hasEnded);
     ClientProgram program =

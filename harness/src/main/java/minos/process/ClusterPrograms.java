@@ -1,23 +1,21 @@
 package minos.process;
 
-import minos.local.Folders;
-import minos.host.cluster.ClusterReadiness;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
-import minos.local.MachineLoad;
 import minos.cluster.Node;
 import minos.cluster.SystemUnderTest.Setup;
+import minos.host.cluster.ClusterReadiness;
+import minos.local.Folders;
+import minos.local.MachineLoad;
 import minos.time.Time;
 
 /** The programs of one cluster, and the folder with their output. */
@@ -79,7 +77,8 @@ public final class ClusterPrograms implements AutoCloseable {
     }
     look(); // Also wakes the loop below if a program ends.
     lookAtOutput();
-    Optional<String> late = ClusterReadiness.lateness(startLimit, MachineLoad::here, this::areReadyWithin);
+    Optional<String> late =
+        ClusterReadiness.lateness(startLimit, MachineLoad::here, this::areReadyWithin);
     for (ProcessNode node : nodes) {
       if (!node.isReady()) {
         throw failure(node.name(), node.whyNotReady(late.orElse("after its start")));
@@ -173,5 +172,4 @@ public final class ClusterPrograms implements AutoCloseable {
     watch.close();
     Folders.deleteTemporary(folder);
   }
-
 }

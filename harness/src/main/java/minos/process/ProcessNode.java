@@ -63,7 +63,8 @@ final class ProcessNode implements Node {
         throw new FaultNotInjected(name + " was killed before it was ready");
       }
     } catch (TimeoutException e) {
-      throw new FaultNotInjected(whyNotReady(launcher.startLimit().toSeconds() + " s after the start"), e);
+      throw new FaultNotInjected(
+          whyNotReady(launcher.startLimit().toSeconds() + " s after the start"), e);
     } catch (ExecutionException e) {
       throw new IllegalStateException(e);
     } catch (InterruptedException e) {

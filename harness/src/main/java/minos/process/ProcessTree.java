@@ -1,11 +1,8 @@
 package minos.process;
 
-import minos.local.LocalProgram;
-import minos.local.CommandResult;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,6 +11,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
+import minos.local.CommandResult;
+import minos.local.LocalProgram;
 
 /**
  * A process of the user's program with all its descendants, so that a wrapper script and what it
@@ -45,8 +44,12 @@ public final class ProcessTree {
   public static ProcessTree start(
       LocalProgram command, ProgramOutput writings, String node, boolean silent)
       throws IOException {
-    ProcessBuilder builder = command.with(OrphanProcessKiller.labels()).with(CleanupWatchdog.labels(writings.folder())).builder();
-builder.redirectError(appendTo(writings, node, ProgramOutput.ERRORS));
+    ProcessBuilder builder =
+        command
+            .with(OrphanProcessKiller.labels())
+            .with(CleanupWatchdog.labels(writings.folder()))
+            .builder();
+    builder.redirectError(appendTo(writings, node, ProgramOutput.ERRORS));
     if (silent) {
       // A full pipe that nobody reads would block it.
       builder.redirectOutput(appendTo(writings, node, ProgramOutput.OUTPUT));
@@ -114,7 +117,9 @@ builder.redirectError(appendTo(writings, node, ProgramOutput.ERRORS));
   }
 
   private static void signal(String name, List<ProcessHandle> processes) throws FaultNotInjected {
-    LocalProgram kill = LocalProgram.of("kill", "-" + name).and(processes.stream().map(process -> String.valueOf(process.pid())).toList());
+    LocalProgram kill =
+        LocalProgram.of("kill", "-" + name)
+            .and(processes.stream().map(process -> String.valueOf(process.pid())).toList());
     CommandResult result = kill.run(KILL_LIMIT);
     // The others got the signal even if some have ended by now.
     if (!result.succeeded() && processes.stream().allMatch(ProcessHandle::isAlive)) {

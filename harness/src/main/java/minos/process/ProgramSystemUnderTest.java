@@ -1,7 +1,5 @@
 package minos.process;
 
-import minos.cluster.capability.WorldSupport;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -10,6 +8,7 @@ import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
+import minos.cluster.capability.WorldSupport;
 
 /** A system whose nodes are plain programs of the user. */
 public interface ProgramSystemUnderTest extends SystemUnderTest {
@@ -24,7 +23,9 @@ public interface ProgramSystemUnderTest extends SystemUnderTest {
   }
 
   @Override
-  default Map<Capability, String> lacks(World world) { return lacksOfPrograms(name()); }
+  default Map<Capability, String> lacks(World world) {
+    return lacksOfPrograms(name());
+  }
 
   /** The faults that no plain program can have, with the reasons. */
   static Map<Capability, String> lacksOfPrograms(String system) {

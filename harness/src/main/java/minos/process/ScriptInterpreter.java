@@ -1,6 +1,5 @@
 package minos.process;
 
-import minos.local.LocalProgram;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import minos.local.LocalProgram;
 
 /**
  * Finds out whether the interpreter of a script is missing, which the operating system reports as

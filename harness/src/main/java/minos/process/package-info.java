@@ -1,4 +1,7 @@
-/** Plain programs on this machine as nodes and clients, without containers or root. Read {@link minos.process.ClusterPrograms} first; {@code message} and {@code relay} provide their network. */
+/**
+ * Plain programs on this machine as nodes and clients, without containers or root. Read {@link
+ * minos.process.ClusterPrograms} first; {@code message} and {@code relay} provide their network.
+ */
 @NullMarked
 package minos.process;
 

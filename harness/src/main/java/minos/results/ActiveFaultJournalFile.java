@@ -1,6 +1,5 @@
 package minos.results;
 
-import minos.json.JsonTrees;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -19,10 +18,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import minos.cluster.BrokenOff;
-import minos.local.OwnerProcess;
-import minos.fault.inject.ActiveFaultJournal;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
+import minos.fault.inject.ActiveFaultJournal;
+import minos.json.JsonTrees;
+import minos.local.OwnerProcess;
 
 /**
  * Writes {@code in-force.jsonl}, the journal of active faults, so that the next start can heal them

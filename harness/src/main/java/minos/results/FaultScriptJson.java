@@ -1,6 +1,5 @@
 package minos.results;
 
-import minos.json.JsonTrees;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -14,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import minos.fault.Fault;
 import minos.fault.schedule.FaultScript;
+import minos.json.JsonTrees;
 import minos.text.ClosestMatch;
 
 /**

@@ -1,7 +1,5 @@
 package minos.results;
 
-import minos.fault.FaultValue;
-import minos.json.JsonTrees;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -15,7 +13,9 @@ import java.util.function.Function;
 import minos.fault.Fault;
 import minos.fault.FaultExposure;
 import minos.fault.FaultRecord;
+import minos.fault.FaultValue;
 import minos.fault.schedule.FaultScript;
+import minos.json.JsonTrees;
 import minos.schema.StoredJsonFormat;
 import minos.schema.UnreadableJsonException;
 import org.jspecify.annotations.Nullable;

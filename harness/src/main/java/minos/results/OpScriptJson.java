@@ -1,6 +1,5 @@
 package minos.results;
 
-import minos.json.JsonTrees;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -10,9 +9,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import minos.history.JsonLines;
-import minos.history.MalformedHistoryException;
 import minos.history.Op;
+import minos.history.format.MalformedHistoryException;
+import minos.history.read.HistoryReader;
+import minos.history.write.JsonLines;
+import minos.json.JsonTrees;
 import minos.run.OpScript;
 
 /** Reads and writes the scripts of operations in {@code run.json}, in the format of the history. */
@@ -50,7 +51,7 @@ final class OpScriptJson {
     for (JsonNode each : array) {
       byte[] line = each.toString().getBytes(StandardCharsets.UTF_8);
       try {
-        ops.addAll(JsonLines.read(new ByteArrayInputStream(line), "ops").history().ops());
+        ops.addAll(HistoryReader.readOwn(new ByteArrayInputStream(line), "ops").history().ops());
       } catch (IOException | MalformedHistoryException e) {
         throw new IllegalArgumentException("not an operation: " + each + ": " + e.getMessage(), e);
       }

@@ -1,6 +1,5 @@
 package minos.results;
 
-import minos.local.Folders;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AtomicMoveNotSupportedException;
@@ -19,6 +18,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import minos.check.Validity;
+import minos.local.Folders;
 
 /**
  * The folder of one run: {@code results/<test>/<time in UTC>/}. The history and logs grow during
@@ -111,7 +111,6 @@ public record RunFolder(Path path) {
     return path.resolve("minos.log");
   }
 
-
   public Path nodes() {
     return path.resolve("nodes");
   }
@@ -146,8 +145,9 @@ public record RunFolder(Path path) {
    */
   public void keepSummary() throws FileAccessException {
     try {
-Folders.deleteUnless(path, file -> file.equals(path) || SUMMARY.contains(path.relativize(file).toString()));
-} catch (IOException e) {
+      Folders.deleteUnless(
+          path, file -> file.equals(path) || SUMMARY.contains(path.relativize(file).toString()));
+    } catch (IOException e) {
       throw FileAccessException.writing(path, e);
     }
   }

@@ -1,6 +1,5 @@
 package minos.results;
 
-import minos.json.JsonTrees;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -24,6 +23,7 @@ import minos.cluster.World;
 import minos.fault.schedule.FaultScript;
 import minos.fault.schedule.FaultTiming;
 import minos.fault.schedule.SchedulePattern;
+import minos.json.JsonTrees;
 import minos.run.ClientPlan;
 import minos.run.FaultPlan;
 import minos.run.PartSeeds;

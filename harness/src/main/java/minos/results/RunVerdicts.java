@@ -1,6 +1,5 @@
 package minos.results;
 
-import minos.execution.RunExecution;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -12,9 +11,9 @@ import minos.run.trust.AvailabilityCheck;
 /** Combines the verdict on the clients' history with the verdict on the run itself. */
 public final class RunVerdicts {
   /** The name of the check that covers the run itself, not its history. */
-public static final String RUN = "run";
+  public static final String RUN = "run";
 
-private RunVerdicts() {}
+  private RunVerdicts() {}
 
   /**
    * Combines the verdict on the history with that on the run itself: invalid if one of them is, and

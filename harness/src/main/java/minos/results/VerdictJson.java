@@ -1,6 +1,5 @@
 package minos.results;
 
-import minos.json.JsonTrees;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
@@ -17,9 +16,10 @@ import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.knossos.SecondOpinion;
 import minos.fault.FaultRecord;
-import minos.history.JepsenResults;
-import minos.history.MissingEventCounts;
 import minos.history.Operation;
+import minos.history.read.event.MissingEventCounts;
+import minos.history.read.jepsen.JepsenResults;
+import minos.json.JsonTrees;
 import minos.run.Coverage;
 import minos.schema.StoredJsonFormat;
 import minos.schema.UnreadableJsonException;
@@ -38,7 +38,8 @@ public final class VerdictJson {
   }
 
   /** The verdict of a run, with what the run has tested. */
-  public static String of(Verdict verdict, long checkNanos, Coverage coverage, List<FaultRecord> faults) {
+  public static String of(
+      Verdict verdict, long checkNanos, Coverage coverage, List<FaultRecord> faults) {
     ObjectNode root = tree(verdict, checkNanos);
     ObjectNode tested = root.putObject("tested");
     fill(tested, coverage.total());

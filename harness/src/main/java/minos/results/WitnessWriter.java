@@ -1,6 +1,5 @@
 package minos.results;
 
-import minos.json.JsonTrees;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import minos.check.proof.Witness;
 import minos.history.Columns;
 import minos.history.Op;
 import minos.history.Operation;
+import minos.json.JsonTrees;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,10 +3,10 @@ package minos.run;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import minos.fault.schedule.FaultScript;
 import minos.fault.FaultSupport;
-import minos.fault.schedule.FaultTiming;
 import minos.fault.NamedFaults;
+import minos.fault.schedule.FaultScript;
+import minos.fault.schedule.FaultTiming;
 
 /**
  * Which faults are injected during a run and when, and what has to be true after they are healed.
@@ -27,7 +27,6 @@ public record FaultPlan(
   public FaultPlan(List<String> kinds, Optional<FaultScript> script, FaultTiming timing) {
     this(kinds, script, timing, Optional.empty());
   }
-
 
   /**
    * Why these faults cannot be injected, in one line; empty if they can. Without a fault that the

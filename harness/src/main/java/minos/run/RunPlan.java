@@ -1,22 +1,15 @@
 package minos.run;
 
-import minos.cluster.capability.ClientRouting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import minos.cluster.Capability;
-import minos.cluster.StartProgress;
-import minos.cluster.SystemUnderTest;
-import minos.fault.Fault;
-import minos.fault.schedule.FaultSchedule;
-import minos.fault.schedule.FaultScript;
+import minos.cluster.capability.ClientRouting;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
+import minos.fault.schedule.FaultSchedule;
+import minos.fault.schedule.FaultScript;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
@@ -190,6 +183,4 @@ public record RunPlan(
                 .pattern()
                 .used(NamedFaults.of(test.faults().kinds(), support), support.nodes()));
   }
-
-
 }

@@ -1,9 +1,9 @@
 package minos.schema;
 
 import static minos.json.JsonTrees.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /**
@@ -30,7 +30,6 @@ public enum StoredJsonFormat {
 
   /** The beginning of the parser's message about an incomplete text. */
   private static final String CUT_OFF = "Unexpected end-of-input";
-
 
   private final String file;
   private final int version;

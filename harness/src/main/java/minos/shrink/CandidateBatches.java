@@ -1,16 +1,13 @@
 package minos.shrink;
 
 import java.time.Duration;
-import minos.run.ParallelRuns;
-import minos.time.Attempt;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import minos.run.ParallelRuns;
 import minos.shrink.ScheduleExecution.Ending;
+import minos.time.Attempt;
 
 /**
  * Executes schedules in parallel, since real programs mostly wait; executes fewer at a time if
@@ -30,7 +27,7 @@ final class CandidateBatches<R> {
   private final ShrinkDeadline deadline;
   private final FlakyRunShrinker.Listener listener;
   private final ParallelRuns<Active<R>, Ending<R>> pool = new ParallelRuns<>();
-private int finished;
+  private int finished;
   private long failureNanos;
 
   /**
@@ -47,7 +44,6 @@ private int finished;
       this.begun = begun;
     }
   }
-
 
   /**
    * The results of a series of runs.
@@ -106,19 +102,25 @@ private int finished;
   private void start(Reduction next) {
     Active<R> started = new Active<>(next, runs.apply(next.schedule()), deadline.leftNanos());
     pool.start(started, started.run::execute);
-}
+  }
 
-private void await(long nanos, List<FailedRun<R>> failed) {
+  private void await(long nanos, List<FailedRun<R>> failed) {
     try {
-      pool.next(Duration.ofNanos(nanos)).ifPresentOrElse(one -> ended(one.job(), one.result(), failed), () -> listener.waiting(pool.active().size()));
-} catch (InterruptedException e) {
+      pool.next(Duration.ofNanos(nanos))
+          .ifPresentOrElse(
+              one -> ended(one.job(), one.result(), failed),
+              () -> listener.waiting(pool.active().size()));
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       deadline.bringForward();
     }
   }
 
   private void ended(Active<R> run, Attempt<Ending<R>> result, List<FailedRun<R>> failed) {
-    Ending<R> ending = result instanceof Attempt.Failed<Ending<R>>(Exception cause) ? new Ending.Aborted<>(String.valueOf(cause.getMessage()), false) : result.orThrow(RuntimeException.class);
+    Ending<R> ending =
+        result instanceof Attempt.Failed<Ending<R>>(Exception cause)
+            ? new Ending.Aborted<>(String.valueOf(cause.getMessage()), false)
+            : result.orThrow(RuntimeException.class);
     if (ending instanceof Ending.Failed<R>(FailedRun<R> failure)) {
       failed.add(failure);
       failureNanos = run.begun - deadline.leftNanos();

@@ -1,18 +1,16 @@
 package minos.shrink;
 
-import minos.cluster.Grudge;
-import minos.fault.NodeChange;
-import minos.fault.FaultValue;
-import java.util.TreeMap;
-import java.util.Set;
 import java.util.Collection;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import minos.cluster.Grudge;
 import minos.cluster.Mishap;
 import minos.fault.Fault;
+import minos.fault.FaultValue;
+import minos.fault.NodeChange;
 import minos.fault.schedule.FaultScript;
 
 /** Removes nodes from the faults of a schedule, and renumbers the remaining nodes. */
@@ -55,7 +53,8 @@ final class NodeRemoval {
 
   private Optional<FaultScript.Entry> of(FaultScript.Entry fault) {
     return fault.fault() instanceof Fault.Resolved(Fault as, FaultValue was)
-        ? Optional.of(renamed(was)).filter(value -> !value.nodes().isEmpty())
+        ? Optional.of(renamed(was))
+            .filter(value -> !value.nodes().isEmpty())
             .map(value ->
                 new FaultScript.Entry(new Fault.Resolved(as, value), fault.begin(), fault.end()))
         : Optional.of(fault);
@@ -64,8 +63,10 @@ final class NodeRemoval {
   private FaultValue renamed(FaultValue value) {
     return switch (value) {
       case FaultValue.Nodes(List<String> names) -> new FaultValue.Nodes(renamed(names));
-      case FaultValue.Amounts(Map<String, Long> amounts) -> new FaultValue.Amounts(renamed(amounts));
-      case FaultValue.Changes(Map<String, NodeChange> changes) -> new FaultValue.Changes(renamed(changes));
+      case FaultValue.Amounts(Map<String, Long> amounts) ->
+          new FaultValue.Amounts(renamed(amounts));
+      case FaultValue.Changes(Map<String, NodeChange> changes) ->
+          new FaultValue.Changes(renamed(changes));
       case FaultValue.CutLinks(Grudge grudge) -> {
         Map<String, Set<String>> drops = renamed(grudge.drops());
         drops.replaceAll((node, dropped) -> Set.copyOf(renamed(dropped)));
@@ -74,7 +75,9 @@ final class NodeRemoval {
     };
   }
 
-  private List<String> renamed(Collection<String> names) { return names.stream().flatMap(name -> newName(name).stream()).toList(); }
+  private List<String> renamed(Collection<String> names) {
+    return names.stream().flatMap(name -> newName(name).stream()).toList();
+  }
 
   private <T> Map<String, T> renamed(Map<String, T> byNode) {
     Map<String, T> kept = new TreeMap<>();
@@ -83,7 +86,7 @@ final class NodeRemoval {
   }
 
   /** The new name of a node; empty if it is removed. Clients keep theirs. */
-private Optional<String> newName(String name) {
+  private Optional<String> newName(String name) {
     int number = left.indexOf(name);
     return number >= 0
         ? Optional.of(before.get(number))

@@ -1,26 +1,15 @@
 package minos.store;
 
-import minos.host.cluster.ServerCluster;
-import minos.store.world.StoreWorld;
-import minos.cluster.SystemUnderTest.Setup;
-import minos.host.cluster.ServerLocation;
-import java.util.function.Consumer;
-import minos.store.world.ContainerWorld;
-import minos.store.adapter.DescribedStoreAdapter;
-import minos.store.description.MembershipRequests;
-import minos.store.description.StoreDescription;
-import minos.store.parse.StoreDescriptionParser;
-import minos.store.request.StoreOperation;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import minos.cluster.BrokenOff;
 import minos.cluster.Capability;
@@ -29,13 +18,17 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.Secrets;
 import minos.cluster.ServerLogFormat;
 import minos.cluster.SystemUnderTest;
+import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
-import minos.docker.ContainerCluster;
-import minos.docker.Kernel;
-import minos.docker.image.ToolsImage;
+import minos.host.cluster.ServerCluster;
+import minos.host.cluster.ServerLocation;
 import minos.process.ClientPrograms;
-import minos.process.ProgramSystemUnderTest;
-import minos.process.relay.RelayedServers;
+import minos.store.adapter.DescribedStoreAdapter;
+import minos.store.description.MembershipRequests;
+import minos.store.description.StoreDescription;
+import minos.store.parse.StoreDescriptionParser;
+import minos.store.request.StoreOperation;
+import minos.store.world.StoreWorld;
 import minos.time.Time;
 import minos.yaml.MalformedYamlException;
 
@@ -44,7 +37,6 @@ import minos.yaml.MalformedYamlException;
  */
 public final class DescribedStoreSystem implements SystemUnderTest {
   private static final String DEFAULT_WORKLOAD = "register";
-
 
   private final Optional<StoreDescription> store;
 
@@ -190,10 +182,14 @@ public final class DescribedStoreSystem implements SystemUnderTest {
   }
 
   @Override
-  public boolean needsProgram() { return true; }
+  public boolean needsProgram() {
+    return true;
+  }
 
   @Override
-  public boolean runsSideBySide(World world) { return store.map(StoreWorld.of(world)::runsSideBySide).orElse(true); }
+  public boolean runsSideBySide(World world) {
+    return store.map(StoreWorld.of(world)::runsSideBySide).orElse(true);
+  }
 
   @Override
   public boolean tellsWhoLeads() {
@@ -208,8 +204,11 @@ public final class DescribedStoreSystem implements SystemUnderTest {
    */
   @Override
   public Optional<String> faults() {
-    boolean canPartition = worlds().contains(World.PROCESS) ? !lacks(World.PROCESS).containsKey(Capability.PARTITION) : hasPeers();
-return Optional.of(canPartition ? "partition,kill,pause" : "kill,pause");
+    boolean canPartition =
+        worlds().contains(World.PROCESS)
+            ? !lacks(World.PROCESS).containsKey(Capability.PARTITION)
+            : hasPeers();
+    return Optional.of(canPartition ? "partition,kill,pause" : "kill,pause");
   }
 
   @Override
@@ -245,26 +244,36 @@ return Optional.of(canPartition ? "partition,kill,pause" : "kill,pause");
     return lacks;
   }
 
+  @Override
+  public Map<Capability, String> means(World world) {
+    return StoreWorld.of(world).means();
+  }
 
   @Override
-  public Map<Capability, String> means(World world) { return StoreWorld.of(world).means(); }
-
-  @Override
-  public Map<Capability, String> lacks(World world) { return withDescription(StoreWorld.of(world).lacks(store)); }
+  public Map<Capability, String> lacks(World world) {
+    return withDescription(StoreWorld.of(world).lacks(store));
+  }
 
   /** Where the store can run: from its image, or by its command. */
   @Override
   public Set<World> worlds() {
     boolean hasImage = store.flatMap(StoreDescription::image).isPresent();
     boolean hasCommand = !hasImage || !store.orElseThrow().server().command().isEmpty();
-    return StoreWorld.all().stream().map(StoreWorld::world).filter(world -> world.runsImages() ? hasImage : hasCommand).collect(Collectors.toSet());
+    return StoreWorld.all().stream()
+        .map(StoreWorld::world)
+        .filter(world -> world.runsImages() ? hasImage : hasCommand)
+        .collect(Collectors.toSet());
   }
 
   @Override
-  public Optional<String> unavailable(World world) { return StoreWorld.of(world).unavailable(); }
+  public Optional<String> unavailable(World world) {
+    return StoreWorld.of(world).unavailable();
+  }
 
   @Override
-  public List<String> removeLeftovers(World world, List<BrokenOff> broken) throws ClusterFailed { return StoreWorld.of(world).removeLeftovers(broken); }
+  public List<String> removeLeftovers(World world, List<BrokenOff> broken) throws ClusterFailed {
+    return StoreWorld.of(world).removeLeftovers(broken);
+  }
 
   @Override
   public Cluster start(Setup setup, Time time) throws ClusterFailed {
@@ -278,16 +287,27 @@ return Optional.of(canPartition ? "partition,kill,pause" : "kill,pause");
    * @param runsClientPrograms whether the cluster starts the client program of the store
    * @param reached receives the servers at the addresses at which this machine reaches them
    */
-  static Cluster start(StoreDescription store, boolean runsClientPrograms, Setup setup, Time time, Consumer<List<ServerLocation>> reached) throws ClusterFailed {
+  static Cluster start(
+      StoreDescription store,
+      boolean runsClientPrograms,
+      Setup setup,
+      Time time,
+      Consumer<List<ServerLocation>> reached)
+      throws ClusterFailed {
     if (store.driver().isPresent()) {
       store.driver().get().requireAvailable();
     }
     StoreWorld world = StoreWorld.of(setup.deployment().world());
-    Optional<ClientPrograms> programs = runsClientPrograms ? Optional.of(new ClientPrograms()) : Optional.empty();
+    Optional<ClientPrograms> programs =
+        runsClientPrograms ? Optional.of(new ClientPrograms()) : Optional.empty();
     try {
       StoreWorld.Started started = world.start(store, setup, time);
       reached.accept(started.fromHere());
-      return new ServerCluster(started.servers(), () -> new DescribedStoreAdapter(store, setup, started, programs, time), time, setup.progress());
+      return new ServerCluster(
+          started.servers(),
+          () -> new DescribedStoreAdapter(store, setup, started, programs, time),
+          time,
+          setup.progress());
     } catch (ClusterFailed e) {
       programs.ifPresent(ClientPrograms::close);
       throw world.explain(e, store, setup);

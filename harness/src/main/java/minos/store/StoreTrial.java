@@ -1,11 +1,5 @@
 package minos.store;
 
-import minos.store.request.ClientProgramProtocol;
-import minos.store.world.ContainerWorld;
-import minos.store.adapter.DescribedStoreAdapter;
-import minos.store.description.StoreDescription;
-import minos.store.parse.StoreDescriptionParser;
-import minos.store.request.StoreOperation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,8 +15,11 @@ import minos.cluster.StartProgress;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
 import minos.history.Op;
-import minos.process.relay.RelayedServers;
 import minos.host.cluster.ServerLocation;
+import minos.store.description.StoreDescription;
+import minos.store.parse.StoreDescriptionParser;
+import minos.store.request.ClientProgramProtocol;
+import minos.store.request.StoreOperation;
 import minos.text.MinosCommandName;
 import minos.time.RealTime;
 import minos.yaml.MalformedYamlException;
@@ -131,7 +128,10 @@ public final class StoreTrial {
 
   private static World usualWorld(DescribedStoreSystem system) {
     List<World> worlds = system.worlds().stream().sorted().toList();
-    return worlds.stream().filter(world -> system.unavailable(world).isEmpty()).findFirst().orElse(worlds.getFirst());
+    return worlds.stream()
+        .filter(world -> system.unavailable(world).isEmpty())
+        .findFirst()
+        .orElse(worlds.getFirst());
   }
 
   /**
@@ -147,13 +147,14 @@ public final class StoreTrial {
   }
 
   private boolean tryAll(World world, int nodes, Listener listener) throws ClusterFailed {
-    
+
     Deployment deployment =
         new Deployment("exec", world, nodes, List.of(), "").running(List.of(store.file()));
     Setup setup =
         new Setup("try-" + ProcessHandle.current().pid(), deployment, 1).telling(listener);
     List<ServerLocation> servers = new ArrayList<>();
-    try (Cluster cluster = DescribedStoreSystem.start(store, false, setup, new RealTime(), servers::addAll);
+    try (Cluster cluster =
+            DescribedStoreSystem.start(store, false, setup, new RealTime(), servers::addAll);
         StoreTrialClient client = StoreTrialClient.of(store, servers.getFirst())) {
       for (ServerLocation server : servers) {
         listener.started(
@@ -188,7 +189,6 @@ public final class StoreTrial {
                     port.getKey(), server.reachedAt(List.of(port.getKey())), port.getValue()))
         .collect(Collectors.joining(", "));
   }
-
 
   private Step attempt(StoreTrialClient client, StoreTrialStep step) throws ClusterFailed {
     StoreTrialClient.Exchange exchange = client.ask(step.op(0));

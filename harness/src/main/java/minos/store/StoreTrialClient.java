@@ -1,18 +1,5 @@
 package minos.store;
 
-import minos.store.description.BuiltInClientDescription;
-import minos.store.description.ClientProgramDescription;
-import minos.store.request.ClientProgramProtocol;
-import minos.store.client.DescribedStoreClient;
-import minos.store.client.ExternalProgramClient;
-import minos.store.request.Placeholders;
-import minos.store.request.RequestDescription;
-import minos.store.request.RequestResult;
-import minos.store.request.RequestSender;
-import minos.store.request.RequestTemplate;
-import minos.store.request.StoreCommandFactory;
-import minos.store.description.StoreDescription;
-import minos.store.request.StoreOperation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -28,10 +15,23 @@ import minos.cluster.Client;
 import minos.cluster.Client.Completion;
 import minos.cluster.ClusterFailed;
 import minos.history.Op;
+import minos.host.cluster.ServerLocation;
 import minos.process.ClientProgram;
 import minos.process.ClientPrograms;
-import minos.host.cluster.ServerLocation;
+import minos.store.client.DescribedStoreClient;
+import minos.store.client.ExternalProgramClient;
+import minos.store.description.BuiltInClientDescription;
+import minos.store.description.ClientProgramDescription;
+import minos.store.description.StoreDescription;
 import minos.store.driver.StoreDriver;
+import minos.store.request.ClientProgramProtocol;
+import minos.store.request.Placeholders;
+import minos.store.request.RequestDescription;
+import minos.store.request.RequestResult;
+import minos.store.request.RequestSender;
+import minos.store.request.RequestTemplate;
+import minos.store.request.StoreCommandFactory;
+import minos.store.request.StoreOperation;
 import minos.time.RealTime;
 
 /**

@@ -1,7 +1,5 @@
 package minos.store;
 
-import minos.store.request.ClientProgramProtocol;
-import minos.store.request.StoreOperation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -10,6 +8,8 @@ import java.util.Objects;
 import java.util.Set;
 import minos.cluster.Client.Completion;
 import minos.history.Op;
+import minos.store.request.ClientProgramProtocol;
+import minos.store.request.StoreOperation;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,4 +1,7 @@
-/** {@code --system exec} and {@code minos try}: any store, described by a YAML file. Read {@link minos.store.DescribedStoreSystem} first. */
+/**
+ * {@code --system exec} and {@code minos try}: any store, described by a YAML file. Read {@link
+ * minos.store.DescribedStoreSystem} first.
+ */
 @NullMarked
 package minos.store;
 

@@ -1,9 +1,10 @@
 package minos.text;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+
 /** Reads scripts and other texts that come with Minos. */
 public final class BundledText {
   private BundledText() {}

@@ -1,16 +1,16 @@
 package minos.trace;
 
 import static minos.json.JsonTrees.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Comparator;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import minos.cluster.Traced;
-import minos.history.JsonLines;
 import minos.history.Op;
+import minos.history.write.JsonLines;
 
 /**
  * Writes a trace as JSON lines {@code {"time":...,"what":...}}, ordered by time. {@code what} is

@@ -1,8 +1,5 @@
 package minos.cli;
 
-import minos.execution.RunRequest;
-import minos.cli.options.OptionConverters;
-import minos.cli.run.RunCommand;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -21,11 +18,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import minos.cli.options.OptionConverters;
+import minos.cli.run.RunCommand;
 import minos.cluster.Cluster;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
+import minos.execution.RunRequest;
 import minos.results.RepeatCommandBuilder;
-import minos.execution.RunExecution;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
 import minos.results.SoftwareVersions;

@@ -1,9 +1,9 @@
 package minos.cluster;
 
-import minos.local.MachineLoad;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Optional;
+import minos.local.MachineLoad;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;

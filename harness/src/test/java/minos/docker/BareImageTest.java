@@ -1,7 +1,5 @@
 package minos.docker;
 
-import minos.local.CommandResult;
-import minos.docker.image.ToolsImage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,6 +14,7 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Grudge;
 import minos.cluster.Node;
 import minos.cluster.Resources;
+import minos.docker.image.ToolsImage;
 import minos.time.Polling;
 import minos.time.RealTime;
 import org.junit.jupiter.api.AfterAll;

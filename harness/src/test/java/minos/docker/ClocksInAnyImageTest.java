@@ -1,8 +1,5 @@
 package minos.docker;
 
-import minos.host.clock.ServerClocks;
-import minos.docker.node.ContainerNode;
-import minos.docker.image.ToolsImage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +10,9 @@ import minos.cluster.ClockSetting;
 import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.NodeClock;
+import minos.docker.image.ToolsImage;
+import minos.docker.node.ContainerNode;
+import minos.host.clock.ServerClocks;
 import minos.time.RealTime;
 import minos.time.WallClock;
 import org.junit.jupiter.api.AfterAll;

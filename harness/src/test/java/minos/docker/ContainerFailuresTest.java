@@ -1,6 +1,5 @@
 package minos.docker;
 
-import minos.docker.engine.EngineErrorExplainer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
+import minos.docker.engine.EngineErrorExplainer;
 import minos.time.Polling;
 import minos.time.RealTime;
 import org.junit.jupiter.api.AfterEach;

@@ -1,8 +1,5 @@
 package minos.docker;
 
-import org.testcontainers.dockerclient.TransportConfig;
-import minos.docker.engine.ContainerLogs;
-import minos.docker.engine.DockerClientLogging;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -15,12 +12,15 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
+import minos.docker.engine.ContainerLogs;
+import minos.docker.engine.DockerClientLogging;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
+import org.testcontainers.dockerclient.TransportConfig;
 
 /** With an engine of our own on this machine, which refuses to give any logs. */
 @DisplayName("The log of a container")
@@ -37,7 +37,11 @@ class ContainerLogsTest {
     server.createContext("/", this::answer);
     server.start();
     engine =
-        Engine.connect(List.of(TransportConfig.builder().dockerHost(URI.create("tcp://127.0.0.1:" + server.getAddress().getPort())).build()));
+        Engine.connect(
+            List.of(
+                TransportConfig.builder()
+                    .dockerHost(URI.create("tcp://127.0.0.1:" + server.getAddress().getPort()))
+                    .build()));
   }
 
   @AfterEach

@@ -1,9 +1,5 @@
 package minos.docker;
 
-import minos.local.LocalProgram;
-import minos.docker.network.ContainerAddressingProbe;
-import minos.docker.network.ContainerReachability;
-import minos.docker.node.NodeShell;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,6 +15,10 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Grudge;
 import minos.cluster.Node;
 import minos.cluster.StartProgress;
+import minos.docker.network.ContainerAddressingProbe;
+import minos.docker.network.ContainerReachability;
+import minos.docker.node.NodeShell;
+import minos.local.LocalProgram;
 import minos.time.Polling;
 import minos.time.RealTime;
 import org.junit.jupiter.api.AfterAll;

@@ -1,7 +1,5 @@
 package minos.docker;
 
-import minos.docker.node.NodeShell;
-import minos.host.net.PartitionScripts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -23,6 +21,8 @@ import minos.cluster.LogArrivalTimes;
 import minos.cluster.Node;
 import minos.cluster.Node.State;
 import minos.cluster.StartProgress;
+import minos.docker.node.NodeShell;
+import minos.host.net.PartitionScripts;
 import minos.time.Polling;
 import minos.time.RealTime;
 import org.junit.jupiter.api.AfterAll;

@@ -1,6 +1,5 @@
 package minos.docker;
 
-import org.testcontainers.dockerclient.TransportConfig;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.testcontainers.dockerclient.TransportConfig;
 
 @DisplayName("An engine that does not answer")
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -88,7 +88,9 @@ class EngineTest {
 
   private static String lastErrorLine(URI endpoint) {
     ClusterFailed failure =
-        assertThrows(ClusterFailed.class, () -> Engine.connect(List.of(TransportConfig.builder().dockerHost(endpoint).build())));
+        assertThrows(
+            ClusterFailed.class,
+            () -> Engine.connect(List.of(TransportConfig.builder().dockerHost(endpoint).build())));
     return String.valueOf(failure.getMessage());
   }
 }

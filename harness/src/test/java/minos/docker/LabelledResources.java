@@ -1,8 +1,8 @@
 package minos.docker;
 
-import minos.docker.engine.DockerLabels;
 import java.util.List;
 import java.util.stream.Stream;
+import minos.docker.engine.DockerLabels;
 import org.jspecify.annotations.NullMarked;
 
 /** All that stands in an engine under the name of a run. */

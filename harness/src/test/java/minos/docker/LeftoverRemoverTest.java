@@ -1,6 +1,5 @@
 package minos.docker;
 
-import minos.docker.engine.LeftoverRemover;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import minos.cluster.ClusterFailed;
+import minos.docker.engine.LeftoverRemover;
 import minos.time.RealTime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

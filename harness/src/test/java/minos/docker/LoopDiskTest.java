@@ -1,11 +1,5 @@
 package minos.docker;
 
-import minos.local.CommandResult;
-import minos.local.LocalProgram;
-import minos.docker.node.ContainerNode;
-import minos.docker.node.HostDataFolders;
-import minos.host.disk.LoopDisk;
-import minos.host.disk.SlowDisk;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -19,6 +13,12 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.Saboteur;
+import minos.docker.node.ContainerNode;
+import minos.docker.node.HostDataFolders;
+import minos.host.disk.LoopDisk;
+import minos.host.disk.SlowDisk;
+import minos.local.CommandResult;
+import minos.local.LocalProgram;
 import minos.time.Polling;
 import minos.time.RealTime;
 import org.junit.jupiter.api.AfterEach;

@@ -1,8 +1,5 @@
 package minos.docker;
 
-import minos.local.LocalProgram;
-import org.testcontainers.dockerclient.TransportConfig;
-import minos.docker.engine.EnginePing;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -13,7 +10,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import minos.cluster.ClusterFailed;
+import minos.docker.engine.EnginePing;
+import minos.local.LocalProgram;
 import minos.time.Polling;
+import org.testcontainers.dockerclient.TransportConfig;
 
 /**
  * A second engine, in a network of its own, as Docker Desktop and rootless engines have it: nothing
@@ -74,7 +74,11 @@ record RemoteEngine(Path folder, Process daemon, Engine engine) implements AutoC
       if (!answers) {
         throw new IOException("no answer: " + Files.readString(folder.resolve("log")));
       }
-      RemoteEngine started = new RemoteEngine(folder, daemon, Engine.connect(List.of(TransportConfig.builder().dockerHost(socket).build())));
+      RemoteEngine started =
+          new RemoteEngine(
+              folder,
+              daemon,
+              Engine.connect(List.of(TransportConfig.builder().dockerHost(socket).build())));
       try (InputStream image = other.client().saveImageCmd(Images.BASE).exec()) {
         started.engine().client().loadImageCmd(image).exec();
       }

@@ -2,11 +2,9 @@ package minos.execution;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import minos.check.Checker;
-import minos.check.Limits;
 import minos.check.linear.Linearizability;
 import minos.cluster.Deployment;
 import minos.cluster.World;
@@ -39,7 +37,9 @@ record InitialValueRegister(long initial) implements Workload {
             new FaultPlan(List.of(), Optional.empty(), FaultTiming.DEFAULT),
             time,
             7);
-    return RunRequest.of(test, new InitialValueRegister(initial), new InMemoryRegisterSystem(), results).with(RunRequest.Mode.FAIL_FAST, failFast);
+    return RunRequest.of(
+            test, new InitialValueRegister(initial), new InMemoryRegisterSystem(), results)
+        .with(RunRequest.Mode.FAIL_FAST, failFast);
   }
 
   @Override

@@ -1,6 +1,5 @@
 package minos.execution;
 
-import minos.results.RunFolder;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +10,7 @@ import ch.qos.logback.classic.spi.Configurator.ExecutionStatus;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import minos.results.RunFolder;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;

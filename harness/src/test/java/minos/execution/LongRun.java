@@ -1,8 +1,8 @@
 package minos.execution;
 
-import minos.results.RunOutcome;
 import java.nio.file.Path;
 import java.time.Duration;
+import minos.results.RunOutcome;
 
 /** Executes a run whose history is larger than the heap, in its own JVM with a small heap. */
 final class LongRun {

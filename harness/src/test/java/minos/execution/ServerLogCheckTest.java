@@ -1,6 +1,5 @@
 package minos.execution;
 
-import minos.results.logs.NodeLogMerger;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +12,8 @@ import minos.check.Verdict;
 import minos.cluster.ServerLogFormat;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
+import minos.fault.StoredFaults;
+import minos.results.logs.NodeLogMerger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;

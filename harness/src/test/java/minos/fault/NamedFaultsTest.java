@@ -1,9 +1,5 @@
 package minos.fault;
 
-import minos.fault.target.AutomaticTargetNodes;
-import minos.fault.target.ExplicitTargetNodes;
-import minos.fault.target.NamedPartitionShape;
-import minos.fault.target.TargetNodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,6 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import minos.cluster.Capability;
+import minos.fault.target.AutomaticTargetNodes;
+import minos.fault.target.ExplicitTargetNodes;
+import minos.fault.target.NamedPartitionShape;
+import minos.fault.target.TargetNodes;
 import minos.generate.Seed;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;

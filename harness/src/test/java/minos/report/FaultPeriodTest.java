@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import minos.fault.Fault;
 import minos.fault.FaultExposure;
-import minos.fault.FaultRecord;
+import minos.fault.StoredFaults;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;

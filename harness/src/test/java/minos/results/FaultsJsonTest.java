@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import minos.fault.Fault;
-import minos.fault.FaultRecord;
+import minos.fault.StoredFaults;
 import minos.fault.schedule.FaultScript;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;

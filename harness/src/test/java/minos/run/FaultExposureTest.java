@@ -1,7 +1,5 @@
 package minos.run;
 
-import minos.run.trust.RunTrustCheck;
-import minos.run.loop.Runner;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,6 +13,8 @@ import minos.fault.FaultRecord;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.history.Op;
+import minos.run.loop.Runner;
+import minos.run.trust.RunTrustCheck;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;

@@ -1,7 +1,5 @@
 package minos.run;
 
-import minos.run.trust.RunTrustCheck;
-import minos.run.loop.Runner;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -20,6 +18,8 @@ import minos.cluster.Node;
 import minos.fault.FaultRecord;
 import minos.generate.Generators;
 import minos.history.Op;
+import minos.run.loop.Runner;
+import minos.run.trust.RunTrustCheck;
 import minos.time.Attempt;
 import minos.time.Time;
 import org.junit.jupiter.api.DisplayName;

@@ -1,6 +1,5 @@
 package minos.run;
 
-import minos.run.loop.Runner;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +8,7 @@ import java.util.Optional;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.run.MapSystem.Vice;
+import minos.run.loop.Runner;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;

@@ -1,6 +1,5 @@
 package minos.run;
 
-import minos.run.loop.Runner;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -16,8 +15,8 @@ import minos.check.Verdict;
 import minos.cluster.Deployment;
 import minos.cluster.World;
 import minos.fault.FaultSupport;
-import minos.fault.schedule.FaultTiming;
 import minos.fault.NamedFaults;
+import minos.fault.schedule.FaultTiming;
 import minos.generate.Generator;
 import minos.generate.Generator.Context;
 import minos.generate.Generator.Next;
@@ -26,6 +25,7 @@ import minos.generate.Seed;
 import minos.history.Columns;
 import minos.history.Op;
 import minos.run.PartSeeds.Part;
+import minos.run.loop.Runner;
 import minos.time.VirtualTime;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;

@@ -1,6 +1,5 @@
 package minos.run;
 
-import minos.run.loop.Runner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,9 +7,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import minos.fault.schedule.FaultScript;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
+import minos.fault.schedule.FaultScript;
 import minos.fault.schedule.SequentialSchedule;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
@@ -18,6 +17,7 @@ import minos.generate.Generators;
 import minos.generate.Generators.Weighted;
 import minos.generate.Seed;
 import minos.history.Op;
+import minos.run.loop.Runner;
 import minos.time.Time;
 import minos.time.VirtualTime;
 

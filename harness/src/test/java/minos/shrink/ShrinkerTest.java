@@ -1,6 +1,5 @@
 package minos.shrink;
 
-import minos.fault.FaultValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,6 +16,7 @@ import minos.cluster.Mishap;
 import minos.cluster.World;
 import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
+import minos.fault.FaultValue;
 import minos.fault.schedule.FaultScript;
 import minos.fault.schedule.FaultTiming;
 import minos.history.History;

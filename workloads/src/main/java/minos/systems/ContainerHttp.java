@@ -1,15 +1,10 @@
 package minos.systems;
 
-import minos.host.net.HostHttp;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import minos.cluster.FaultNotInjected;
 import minos.docker.Containers;
+import minos.host.net.HostHttp;
 
 /**
  * Sends HTTP requests to a node from inside its own container.
@@ -50,8 +45,9 @@ public record ContainerHttp(Containers containers, int port) {
       String body,
       Duration patience)
       throws FaultNotInjected {
-    HostHttp.Response response = new HostHttp(containers.host(node).orElseThrow(), port).ask(method, path, headers, body, patience);
-return new Answer(response.status(), response.body());
+    HostHttp.Response response =
+        new HostHttp(containers.host(node).orElseThrow(), port)
+            .ask(method, path, headers, body, patience);
+    return new Answer(response.status(), response.body());
   }
-
 }

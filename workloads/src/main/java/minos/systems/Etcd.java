@@ -1,9 +1,5 @@
 package minos.systems;
 
-import minos.text.BundledText;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +14,10 @@ import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.docker.ContainerCluster;
 import minos.docker.Engine;
-import minos.docker.image.ImagePuller;
 import minos.docker.Images;
+import minos.docker.image.ImagePuller;
 import minos.store.DescribedStoreSystem;
+import minos.text.BundledText;
 import minos.time.Time;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -120,5 +117,4 @@ public final class Etcd implements SystemUnderTest {
       }
     }
   }
-
 }

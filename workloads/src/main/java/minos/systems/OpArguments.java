@@ -1,7 +1,7 @@
 package minos.systems;
 
-import minos.cluster.OperationArguments;
 import java.util.List;
+import minos.cluster.OperationArguments;
 import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
@@ -9,11 +9,17 @@ import org.jspecify.annotations.Nullable;
 public final class OpArguments {
   private OpArguments() {}
 
-  public static String key(Op op) { return OperationArguments.key(op); }
+  public static String key(Op op) {
+    return OperationArguments.key(op);
+  }
 
-  public static String text(Op op) { return OperationArguments.text(op); }
+  public static String text(Op op) {
+    return OperationArguments.text(op);
+  }
 
-  public static long number(Op op, @Nullable Object value) { return OperationArguments.number(op, value); }
+  public static long number(Op op, @Nullable Object value) {
+    return OperationArguments.number(op, value);
+  }
 
   public static List<Long> numbers(List<String> texts) {
     return texts.stream().map(Long::valueOf).toList();

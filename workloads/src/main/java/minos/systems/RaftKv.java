@@ -1,8 +1,5 @@
 package minos.systems;
 
-import minos.docker.EngineFaultLimits;
-import minos.systems.simulated.RaftKvSimulation;
-import minos.systems.simulated.SimulatedKvSettings;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -19,9 +16,8 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.docker.ContainerCluster;
-import minos.docker.Containers;
+import minos.docker.EngineFaultLimits;
 import minos.docker.Kernel;
-import minos.docker.engine.VolumeAccessCheck;
 import minos.raft.RaftRules;
 import minos.raft.flaw.Flaw;
 import minos.raft.flaw.Flaws;
@@ -30,6 +26,8 @@ import minos.sim.RandomSimSettings;
 import minos.sim.SimCluster;
 import minos.sim.SimSettings;
 import minos.systems.maelstrom.Maelstrom;
+import minos.systems.simulated.RaftKvSimulation;
+import minos.systems.simulated.SimulatedKvSettings;
 import minos.time.Time;
 
 /** The reference store: a key-value store on Raft that comes with Minos. */
@@ -91,8 +89,7 @@ public final class RaftKv implements SystemUnderTest {
 
   @Override
   public Optional<String> unavailable(World world) {
-    return world.runsImages() ? ContainerCluster.unavailable(RaftKvImage.NAME)
-        : Optional.empty();
+    return world.runsImages() ? ContainerCluster.unavailable(RaftKvImage.NAME) : Optional.empty();
   }
 
   @Override
@@ -100,12 +97,17 @@ public final class RaftKv implements SystemUnderTest {
     Map<Capability, String> lacks = new EnumMap<>(Capability.class);
     lacks.put(Capability.KILL_FOR_GOOD, NO_LOSS);
     lacks.put(Capability.UPGRADE, ONE_VERSION);
-    lacks.putAll(world.runsImages() ? EngineFaultLimits.of(RaftKvImage.NAME) : Map.of(Capability.MEMORY, "simulated nodes have no memory limit"));
+    lacks.putAll(
+        world.runsImages()
+            ? EngineFaultLimits.of(RaftKvImage.NAME)
+            : Map.of(Capability.MEMORY, "simulated nodes have no memory limit"));
     return lacks;
   }
 
   @Override
-  public Map<Capability, String> means(World world) { return world.runsImages() ? Kernel.of(RaftKvImage.NAME).means() : Map.of(); }
+  public Map<Capability, String> means(World world) {
+    return world.runsImages() ? Kernel.of(RaftKvImage.NAME).means() : Map.of();
+  }
 
   @Override
   public List<String> removeLeftovers(World world, List<BrokenOff> broken) throws ClusterFailed {
@@ -116,7 +118,8 @@ public final class RaftKv implements SystemUnderTest {
   public Cluster start(Setup setup, Time time) throws ClusterFailed {
     World world = setup.deployment().world();
     if (!worlds().contains(world)) {
-      throw new ClusterFailed("raft-kv does not run in " + world.label() + "; use --in sim or --in docker");
+      throw new ClusterFailed(
+          "raft-kv does not run in " + world.label() + "; use --in sim or --in docker");
     }
     if (world.hasVirtualTime()) {
       return simulate(setup, time);

@@ -1,9 +1,5 @@
 package minos.systems;
 
-import minos.systems.kv.RaftKvFileClassifier;
-import minos.systems.kv.RaftKvMembers;
-import minos.systems.simulated.RaftKvSimulation;
-import minos.systems.kv.SocketKvClient;
 import java.net.InetSocketAddress;
 import java.net.http.HttpClient;
 import java.time.Duration;
@@ -30,6 +26,10 @@ import minos.raft.NodeId;
 import minos.raft.RaftRules;
 import minos.raft.flaw.Flaws;
 import minos.secure.Credentials;
+import minos.systems.kv.RaftKvFileClassifier;
+import minos.systems.kv.RaftKvMembers;
+import minos.systems.kv.SocketKvClient;
+import minos.systems.simulated.RaftKvSimulation;
 import minos.time.Time;
 
 /** Runs the reference store in containers. */
@@ -42,7 +42,6 @@ public final class RaftKvContainers implements ContainerCluster.Service {
    * since that disk may fail.
    */
   private static final String EVENTS = "/opt/minos/events.jsonl";
-
 
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(1);
 
@@ -175,7 +174,8 @@ public final class RaftKvContainers implements ContainerCluster.Service {
       words.addAll(List.of("--disk", torn ? "torn" : "volatile"));
     }
     if (setup.needsAny(Capability.CLOCK_RATE, Capability.CLOCK_WALL)) {
-      words.addAll(List.of("--lease-reads", String.valueOf(Math.round(RaftKvSimulation.LEASE_DRIFT * 100))));
+      words.addAll(
+          List.of("--lease-reads", String.valueOf(Math.round(RaftKvSimulation.LEASE_DRIFT * 100))));
     }
     if (setup.needsAny(
         Capability.CRASH_POINT,

@@ -1,4 +1,7 @@
-/** The systems under test that come with Minos, and helpers for those of users. Read {@link minos.systems.RaftKv} first. */
+/**
+ * The systems under test that come with Minos, and helpers for those of users. Read {@link
+ * minos.systems.RaftKv} first.
+ */
 @NullMarked
 package minos.systems;
 

@@ -3,25 +3,19 @@ package minos.compatibility;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
-import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.lang.reflect.WildcardType;
-import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.Collection;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lists the public and protected members of some types, and of all types in their signatures, one
- * line each.
+ * Lists the public and protected members of some types, one line each. What a type inherits stands
+ * in for what it once declared, but is not released by that.
  */
 final class JavaTypes {
   /** The proof of a verdict: user code can pass it on, so only the names of the types are kept. */
@@ -42,50 +36,30 @@ final class JavaTypes {
 
   private static final Set<String> OF_EVERY_OBJECT = Set.of("equals", "hashCode", "toString");
 
-  private final Set<Class<?>> seen = new HashSet<>();
-  private final Deque<Class<?>> open = new ArrayDeque<>();
   private final Set<String> lines = new TreeSet<>();
 
-  private JavaTypes() {}
+  private final Set<String> released;
+
+  private JavaTypes(Set<String> released) {
+    this.released = released;
+  }
 
   /**
-   * @param names of the types to begin with; those that do not exist are left out
+   * @param released the lines so far; types that do not exist or are not public are left out
    */
-  static Set<String> lines(Collection<String> names) {
-    JavaTypes types = new JavaTypes();
-    for (String name : names) {
+  static Set<String> lines(Set<String> released) {
+    JavaTypes types = new JavaTypes(released);
+    for (String name : released.stream().filter(line -> line.matches("[\\w.$]+")).toList()) {
       try {
-        types.mention(Class.forName(name, false, JavaTypes.class.getClassLoader()));
+        Class<?> type = Class.forName(name, false, JavaTypes.class.getClassLoader());
+        if (isUsable(type.getModifiers())) {
+          types.add(type);
+        }
       } catch (ClassNotFoundException e) {
         // Its line is missing in the result: the caller reports it as removed.
       }
     }
-    while (!types.open.isEmpty()) {
-      types.add(types.open.remove());
-    }
     return types.lines;
-  }
-
-  private void mention(Type type) {
-    switch (type) {
-      case Class<?> named when named.isArray() -> mention(named.getComponentType());
-      case Class<?> named -> {
-        boolean isOurs = named.getName().startsWith("minos.") && isUsable(named.getModifiers());
-        if (isOurs && seen.add(named)) {
-          open.add(named);
-        }
-      }
-      case ParameterizedType generic -> {
-        mention(generic.getRawType());
-        Stream.of(generic.getActualTypeArguments()).forEach(this::mention);
-      }
-      case WildcardType wildcard -> {
-        Stream.of(wildcard.getUpperBounds()).forEach(this::mention);
-        Stream.of(wildcard.getLowerBounds()).forEach(this::mention);
-      }
-      case GenericArrayType array -> mention(array.getGenericComponentType());
-      default -> {}
-    }
   }
 
   private void add(Class<?> type) {
@@ -94,55 +68,69 @@ final class JavaTypes {
     if (name.startsWith(NAME_ONLY)) {
       return;
     }
-    Stream.concat(
-            Stream.ofNullable(type.getGenericSuperclass()), Stream.of(type.getGenericInterfaces()))
-        .peek(this::mention)
-        .map(JavaTypes::text)
-        .filter(above -> !above.matches("Object|Record|Enum<.*"))
-        .forEach(above -> lines.add(name + " is a " + above));
-    Stream.of(type.getDeclaredClasses()).forEach(this::mention);
+    addSupertypes(name, type, true);
     for (Constructor<?> each : type.getDeclaredConstructors()) {
       if (isUsable(each.getModifiers())) {
         lines.add(name + "#new" + parameters(each));
       }
     }
-    for (Field each : type.getDeclaredFields()) {
+    for (Field each :
+        Stream.of(type.getFields(), type.getDeclaredFields()).flatMap(Stream::of).toList()) {
       if (isUsable(each.getModifiers())) {
-        mention(each.getGenericType());
-        lines.add(name + "#" + each.getName() + ": " + text(each.getGenericType()));
+
+        add(
+            name + "#" + each.getName() + ": " + text(each.getGenericType()),
+            each.getDeclaringClass() == type);
       }
     }
     Stream.concat(Stream.of(type.getMethods()), Stream.of(type.getDeclaredMethods()))
         .filter(method -> isUsable(method.getModifiers()) && !method.isSynthetic())
-        .filter(method -> isOwn(method, type))
+        .filter(method -> !OF_EVERY_OBJECT.contains(method.getName()))
         .forEach(method -> add(method, type));
   }
 
-  /** Whether a method is declared in the type itself or in a supertype that is not public. */
-  private static boolean isOwn(Method method, Class<?> type) {
-    if (OF_EVERY_OBJECT.contains(method.getName())) {
-      return false;
+  private void addSupertypes(String name, Class<?> type, boolean isDirect) {
+    Stream.concat(
+            Stream.ofNullable(type.getGenericSuperclass()), Stream.of(type.getGenericInterfaces()))
+        .forEach(above -> {
+          Class<?> raw =
+              (Class<?>)
+                  (above instanceof ParameterizedType generic ? generic.getRawType() : above);
+
+          if (!text(above).matches("Object|Record|Enum<.*")) {
+            add(name + " is a " + text(above), isDirect && !isInternal(raw));
+            addSupertypes(name, raw, false);
+          }
+        });
+  }
+
+  private boolean isInternal(Class<?> type) {
+    return type.getName().startsWith("minos.") && !released.contains(type.getName());
+  }
+
+  private void add(String line, boolean isDeclared) {
+    if (isDeclared || released.contains(line)) {
+      lines.add(line);
     }
-    Class<?> declaring = method.getDeclaringClass();
-    return declaring == type
-        || (declaring.getName().startsWith("minos.") && !isUsable(declaring.getModifiers()));
   }
 
   private void add(Method method, Class<?> type) {
     String signature = method.getName() + parameters(method);
-    mention(method.getGenericReturnType());
-    lines.add(
+
+    add(
         "%s#%s: %s%s%s"
             .formatted(
                 type.getName(),
                 signature,
                 Modifier.isStatic(method.getModifiers()) ? "static " : "",
                 text(method.getGenericReturnType()),
-                defaultValue(method)));
+                defaultValue(method)),
+        method.getDeclaringClass() == type);
     boolean isForUsers = !type.isSealed() && !IMPLEMENTED_BY_MINOS.contains(type.getSimpleName());
     if (Modifier.isAbstract(method.getModifiers())
         && method.getDefaultValue() == null
-        && isForUsers) {
+        && isForUsers
+        && (method.getDeclaringClass() == type || isInternal(method.getDeclaringClass()))) {
       lines.add(type.getName() + ReleasedList.NEEDS + signature);
     }
   }
@@ -160,9 +148,8 @@ final class JavaTypes {
     return Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers);
   }
 
-  private String parameters(Executable executable) {
-    Stream.of(executable.getGenericParameterTypes()).forEach(this::mention);
-    Stream.of(executable.getGenericExceptionTypes()).forEach(this::mention);
+  private static String parameters(Executable executable) {
+
     String exceptions =
         Arrays.stream(executable.getGenericExceptionTypes())
             .map(JavaTypes::text)

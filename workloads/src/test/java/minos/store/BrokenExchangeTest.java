@@ -1,8 +1,5 @@
 package minos.store;
 
-import minos.store.adapter.DescribedStoreAdapter;
-import minos.store.description.StoreDescription;
-import minos.store.parse.StoreDescriptionParser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -28,6 +25,11 @@ import minos.cluster.Client;
 import minos.cluster.Client.Completion;
 import minos.history.Op;
 import minos.host.cluster.ServerLocation;
+import minos.store.client.DescribedStoreClient;
+import minos.store.description.StoreDescription;
+import minos.store.driver.StoreDriver;
+import minos.store.parse.StoreDescriptionParser;
+import minos.store.request.RequestSender;
 import minos.systems.InstalledInterpreter;
 import minos.time.RealTime;
 import org.h2.tools.Server;
@@ -200,7 +202,7 @@ class BrokenExchangeTest {
 
     private final RealTime time = new RealTime();
     private final RequestSender sender = new RequestSender(Path.of(""));
-private final Optional<StoreDriver> driver;
+    private final Optional<StoreDriver> driver;
     private final Client client;
 
     Connected(StoreDescription store, int port) {
@@ -208,8 +210,11 @@ private final Optional<StoreDriver> driver;
           new ServerLocation(
               "n1", 1, "127.0.0.1", Path.of("data"), Map.of("client", port), Map.of());
       driver = store.driver().map(it -> it.connect(List.of(server), store.isolation(), time));
-client = driver.map(it -> it.open(0)).orElseGet(() -> new DescribedStoreClient(store, List.of(server), sender, 0, time));
-}
+      client =
+          driver
+              .map(it -> it.open(0))
+              .orElseGet(() -> new DescribedStoreClient(store, List.of(server), sender, 0, time));
+    }
 
     /** An operation without an answer in time has an unknown outcome, as in a run. */
     synchronized Completion perform(String f, long key) {
@@ -235,7 +240,7 @@ client = driver.map(it -> it.open(0)).orElseGet(() -> new DescribedStoreClient(s
     public void close() {
       client.close();
       driver.ifPresent(StoreDriver::close);
-sender.close();
+      sender.close();
     }
   }
 }

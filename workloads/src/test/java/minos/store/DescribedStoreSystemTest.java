@@ -1,26 +1,26 @@
 package minos.store;
 
-import minos.store.description.StoreDescription;
-import minos.store.parse.StoreDescriptionParser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import minos.check.Validity;
 import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Deployment;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
-import minos.process.ClientPrograms;
 import minos.run.RunResult;
+import minos.store.description.StoreDescription;
+import minos.store.parse.StoreDescriptionParser;
 import minos.systems.InstalledInterpreter;
 import minos.systems.maelstrom.ProgramRun;
 import minos.time.RealTime;
@@ -132,7 +132,14 @@ class DescribedStoreSystemTest {
         ClusterFailed.class,
         () -> DescribedStoreSystem.start(store, true, setup, new RealTime(), servers -> {}));
 
-    assertEquals(List.of(), ProcessHandle.current().children().filter(child -> !before.contains(child) && child.info().commandLine().orElse("").contains("minos-watch")).toList());
+    assertEquals(
+        List.of(),
+        ProcessHandle.current()
+            .children()
+            .filter(child ->
+                !before.contains(child)
+                    && child.info().commandLine().orElse("").contains("minos-watch"))
+            .toList());
   }
 
   @Test

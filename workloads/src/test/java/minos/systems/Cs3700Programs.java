@@ -1,19 +1,17 @@
 package minos.systems;
 
-import minos.execution.RunRequest;
-import minos.systems.cs3700.Cs3700;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import minos.check.Limits;
 import minos.check.Validity;
 import minos.cluster.ClusterFailed;
-import minos.results.FileAccessException;
 import minos.execution.RunExecution;
 import minos.execution.RunListener;
+import minos.execution.RunRequest;
+import minos.results.FileAccessException;
 import minos.run.Test;
-import minos.time.WallClock;
+import minos.systems.cs3700.Cs3700;
 import minos.workload.ReadWriteWorkload;
 
 /** Programs that speak the protocol of the course, in JVMs of their own. */
@@ -46,7 +44,8 @@ public final class Cs3700Programs {
    */
   static Validity judged(Test test, Path results) throws ClusterFailed, FileAccessException {
     RunRequest request =
-        RunRequest.of(test, new ReadWriteWorkload(), new Cs3700(), results).with(RunRequest.Mode.FAIL_FAST, true);
+        RunRequest.of(test, new ReadWriteWorkload(), new Cs3700(), results)
+            .with(RunRequest.Mode.FAIL_FAST, true);
     return new RunExecution(request, RunListener.NONE).execute().verdict().validity();
   }
 

@@ -1,9 +1,5 @@
 package minos.systems;
 
-import minos.systems.simulated.RaftKvSimulation;
-import minos.systems.simulated.SimulatedKvServer;
-import minos.systems.simulated.SimulatedKvSettings;
-import minos.systems.simulated.SimulatedKvStorage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -33,6 +29,10 @@ import minos.link.DelayDistribution;
 import minos.raft.RaftRules;
 import minos.sim.SimCluster;
 import minos.sim.SimSettings;
+import minos.systems.simulated.RaftKvSimulation;
+import minos.systems.simulated.SimulatedKvServer;
+import minos.systems.simulated.SimulatedKvSettings;
+import minos.systems.simulated.SimulatedKvStorage;
 import minos.time.VirtualTime;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;

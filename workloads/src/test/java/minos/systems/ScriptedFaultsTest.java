@@ -1,6 +1,5 @@
 package minos.systems;
 
-import minos.run.RunnableTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -30,9 +29,9 @@ import minos.cluster.World;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
 import minos.fault.FaultRecord;
+import minos.fault.FaultSupport;
 import minos.fault.schedule.FaultScript;
 import minos.fault.schedule.FaultScript.Entry;
-import minos.fault.FaultSupport;
 import minos.fault.schedule.FaultTiming;
 import minos.generate.Seed;
 import minos.history.Op;
@@ -40,8 +39,9 @@ import minos.run.ClientPlan;
 import minos.run.FaultPlan;
 import minos.run.RunPlan;
 import minos.run.RunResult;
-import minos.run.trust.RunTrustCheck;
+import minos.run.RunnableTest;
 import minos.run.loop.Runner;
+import minos.run.trust.RunTrustCheck;
 import minos.time.VirtualTime;
 import minos.workload.RegisterWorkload;
 import org.junit.jupiter.api.DisplayName;
@@ -145,7 +145,9 @@ class ScriptedFaultsTest {
     RaftKv system = new RaftKv();
     VirtualTime time = new VirtualTime();
     try (Cluster cluster =
-        system.start(new RunnableTest(test, new RegisterWorkload(), system).setup( "scripted", false, false), time)) {
+        system.start(
+            new RunnableTest(test, new RegisterWorkload(), system).setup("scripted", false, false),
+            time)) {
       RunPlan plan = RunPlan.of(test, new RegisterWorkload(), FaultSupport.all(5));
       Runner runner = new Runner(plan, cluster, time, history::add, status -> {});
       script.stream()

@@ -1,10 +1,5 @@
 package minos.workload;
 
-import minos.workload.maelstrom.BroadcastWorkload;
-import minos.workload.maelstrom.GCounterWorkload;
-import minos.workload.maelstrom.GSetWorkload;
-import minos.workload.maelstrom.KafkaWorkload;
-import minos.workload.maelstrom.PnCounterWorkload;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -25,6 +20,11 @@ import minos.run.FaultPlan;
 import minos.run.OpScript;
 import minos.run.RunPlan;
 import minos.run.Workload;
+import minos.workload.maelstrom.BroadcastWorkload;
+import minos.workload.maelstrom.GCounterWorkload;
+import minos.workload.maelstrom.GSetWorkload;
+import minos.workload.maelstrom.KafkaWorkload;
+import minos.workload.maelstrom.PnCounterWorkload;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;

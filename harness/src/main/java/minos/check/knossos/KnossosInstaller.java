@@ -1,21 +1,20 @@
 package minos.check.knossos;
 
-import java.time.Duration;
-import minos.local.LocalProgram;
-import minos.local.CommandResult;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import minos.local.CommandResult;
+import minos.local.LocalProgram;
 
 /**
  * Installs Knossos, which Minos does not include, and the libraries that it needs into a folder of
@@ -103,8 +102,8 @@ public final class KnossosInstaller {
                 "-Daether.connector.connectTimeout=" + CONNECT_MILLIS));
     properties.forEach(property -> words.add("-D" + property));
     CommandResult maven = LocalProgram.of(words).runInto(Duration.ofMinutes(LIMIT_MINUTES), log);
-if (maven.lacksProgram()) {
-throw new KnossosMissingException("Knossos is fetched with Maven, which is not installed");
+    if (maven.lacksProgram()) {
+      throw new KnossosMissingException("Knossos is fetched with Maven, which is not installed");
     }
     if (maven.exit() == CommandResult.TIMED_OUT) {
       throw new KnossosMissingException(
@@ -117,7 +116,6 @@ throw new KnossosMissingException("Knossos is fetched with Maven, which is not i
               + firstError(log).map(": "::concat).orElse(""));
     }
   }
-
 
   private static Optional<String> firstError(Path log) throws IOException {
     String mark = "[ERROR] ";

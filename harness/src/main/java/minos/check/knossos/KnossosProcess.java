@@ -1,6 +1,5 @@
 package minos.check.knossos;
 
-import minos.local.LocalProgram;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import minos.local.LocalProgram;
 
 /** Runs Knossos in a JVM of its own, and exchanges one line per request and answer. */
 final class KnossosProcess implements AutoCloseable {
@@ -42,12 +42,15 @@ final class KnossosProcess implements AutoCloseable {
   KnossosProcess(String classPath, long heapBytes) throws IOException {
     errors = Files.createTempFile("minos-knossos-", ".log");
     process =
-        LocalProgram.java().and("-Xmx" + (heapBytes >> 10) + "k",
+        LocalProgram.java()
+            .and(
+                "-Xmx" + (heapBytes >> 10) + "k",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-cp",
                 ownClasses() + File.pathSeparator + classPath,
                 KnossosMain.class.getName())
-            .builder().redirectError(errors.toFile())
+            .builder()
+            .redirectError(errors.toFile())
             .start();
     Thread.ofVirtual().start(this::listen);
   }

@@ -1,5 +1,6 @@
 package minos.cli.bench;
 
+import minos.local.LocalProgram;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Writer;
@@ -37,8 +38,8 @@ record ElleBenchmark(String classPath) {
         throw new IllegalStateException(e);
       }
       Process elle =
-          new ProcessBuilder(
-                  Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+          LocalProgram.java()
+              .and(
                   "-cp",
                   classPath,
                   "clojure.main",
@@ -46,6 +47,7 @@ record ElleBenchmark(String classPath) {
                   kind.name().toLowerCase(Locale.ROOT),
                   file.toString(),
                   String.valueOf(rounds))
+              .builder()
               .redirectError(errors.toFile())
               .start();
       String[] words =

@@ -1,5 +1,6 @@
 package minos.cli.bench;
 
+import minos.local.LocalProgram;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -16,12 +17,11 @@ import minos.check.hard.HistoryShape;
 import minos.check.hard.HistoryShape.Kind;
 import minos.cli.Console;
 import minos.cli.ExitCode;
-import minos.cli.Main;
 import minos.history.Columns;
-import minos.history.HistoryReader;
-import minos.history.MalformedHistoryException;
 import minos.history.convert.JepsenFolderWriter;
 import minos.history.convert.NotRepresentableException;
+import minos.history.format.MalformedHistoryException;
+import minos.history.read.HistoryReader;
 import minos.time.RealTime;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -41,6 +41,7 @@ public final class HistoryReadBenchCommand implements Callable<Integer> {
   private static final double NANOS_PER_MILLI = 1e6;
 
   private final Console console;
+  private final Class<?> entryPoint;
   private final RealTime clock = new RealTime();
 
   @Option(
@@ -49,7 +50,11 @@ public final class HistoryReadBenchCommand implements Callable<Integer> {
       description = "Number of operations (default: ${DEFAULT-VALUE}).")
   private int ops = 1_000_000;
 
-  public HistoryReadBenchCommand(Console console) {
+  /**
+   * @param entryPoint the main class of Minos, to start it in another process
+   */
+  public HistoryReadBenchCommand(Console console, Class<?> entryPoint) {
+    this.entryPoint = entryPoint;
     this.console = console;
   }
 
@@ -138,14 +143,13 @@ public final class HistoryReadBenchCommand implements Callable<Integer> {
   private void check(Path folder) throws IOException, InterruptedException {
     long begin = clock.nanos();
     Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        LocalProgram.java()
+            .and(
                 "-cp",
                 System.getProperty("java.class.path"),
-                Main.class.getName(),
+                entryPoint.getName(),
                 "check",
                 folder.toString())
-            .redirectErrorStream(true)
             .start();
     String answer;
     try (BufferedReader lines = process.inputReader()) {

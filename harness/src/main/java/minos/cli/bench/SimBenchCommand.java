@@ -1,7 +1,5 @@
 package minos.cli.bench;
 
-import minos.execution.RunRequest;
-import minos.local.Folders;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -12,34 +10,31 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import minos.check.Limits;
 import minos.check.Validity;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ExitCode;
 import minos.cli.InstalledExtensions;
-import minos.cli.run.RepeatedRuns;
 import minos.cli.options.TestOptions;
+import minos.cli.run.RepeatedRuns;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
-import minos.history.JsonLines;
-import minos.results.FileAccessException;
-import minos.execution.RunExecution;
 import minos.execution.RunListener;
-import minos.run.loop.SimulatedRun;
+import minos.execution.RunRequest;
+import minos.history.write.JsonLines;
+import minos.local.Folders;
+import minos.results.FileAccessException;
 import minos.run.Test;
 import minos.run.Workload;
+import minos.run.loop.SimulatedRun;
 import minos.time.Durations;
 import minos.time.RealTime;
-import minos.time.WallClock;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -119,7 +114,11 @@ public final class SimBenchCommand implements Callable<Integer> {
   private RunRequest request(Path folder) throws BadArguments {
     long seed = options.seedOr(() -> FIRST_SEED);
     SystemUnderTest system = options.system(catalogue);
-    return RunRequest.of(options.test(World.SIM, seed, system), catalogue.workload(options.workload(system)), system, folder);
+    return RunRequest.of(
+        options.test(World.SIM, seed, system),
+        catalogue.workload(options.workload(system)),
+        system,
+        folder);
   }
 
   private Validity oneByOne(RunRequest first) throws FileAccessException, ClusterFailed {
@@ -231,5 +230,4 @@ public final class SimBenchCommand implements Callable<Integer> {
   private void say(String line) {
     console.say("simulation, " + line);
   }
-
 }

@@ -1,6 +1,5 @@
 package minos.cli.ci;
 
-import minos.results.RunOutcome;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,13 +16,13 @@ import minos.cluster.KnownBug;
 import minos.fault.FaultRecord;
 import minos.report.Contradiction;
 import minos.report.FaultPeriod;
-import minos.report.OperationStatistics;
-import minos.report.RunReport;
-import minos.report.VerdictLine;
-import minos.execution.RunExecution;
+import minos.report.run.RunReport;
+import minos.report.statistics.OperationStatistics;
+import minos.report.terminal.VerdictLine;
 import minos.results.RunInfo;
-import minos.run.trust.RunTrustCheck;
+import minos.results.RunOutcome;
 import minos.run.Test;
+import minos.run.trust.RunTrustCheck;
 import minos.suite.CaseRunResult;
 import minos.suite.ViolationFingerprint;
 import minos.time.WallClock;
@@ -85,8 +84,7 @@ public final class CaseRunResultFactory {
     return List.copyOf(why);
   }
 
-  private static CaseRunResult.Finding finding(
-      RunOutcome outcome, Optional<StoreFailure> failure) {
+  private static CaseRunResult.Finding finding(RunOutcome outcome, Optional<StoreFailure> failure) {
     String anomaly =
         failure
             .map(StoreFailure::words)

@@ -1,6 +1,5 @@
 package minos.cli.ci;
 
-import minos.local.Folders;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -9,6 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import minos.local.Folders;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import minos.schema.StoredJsonFormat;
@@ -47,8 +47,8 @@ public record CiReportFolder(Path path) {
     try {
       if (exists() && Files.isDirectory(runs())) {
         Folders.delete(runs());
-}
-for (String name : List.of(INDEX, JUNIT_XML, SUMMARY, SUITE_JSON)) {
+      }
+      for (String name : List.of(INDEX, JUNIT_XML, SUMMARY, SUITE_JSON)) {
         Files.deleteIfExists(path.resolve(name));
       }
     } catch (IOException e) {

@@ -1,7 +1,5 @@
 package minos.cli.ci;
 
-import minos.cli.Console;
-import minos.cli.EmbeddedCommandLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import minos.cli.Console;
+import minos.cli.EmbeddedCommandLine;
 import minos.results.FileAccessException;
 import minos.suite.SuiteReport;
 import minos.suite.report.GitHubAnnotations;

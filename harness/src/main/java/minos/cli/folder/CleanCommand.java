@@ -1,15 +1,15 @@
 package minos.cli.folder;
 
-import minos.cli.BadArguments;
-import minos.cli.Console;
-import minos.cli.ExitCode;
-import minos.cli.options.MemorySize;
-import minos.cli.options.ResultsOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import minos.cli.BadArguments;
+import minos.cli.Console;
+import minos.cli.ExitCode;
+import minos.cli.options.MemorySize;
+import minos.cli.options.ResultsOption;
 import minos.results.FileAccessException;
 import minos.results.runs.RunIndex;
 import minos.results.runs.RunPruner;

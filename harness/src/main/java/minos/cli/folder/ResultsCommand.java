@@ -1,16 +1,16 @@
 package minos.cli.folder;
 
-import minos.cli.BadArguments;
-import minos.cli.Console;
-import minos.cli.ExitCode;
-import minos.cli.options.ResultsOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import minos.check.Validity;
+import minos.cli.BadArguments;
+import minos.cli.Console;
+import minos.cli.ExitCode;
+import minos.cli.options.ResultsOption;
 import minos.report.Paint;
-import minos.report.RunTable;
+import minos.report.terminal.RunTable;
 import minos.results.FileAccessException;
 import minos.results.runs.RunIndex;
 import minos.results.runs.RunQuery;

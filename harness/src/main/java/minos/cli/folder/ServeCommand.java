@@ -1,15 +1,15 @@
 package minos.cli.folder;
 
-import minos.cli.BadArguments;
-import minos.cli.Console;
-import minos.cli.ExitCode;
-import minos.cli.options.ResultsOption;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import minos.cli.BadArguments;
+import minos.cli.Console;
+import minos.cli.ExitCode;
+import minos.cli.options.ResultsOption;
 import minos.results.FileAccessException;
 import minos.serve.ResultsServer;
 import picocli.CommandLine.Command;

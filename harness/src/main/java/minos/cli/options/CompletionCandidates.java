@@ -1,12 +1,12 @@
 package minos.cli.options;
 
-import minos.cli.InstalledExtensions;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import minos.check.aggregate.AggregateChecks;
+import minos.cli.InstalledExtensions;
 import minos.cluster.SystemUnderTest;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.SchedulePattern;
@@ -68,19 +68,19 @@ public abstract sealed class CompletionCandidates implements Iterable<String> {
 
   public static final class Models extends CompletionCandidates {
     Models() {
-      super(InstalledExtensions.models()::keySet);
+      super(() -> InstalledExtensions.models().keySet());
     }
   }
 
   public static final class Consistencies extends CompletionCandidates {
     Consistencies() {
-      super(InstalledExtensions.consistencies()::keySet);
+      super(() -> InstalledExtensions.consistencies().keySet());
     }
   }
 
   public static final class Checks extends CompletionCandidates {
     Checks() {
-      super(AggregateChecks.all()::keySet);
+      super(() -> AggregateChecks.all().keySet());
     }
   }
 }

@@ -1,19 +1,19 @@
 package minos.cli.options;
 
-import minos.cli.BadArguments;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import minos.cli.BadArguments;
 import minos.cluster.Capability;
 import minos.cluster.Deployment;
 import minos.cluster.SystemUnderTest;
-import minos.fault.schedule.FaultScript;
 import minos.fault.FaultSupport;
-import minos.fault.schedule.FaultTiming;
 import minos.fault.NamedFaults;
+import minos.fault.schedule.FaultScript;
+import minos.fault.schedule.FaultTiming;
 import minos.fault.schedule.SchedulePattern;
 import minos.results.FaultsJson;
 import minos.results.FileAccessException;
@@ -141,7 +141,8 @@ public final class FaultOptions {
   }
 
   /** Parses the options {@code --fault-schedule} and {@code --fault-interval}. */
-  public static FaultTiming timing(String schedule, @Nullable Duration interval) throws BadArguments {
+  public static FaultTiming timing(String schedule, @Nullable Duration interval)
+      throws BadArguments {
     BadArguments.unless(
         interval == null || !interval.isZero(),
         "--fault-interval 0s: must be longer than 0, such as 10s");

@@ -1,15 +1,15 @@
 package minos.cli.options;
 
-import minos.cli.BadArguments;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.cli.BadArguments;
 import minos.cluster.Deployment;
 import minos.cluster.SystemUnderTest;
-import minos.fault.target.ExplicitTargetNodes;
 import minos.fault.Fault;
 import minos.fault.schedule.FaultScript;
+import minos.fault.target.ExplicitTargetNodes;
 import minos.run.FaultPlan;
 
 /** Decides whether the nodes of a run are numbered from 0 or from 1. */
@@ -23,7 +23,7 @@ public final class FirstNodeNumber {
    *
    * @throws BadArguments if a fault names a node that does not exist either way
    */
-  public static int first(SystemUnderTest  tested, int nodes, FaultPlan faults) throws BadArguments {
+  public static int first(SystemUnderTest tested, int nodes, FaultPlan faults) throws BadArguments {
     Set<String> named = named(faults);
     List<String> names = Deployment.nodeNames(tested.firstNode(), nodes);
     if (names.containsAll(named)) {

@@ -1,7 +1,7 @@
 package minos.cli.options;
 
 import minos.cli.BadArguments;
-import minos.history.FieldNames;
+import minos.history.format.FieldNames;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -1,11 +1,11 @@
 package minos.cli.options;
 
-import minos.cli.BadArguments;
 import java.util.List;
 import java.util.Map;
 import minos.check.knossos.Knossos;
 import minos.check.knossos.KnossosInstaller;
 import minos.check.knossos.KnossosMissingException;
+import minos.cli.BadArguments;
 import minos.text.MinosCommandName;
 import picocli.CommandLine.Option;
 

@@ -1,9 +1,9 @@
 package minos.cli.options;
 
-import minos.cli.Console;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import minos.cli.Console;
 import minos.results.FileAccessException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -1,10 +1,10 @@
 package minos.cli.options;
 
-import minos.cli.BadArguments;
 import java.util.ArrayList;
 import java.util.List;
 import minos.check.knossos.Knossos;
 import minos.check.linear.Linearizability;
+import minos.cli.BadArguments;
 import minos.run.Workload;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;

@@ -1,10 +1,10 @@
 package minos.cli.options;
 
-import minos.cli.BadArguments;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.check.Checker;
+import minos.cli.BadArguments;
 import minos.generate.Generator;
 import minos.run.ClientPlan;
 import minos.run.RunChecker;

@@ -78,7 +78,9 @@ final class SystemDefaults {
         given.hasMatchedOption("--in")
             ? given.matchedOptionValue("--in", World.SIM).label()
             : defaults.getOrDefault("in", "");
-    return !option.equals("latency") || Stream.of(World.values()).anyMatch(it -> it.relaysMessages() && it.label().equals(world));
+    return !option.equals("latency")
+        || Stream.of(World.values())
+            .anyMatch(it -> it.relaysMessages() && it.label().equals(world));
   }
 
   private static CommandLine root(CommandLine line) {

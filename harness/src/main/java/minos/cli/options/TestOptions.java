@@ -1,7 +1,5 @@
 package minos.cli.options;
 
-import minos.cli.BadArguments;
-import minos.cli.InstalledExtensions;
 import java.io.File;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +10,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import minos.check.anomaly.Isolation;
+import minos.cli.BadArguments;
+import minos.cli.InstalledExtensions;
 import minos.cluster.Deployment;
 import minos.cluster.Latency;
 import minos.cluster.SystemUnderTest;
@@ -240,9 +240,11 @@ public final class TestOptions {
             promised -> settings.putIfAbsent(RunChecker.SETTING, RunChecker.setting(promised)));
   }
 
-  private boolean isSimulated() { return world != null && world.hasVirtualTime(); }
+  private boolean isSimulated() {
+    return world != null && world.hasVirtualTime();
+  }
 
-private WorkloadSettings settings() {
+  private WorkloadSettings settings() {
     Map<String, String> all = new TreeMap<>(settings);
     if (checks != null) {
       all.put(RunChecker.SETTING, RunChecker.setting(checks));

@@ -1,13 +1,5 @@
 package minos.cli.run;
 
-import minos.cli.BadArguments;
-import minos.cli.options.CompletionCandidates;
-import minos.cli.Console;
-import minos.cli.ExitCode;
-import minos.cli.InstalledExtensions;
-import minos.cli.InterruptHandlers;
-import minos.cli.options.SettingsValidator;
-import minos.cli.options.TestOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import minos.cli.BadArguments;
+import minos.cli.Console;
+import minos.cli.ExitCode;
+import minos.cli.InstalledExtensions;
+import minos.cli.InterruptHandlers;
+import minos.cli.options.CompletionCandidates;
+import minos.cli.options.SettingsValidator;
+import minos.cli.options.TestOptions;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Deployment;
 import minos.cluster.SystemUnderTest;

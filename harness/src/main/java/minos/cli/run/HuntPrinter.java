@@ -1,6 +1,5 @@
 package minos.cli.run;
 
-import minos.cli.Console;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import minos.check.Limits;
+import minos.cli.Console;
 import minos.cluster.SystemUnderTest;
 import minos.fault.schedule.FaultTiming;
 import minos.hunt.BugDetector;

@@ -1,31 +1,28 @@
 package minos.cli.run;
 
-import minos.execution.RunRequest;
-import minos.results.RunOutcome;
-import minos.cli.ci.CaseRunResultFactory;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import minos.check.Validity;
+import minos.cli.ci.CaseRunResultFactory;
 import minos.cluster.ClusterFailed;
-import minos.cluster.World;
+import minos.execution.RunListener;
+import minos.execution.RunRequest;
+import minos.execution.RunSeries;
 import minos.hunt.FeedbackSearch;
 import minos.hunt.RunCoverage;
 import minos.hunt.SearchStrategy;
-import minos.report.RunReport;
-import minos.report.RunReportWriter;
+import minos.report.file.RunReportWriter;
+import minos.report.run.RunReport;
 import minos.results.FileAccessException;
-import minos.results.logs.LeadershipReader;
-import minos.execution.RunSeries;
-import minos.execution.RunExecution;
 import minos.results.RunInfo;
-import minos.execution.RunListener;
+import minos.results.RunOutcome;
+import minos.results.logs.LeadershipReader;
 import minos.run.Test;
 import minos.suite.CaseRunResult;
 import minos.time.RealTime;
-import minos.time.WallClock;
 
 /**
  * Repeats a test with consecutive seeds, or also with variations of earlier runs. Simulated runs
@@ -75,11 +72,7 @@ public final class RepeatedRuns {
    * @param strategy how to choose the runs
    */
   RepeatedRuns(
-      RunRequest first,
-      int count,
-      int threads,
-      RunListener listener,
-      SearchStrategy strategy) {
+      RunRequest first, int count, int threads, RunListener listener, SearchStrategy strategy) {
     this.first = first;
     this.count = count;
     this.threads = threads;

@@ -1,7 +1,13 @@
 package minos.cli.run;
 
-import minos.execution.RunRequest;
-import minos.results.RunOutcome;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import minos.check.Validity;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ConsoleTestRun;
@@ -10,34 +16,25 @@ import minos.cli.InstalledExtensions;
 import minos.cli.options.OptionConverters;
 import minos.cli.options.ResultsOption;
 import minos.cli.options.TestOptions;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.Callable;
-import minos.check.Limits;
-import minos.check.Validity;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Deployment;
 import minos.cluster.World;
-import minos.fault.schedule.FaultScript;
+import minos.execution.RunRequest;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
+import minos.fault.schedule.FaultScript;
 import minos.hunt.ConfidenceInterval;
 import minos.results.FileAccessException;
 import minos.results.RecordedRun;
-import minos.execution.RunExecution;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
 import minos.results.RunOptionDefaults;
+import minos.results.RunOutcome;
 import minos.results.RunVerdicts;
 import minos.results.SoftwareVersions;
 import minos.run.FaultPlan;
 import minos.run.Test;
 import minos.shrink.RunSchedule;
-import minos.time.WallClock;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -135,7 +132,8 @@ public final class ReplayCommand implements Callable<Integer> {
     for (int run = 0; run < times; run++) {
       RunRequest request = request(test);
       RunOutcome outcome =
-          new ConsoleTestRun(console).execute(request.with(RunRequest.Mode.CHECK_INVARIANTS, watched));
+          new ConsoleTestRun(console)
+              .execute(request.with(RunRequest.Mode.CHECK_INVARIANTS, watched));
       Validity validity = outcome.verdict().validity();
       worst = worst.and(validity);
       failed += validity == Validity.INVALID ? 1 : 0;
@@ -158,7 +156,11 @@ public final class ReplayCommand implements Callable<Integer> {
   }
 
   private RunRequest request(Test test) throws BadArguments {
-    return RunRequest.of(test, catalogue.workload(test.clients().workload()), catalogue.system(test.deployment().system(), test.deployment().program()), results.folder());
+    return RunRequest.of(
+        test,
+        catalogue.workload(test.clients().workload()),
+        catalogue.system(test.deployment().system(), test.deployment().program()),
+        results.folder());
   }
 
   private void printFailureRate(int failed) {

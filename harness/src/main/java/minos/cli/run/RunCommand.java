@@ -1,35 +1,33 @@
 package minos.cli.run;
 
-import minos.execution.RunRequest;
-import minos.results.RunOutcome;
-import minos.cli.BadArguments;
-import minos.cli.ci.CaseRunResultFactory;
-import minos.cli.options.CheckLimitOptions;
-import minos.cli.ci.CiReportOptions;
-import minos.cli.Console;
-import minos.cli.ConsoleTestRun;
-import minos.cli.ExitCode;
-import minos.cli.InstalledExtensions;
-import minos.cli.options.ResultsOption;
-import minos.cli.ci.RunSuiteReportWriter;
-import minos.cli.options.SecondOpinionOptions;
-import minos.cli.StatusLine;
-import minos.cli.options.TestOptions;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import minos.check.knossos.Knossos;
+import minos.cli.BadArguments;
+import minos.cli.Console;
+import minos.cli.ConsoleTestRun;
+import minos.cli.ExitCode;
+import minos.cli.InstalledExtensions;
+import minos.cli.StatusLine;
+import minos.cli.ci.CaseRunResultFactory;
+import minos.cli.ci.CiReportOptions;
+import minos.cli.ci.RunSuiteReportWriter;
+import minos.cli.options.CheckLimitOptions;
+import minos.cli.options.ResultsOption;
+import minos.cli.options.SecondOpinionOptions;
+import minos.cli.options.TestOptions;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
+import minos.execution.RunListener;
+import minos.execution.RunRequest;
 import minos.generate.Seed;
 import minos.hunt.SearchStrategy;
-import minos.report.RunReportWriter;
-import minos.report.VerdictLine;
+import minos.report.file.RunReportWriter;
+import minos.report.terminal.VerdictLine;
 import minos.results.FileAccessException;
-import minos.execution.RunExecution;
-import minos.execution.RunListener;
-import minos.run.RunChecker;
+import minos.results.RunOutcome;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.time.Durations;
@@ -179,7 +177,10 @@ public final class RunCommand implements Callable<Integer> {
   public RunRequest request(World world, SystemUnderTest system, Workload workload)
       throws BadArguments {
     long seed = options.seedOr(() -> freshSeed(WallClock.system()));
-    return RunRequest.of(options.test(world, seed, system), workload, system, results.folder()).with(limits.limits()).with(RunRequest.Mode.KEEP_CLUSTER, options.keep).with(RunRequest.Mode.FAIL_FAST, failFast);
+    return RunRequest.of(options.test(world, seed, system), workload, system, results.folder())
+        .with(limits.limits())
+        .with(RunRequest.Mode.KEEP_CLUSTER, options.keep)
+        .with(RunRequest.Mode.FAIL_FAST, failFast);
   }
 
   private void warnAboutNodes(SystemUnderTest system, int nodes) {

@@ -1,10 +1,9 @@
 package minos.cli.run;
 
+import java.util.Optional;
 import java.util.TreeSet;
 import minos.cli.BadArguments;
 import minos.cli.MissingLibraryMessage;
-import java.util.Optional;
-import java.util.Set;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import org.jspecify.annotations.Nullable;
@@ -40,14 +39,16 @@ record WorldChoice(World world, String why, boolean asked) {
     Optional<String> obstacle = Optional.empty();
     for (World world : new TreeSet<>(system.worlds())) {
       if (!world.runsImages()) {
-        return new WorldChoice(world, obstacle.map("no containers: "::concat).orElse(world.summary()), false);
+        return new WorldChoice(
+            world, obstacle.map("no containers: "::concat).orElse(world.summary()), false);
       }
       obstacle = obstacle(system, world);
       if (obstacle.isEmpty()) {
         return new WorldChoice(world, world.summary(), false);
       }
     }
-    throw new WorldUnavailable("cannot run in docker: " + obstacle.orElse(system.name() + " runs nowhere"));
+    throw new WorldUnavailable(
+        "cannot run in docker: " + obstacle.orElse(system.name() + " runs nowhere"));
   }
 
   /** Chooses the simulation because containers are not available. */

@@ -1,4 +1,7 @@
-/** {@code run}, {@code replay}, {@code trace} and {@code hunt}. Read {@link minos.cli.run.RunCommand} first. */
+/**
+ * {@code run}, {@code replay}, {@code trace} and {@code hunt}. Read {@link
+ * minos.cli.run.RunCommand} first.
+ */
 @NullMarked
 package minos.cli.run;
 

@@ -1,6 +1,5 @@
 package minos.cli.shrink;
 
-import minos.results.RunVerdicts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,11 +16,11 @@ import minos.cli.ExitCode;
 import minos.cli.options.ResultsOption;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
+import minos.execution.TemporaryResultsFolder;
 import minos.results.FileAccessException;
 import minos.results.RecordedRun;
-import minos.execution.RunExecution;
 import minos.results.RunOutcome;
-import minos.execution.TemporaryResultsFolder;
+import minos.results.RunVerdicts;
 import minos.results.VerdictJson;
 import minos.run.RunChecker;
 import minos.run.Test;

@@ -1,27 +1,25 @@
 package minos.cli.shrink;
 
-import minos.execution.RunRequest;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import minos.check.Limits;
 import minos.check.Validity;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Mishap;
 import minos.cluster.SystemUnderTest;
+import minos.execution.RunExecution;
+import minos.execution.RunListener;
+import minos.execution.RunRequest;
+import minos.execution.TemporaryResultsFolder;
 import minos.process.message.MessageDeliveryFaults;
 import minos.results.FileAccessException;
-import minos.execution.RunExecution;
-import minos.results.RunOutcome;
 import minos.results.RunFolder;
-import minos.execution.RunListener;
-import minos.execution.TemporaryResultsFolder;
+import minos.results.RunOutcome;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.shrink.FailedRun;
 import minos.shrink.RunSchedule;
 import minos.shrink.ScheduleExecution;
-import minos.time.WallClock;
 
 /** Runs a schedule with all files of a run, and keeps them only if it has failed. */
 final class ShrinkCandidateRun implements ScheduleExecution<Optional<RunOutcome>> {
@@ -46,7 +44,12 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<RunOutcome>
     this.setting = setting;
     this.schedule = schedule;
     RunRequest request =
-        RunRequest.of(schedule.toTest(setting.pattern()), setting.workload(), setting.system(), setting.files().folder()).with(RunRequest.Mode.FAIL_FAST, true);
+        RunRequest.of(
+                schedule.toTest(setting.pattern()),
+                setting.workload(),
+                setting.system(),
+                setting.files().folder())
+            .with(RunRequest.Mode.FAIL_FAST, true);
     this.execution =
         new RunExecution(
             request.with(RunRequest.Mode.CHECK_INVARIANTS, setting.byNodes()), RunListener.NONE);

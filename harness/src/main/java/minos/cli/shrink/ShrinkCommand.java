@@ -11,7 +11,6 @@ import minos.cli.InstalledExtensions;
 import minos.cli.options.ResultsOption;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
-import minos.cluster.World;
 import minos.results.FileAccessException;
 import minos.results.RecordedRun;
 import minos.results.RunFolder;
@@ -119,8 +118,7 @@ public final class ShrinkCommand implements Callable<Integer> {
    */
   private static boolean isValid(RunFolder folder) throws FileAccessException {
     boolean mayFailInside =
-        RunInfo.read(folder).test().isSimulated()
-            && Files.exists(folder.history());
+        RunInfo.read(folder).test().isSimulated() && Files.exists(folder.history());
     return !mayFailInside && VerdictJson.validity(folder).equals(Optional.of(Validity.VALID));
   }
 }

@@ -1,17 +1,16 @@
 package minos.cli.suite;
 
-import minos.local.LocalProgram;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import minos.cli.Main;
+import minos.local.LocalProgram;
 import minos.results.FileAccessException;
 import minos.suite.CaseRunResult;
 import minos.suite.SuiteCase;
@@ -85,10 +84,17 @@ final class ProcessCaseRun implements CaseRun {
   }
 
   private Process start(Path answer) throws IOException {
-    ProcessBuilder builder = LocalProgram.java().and(optionsOfThisJvm())
-  .and("-cp", System.getProperty("java.class.path"), Main.class.getName(), "run").and(one.arguments()).and(moreArguments)
-  .and("--results", results.toString(), "--json", answer.toString()).builder().redirectErrorStream(true).redirectOutput(log.toFile());
-// The suite itself writes the annotations.
+    ProcessBuilder builder =
+        LocalProgram.java()
+            .and(optionsOfThisJvm())
+            .and("-cp", System.getProperty("java.class.path"), Main.class.getName(), "run")
+            .and(one.arguments())
+            .and(moreArguments)
+            .and("--results", results.toString(), "--json", answer.toString())
+            .builder()
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile());
+    // The suite itself writes the annotations.
     builder.environment().remove("GITHUB_ACTIONS");
     engine.ifPresent(endpoint -> builder.environment().put("DOCKER_HOST", endpoint));
     return builder.start();

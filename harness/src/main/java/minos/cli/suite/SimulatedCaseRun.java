@@ -1,7 +1,5 @@
 package minos.cli.suite;
 
-import minos.execution.RunRequest;
-import minos.results.RunOutcome;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -10,11 +8,13 @@ import minos.check.knossos.Knossos;
 import minos.cli.BadArguments;
 import minos.cli.ci.CaseRunResultFactory;
 import minos.cluster.ClusterFailed;
-import minos.report.RunReport;
-import minos.report.RunReportWriter;
-import minos.results.FileAccessException;
 import minos.execution.RunExecution;
 import minos.execution.RunListener;
+import minos.execution.RunRequest;
+import minos.report.file.RunReportWriter;
+import minos.report.run.RunReport;
+import minos.results.FileAccessException;
+import minos.results.RunOutcome;
 import minos.suite.CaseRunResult;
 import minos.time.RealTime;
 import minos.time.WallClock;
@@ -31,7 +31,8 @@ final class SimulatedCaseRun implements CaseRun {
     this.results = results;
     this.run =
         new RunExecution(
-            RunRequest.of(meaning.test(seed), meaning.workload(), meaning.system(), results).with(meaning.limits())
+            RunRequest.of(meaning.test(seed), meaning.workload(), meaning.system(), results)
+                .with(meaning.limits())
                 .confirmedBy(knossos),
             RunListener.NONE);
   }

@@ -18,7 +18,8 @@ import picocli.CommandLine.Option;
 /** The options that replace the store in a suite's file. */
 final class StoreOverrideOptions {
   /** Worlds with real servers come first. */
-  private static final List<World> PREFERRED = Stream.of(World.values()).sorted(Comparator.comparing(World::hasVirtualTime)).toList();
+  private static final List<World> PREFERRED =
+      Stream.of(World.values()).sorted(Comparator.comparing(World::hasVirtualTime)).toList();
 
   @Option(
       names = "--system",

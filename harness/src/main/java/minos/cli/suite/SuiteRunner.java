@@ -1,7 +1,5 @@
 package minos.cli.suite;
 
-import minos.run.ParallelRuns;
-import minos.time.Attempt;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
@@ -9,15 +7,11 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import minos.cli.BadArguments;
 import minos.results.FileAccessException;
+import minos.run.ParallelRuns;
 import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
 import minos.suite.CaseStatus;
@@ -26,6 +20,7 @@ import minos.suite.Quarantine;
 import minos.suite.RequiredCases;
 import minos.suite.SuiteCase;
 import minos.suite.report.AttemptJson;
+import minos.time.Attempt;
 import minos.time.RealTime;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +48,7 @@ final class SuiteRunner {
   private final Deque<Integer> pending = new ArrayDeque<>();
   private final CaseAttempts progress;
   private final ParallelRuns<Started, CaseRunResult> pool = new ParallelRuns<>();
-private int gracePeriod;
+  private int gracePeriod;
   private volatile @Nullable String stopReason;
   private volatile boolean interrupted;
 
@@ -142,8 +137,10 @@ private int gracePeriod;
       }
       try {
         Optional<ParallelRuns.Ended<Started, CaseRunResult>> one = pool.next(POLL_INTERVAL);
-if (one.isPresent()) { handle(one.get().job().index(), one.get().result()); }
-} catch (InterruptedException e) {
+        if (one.isPresent()) {
+          handle(one.get().job().index(), one.get().result());
+        }
+      } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         interrupt();
       }
@@ -215,8 +212,10 @@ if (one.isPresent()) { handle(one.get().job().index(), one.get().result()); }
   private boolean hasCapacity(SuiteCase one) {
     boolean simulated = one.isSimulated();
     boolean alike =
-        pool.active().stream().allMatch(other -> rules.cases().get(other.index()).isSimulated() == simulated);
-    return alike && pool.active().size() < (simulated ? rules.parallel() : runs.realTimeParallelism());
+        pool.active().stream()
+            .allMatch(other -> rules.cases().get(other.index()).isSimulated() == simulated);
+    return alike
+        && pool.active().size() < (simulated ? rules.parallel() : runs.realTimeParallelism());
   }
 
   private boolean fitsBudget(SuiteCase one) {
@@ -236,7 +235,7 @@ if (one.isPresent()) { handle(one.get().job().index(), one.get().result()); }
       stop("the results could not be written");
     }
     CaseRunResult attempt = result.orThrow(FileAccessException.class);
-SuiteCase asked = rules.cases().get(index);
+    SuiteCase asked = rules.cases().get(index);
     if (stopReason != null && attempt.ending() != CaseRunResult.Ending.INVALID) {
       finish(index, CaseReport.notRun(asked, "stopped early: " + stopReason));
       return;

@@ -30,5 +30,4 @@ public interface ClientRouting {
   default Optional<ServerLogFormat> logFormat() {
     return Optional.empty();
   }
-
 }

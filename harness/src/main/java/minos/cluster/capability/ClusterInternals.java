@@ -1,10 +1,11 @@
 package minos.cluster.capability;
 
 import java.util.Optional;
-import minos.cluster.Traced;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import minos.cluster.Sighting;
-import java.util.OptionalLong;
+import minos.cluster.Traced;
+
 /** What only a cluster can do whose messages or nodes run inside Minos. */
 public interface ClusterInternals {
   /**
@@ -50,5 +51,4 @@ public interface ClusterInternals {
   default Optional<String> unrest() {
     return Optional.empty();
   }
-
 }

@@ -1,7 +1,8 @@
 package minos.cluster.capability;
 
-import java.util.List;
 import java.time.Duration;
+import java.util.List;
+
 /** Tells which nodes lead. */
 public interface LeaderSource {
   /** The default of {@link #takeover}, for systems that elect a leader in less than a second. */
@@ -23,7 +24,6 @@ public interface LeaderSource {
   default Duration takeover() {
     return USUAL_TAKEOVER;
   }
-
 
   /** All nodes that claim to be leader, even wrongly; the one with the highest term first. */
   List<String> primaries();

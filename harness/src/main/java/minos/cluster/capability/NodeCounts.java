@@ -1,6 +1,7 @@
 package minos.cluster.capability;
 
 import java.util.OptionalInt;
+
 /** How many nodes a system can have. */
 public interface NodeCounts {
   /**
@@ -33,5 +34,4 @@ public interface NodeCounts {
   default OptionalInt definedNodes() {
     return OptionalInt.empty();
   }
-
 }

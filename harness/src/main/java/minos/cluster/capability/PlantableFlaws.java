@@ -2,6 +2,7 @@ package minos.cluster.capability;
 
 import java.util.Map;
 import java.util.Set;
+
 /** The known bugs that can be planted in a system. */
 public interface PlantableFlaws {
   /** Marks a flaw that no run shows, only a test that was written for it. */
@@ -21,5 +22,4 @@ public interface PlantableFlaws {
   default Map<String, Set<String>> sights() {
     return Map.of();
   }
-
 }

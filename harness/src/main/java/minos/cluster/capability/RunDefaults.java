@@ -2,6 +2,7 @@ package minos.cluster.capability;
 
 import java.util.Map;
 import java.util.Optional;
+
 /** What a system uses where the user leaves out an option of {@code minos run}. */
 public interface RunDefaults {
   /**
@@ -24,5 +25,4 @@ public interface RunDefaults {
   default Optional<String> workload() {
     return Optional.empty();
   }
-
 }

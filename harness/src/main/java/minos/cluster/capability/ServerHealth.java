@@ -1,8 +1,9 @@
 package minos.cluster.capability;
 
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.Optional;
+import java.util.OptionalLong;
+
 /** Tells what has happened to servers without an injected fault. */
 public interface ServerHealth {
   /**
@@ -33,5 +34,4 @@ public interface ServerHealth {
   default OptionalLong firstDeath() {
     return OptionalLong.empty();
   }
-
 }

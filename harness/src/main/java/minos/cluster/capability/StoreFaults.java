@@ -1,10 +1,11 @@
 package minos.cluster.capability;
 
-import minos.cluster.CustomFaults;
-import minos.cluster.NodeVersions;
+import java.util.Map;
 import java.util.Optional;
 import minos.cluster.Capability;
-import java.util.Map;
+import minos.cluster.CustomFaults;
+import minos.cluster.NodeVersions;
+
 /** The faults that need more from a store than its nodes and its network. */
 public interface StoreFaults {
   /**
@@ -24,5 +25,4 @@ public interface StoreFaults {
   default Optional<NodeVersions> versions() {
     return Optional.empty();
   }
-
 }

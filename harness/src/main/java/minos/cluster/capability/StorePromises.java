@@ -1,8 +1,9 @@
 package minos.cluster.capability;
 
+import java.util.Optional;
 import minos.cluster.KnownBug;
 import minos.cluster.ObservedViolation;
-import java.util.Optional;
+
 /** What a store is checked for, and what is known to be wrong with it. */
 public interface StorePromises {
   /**
@@ -34,5 +35,4 @@ public interface StorePromises {
   default Optional<KnownBug> explain(ObservedViolation violation) {
     return Optional.empty();
   }
-
 }

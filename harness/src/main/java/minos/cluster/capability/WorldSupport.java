@@ -1,14 +1,15 @@
 package minos.cluster.capability;
 
 import java.util.EnumMap;
-import minos.cluster.World;
-import java.util.Optional;
-import minos.cluster.BrokenOff;
-import java.util.Set;
-import minos.cluster.Capability;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import minos.cluster.BrokenOff;
+import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
+import minos.cluster.World;
+
 /** Where a system runs, and which faults it can have there. */
 public interface WorldSupport {
   /** The name that users select the system by: {@code raft-kv}, {@code etcd}. */
@@ -37,10 +38,12 @@ public interface WorldSupport {
    * a missing kernel module or permission. Faults that need them are refused before anything is
    * started. Called only if the system is available; takes at most seconds.
    */
-  default Map<Capability, String> lacks(World world) { return lacksWithoutHelp(name()); }
+  default Map<Capability, String> lacks(World world) {
+    return lacksWithoutHelp(name());
+  }
 
-/** The capabilities of which a system has none unless it helps with them. */
-static Map<Capability, String> lacksWithoutHelp(String system) {
+  /** The capabilities of which a system has none unless it helps with them. */
+  static Map<Capability, String> lacksWithoutHelp(String system) {
     Map<Capability, String> lacks = new EnumMap<>(Capability.class);
     for (Capability capability : Capability.values()) {
       if (capability.needsHelp()) {
@@ -73,5 +76,4 @@ static Map<Capability, String> lacksWithoutHelp(String system) {
   default List<String> removeLeftovers(World world, List<BrokenOff> broken) throws ClusterFailed {
     return List.of();
   }
-
 }

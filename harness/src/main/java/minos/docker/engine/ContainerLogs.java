@@ -1,13 +1,8 @@
 package minos.docker.engine;
 
-import java.util.List;
-import minos.docker.node.ContainerNode;
-import minos.docker.Engine;
-import minos.host.cluster.FileGlob;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.command.LogContainerCmd;
 import com.github.dockerjava.api.exception.ConflictException;
-import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Frame;
 import java.io.ByteArrayOutputStream;
@@ -21,8 +16,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.function.Consumer;
 import minos.cluster.LogArrivalTimes;
+import minos.docker.Engine;
+import minos.host.cluster.FileGlob;
 import minos.text.CrashReasonFinder;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -66,11 +64,13 @@ public final class ContainerLogs {
   }
 
   /**
-   * Copies the output of containers to {@code container.log} in a folder, and files of the last one.
+   * Copies the output of containers to {@code container.log} in a folder, and files of the last
+   * one.
    *
    * @param files see {@link FileGlob}
    */
-  public static void collect(Engine engine, List<String> containers, List<String> files, Path folder) throws IOException {
+  public static void collect(
+      Engine engine, List<String> containers, List<String> files, Path folder) throws IOException {
     try (TimedLog log = new TimedLog(folder.resolve("container.log"))) {
       for (String container : containers) {
         copy(engine, container, true, log::add);

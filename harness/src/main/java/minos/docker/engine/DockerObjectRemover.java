@@ -1,7 +1,5 @@
 package minos.docker.engine;
 
-import minos.docker.Engine;
-import minos.host.disk.LoopDisk;
 import com.github.dockerjava.api.command.InspectVolumeResponse;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.DockerException;
@@ -9,6 +7,8 @@ import com.github.dockerjava.api.exception.NotFoundException;
 import java.nio.file.Path;
 import java.util.Map;
 import minos.cluster.ClusterFailed;
+import minos.docker.Engine;
+import minos.host.disk.LoopDisk;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

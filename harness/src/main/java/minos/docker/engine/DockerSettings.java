@@ -1,15 +1,5 @@
 package minos.docker.engine;
 
-import java.util.stream.Stream;
-import org.testcontainers.dockerclient.TransportConfig;
-import org.testcontainers.utility.TestcontainersConfiguration;
-import java.util.List;
-import java.util.LinkedHashMap;
-import java.util.ServiceLoader;
-import org.testcontainers.dockerclient.DockerClientProviderStrategy;
-import minos.time.Attempt;
-import minos.json.JsonTrees;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -18,11 +8,21 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.stream.Stream;
+import minos.json.JsonTrees;
+import minos.time.Attempt;
+import org.testcontainers.dockerclient.DockerClientProviderStrategy;
+import org.testcontainers.dockerclient.TransportConfig;
+import org.testcontainers.utility.TestcontainersConfiguration;
 
 /**
- * Finds the engine by the settings of Testcontainers, and by those of Docker that its Java client does not handle as the docker command does.
+ * Finds the engine by the settings of Testcontainers, and by those of Docker that its Java client
+ * does not handle as the docker command does.
  *
  * @param environment variables by name
  */
@@ -41,27 +41,41 @@ public record DockerSettings(Map<String, String> environment) {
   }
 
   /**
-   * The engines to try: the one that Testcontainers would choose first, and other sockets that exist, unless the user has named one.
+   * The engines to try: the one that Testcontainers would choose first, and other sockets that
+   * exist, unless the user has named one.
    */
   public List<TransportConfig> engines() {
     if (variable("DOCKER_HOST").startsWith(SshTunnel.SCHEME + ":")) {
       // Testcontainers does not support it.
-      return List.of(TransportConfig.builder().dockerHost(URI.create(variable("DOCKER_HOST"))).build());
+      return List.of(
+          TransportConfig.builder().dockerHost(URI.create(variable("DOCKER_HOST"))).build());
     }
     if (!variable("DOCKER_TLS_VERIFY").isEmpty()) {
       // Unlike the docker command, the Java client has no default for it.
       System.setProperty("DOCKER_CERT_PATH", certificates());
     }
-    boolean isNamed = Stream.of("tc.host", "docker.host").anyMatch(name -> TestcontainersConfiguration.getInstance().getEnvVarOrUserProperty(name, null) != null);
+    boolean isNamed =
+        Stream.of("tc.host", "docker.host")
+            .anyMatch(name ->
+                TestcontainersConfiguration.getInstance().getEnvVarOrUserProperty(name, null)
+                    != null);
     Map<URI, TransportConfig> engines = new LinkedHashMap<>();
-    for (DockerClientProviderStrategy strategy : ServiceLoader.load(DockerClientProviderStrategy.class)) {
+    for (DockerClientProviderStrategy strategy :
+        ServiceLoader.load(DockerClientProviderStrategy.class)) {
       if (isNamed && !engines.isEmpty()) {
         break;
       }
-      if (Attempt.at(strategy::getTransportConfig) instanceof Attempt.Succeeded<TransportConfig>(TransportConfig found)) {
+      if (Attempt.at(strategy::getTransportConfig)
+          instanceof Attempt.Succeeded<TransportConfig>(TransportConfig found)) {
         URI endpoint = complete(found.getDockerHost());
-        if (engines.isEmpty() || ("unix".equals(endpoint.getScheme()) && Files.exists(Path.of(endpoint.getPath())))) {
-          engines.putIfAbsent(endpoint, TransportConfig.builder().dockerHost(endpoint).sslConfig(found.getSslConfig()).build());
+        if (engines.isEmpty()
+            || ("unix".equals(endpoint.getScheme()) && Files.exists(Path.of(endpoint.getPath())))) {
+          engines.putIfAbsent(
+              endpoint,
+              TransportConfig.builder()
+                  .dockerHost(endpoint)
+                  .sslConfig(found.getSslConfig())
+                  .build());
         }
       }
     }

@@ -1,8 +1,8 @@
 package minos.docker.engine;
 
-import minos.docker.Engine;
 import com.github.dockerjava.api.exception.DockerException;
 import java.util.Optional;
+import minos.docker.Engine;
 
 /** What Minos needs from an engine besides containers. */
 public final class EngineRequirements {

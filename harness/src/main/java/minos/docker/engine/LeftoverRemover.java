@@ -1,8 +1,5 @@
 package minos.docker.engine;
 
-import minos.local.Folders;
-import minos.docker.ContainerSpec;
-import minos.docker.Engine;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
@@ -18,6 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import minos.cluster.ClusterFailed;
+import minos.docker.ContainerSpec;
+import minos.docker.Engine;
+import minos.local.Folders;
 import minos.local.OwnerProcess;
 import minos.time.Polling;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,5 @@
 package minos.docker.engine;
 
-import minos.local.LocalProgram;
-import minos.docker.LocalCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
@@ -12,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import minos.local.LocalProgram;
 
 /**
  * Forwards the socket of a remote engine to a local one, with the user's own ssh, keys and

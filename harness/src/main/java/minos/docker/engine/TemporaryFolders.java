@@ -1,10 +1,8 @@
 package minos.docker.engine;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,5 +44,4 @@ public final class TemporaryFolders {
     return name.matches()
         && OwnerProcess.parse(name.group(1)).filter(OwnerProcess::isGone).isPresent();
   }
-
 }

@@ -1,10 +1,10 @@
 package minos.docker.engine;
 
-import minos.docker.Engine;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import minos.cluster.ClusterFailed;
+import minos.docker.Engine;
 
 /** Checks whether files in the volumes of containers can be changed. */
 public final class VolumeAccessCheck {

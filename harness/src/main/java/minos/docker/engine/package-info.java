@@ -1,4 +1,7 @@
-/** Finds the engine, and reads, labels and removes what it holds. Read {@link minos.docker.engine.DockerSettings} first. */
+/**
+ * Finds the engine, and reads, labels and removes what it holds. Read {@link
+ * minos.docker.engine.DockerSettings} first.
+ */
 @NullMarked
 package minos.docker.engine;
 

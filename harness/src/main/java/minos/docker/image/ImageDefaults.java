@@ -1,10 +1,10 @@
 package minos.docker.image;
 
-import minos.docker.Engine;
 import com.github.dockerjava.api.model.ContainerConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import minos.docker.Engine;
 import org.jspecify.annotations.Nullable;
 
 /**

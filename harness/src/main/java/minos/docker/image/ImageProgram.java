@@ -1,8 +1,5 @@
 package minos.docker.image;
 
-import minos.docker.engine.DockerLabels;
-import minos.docker.Engine;
-import minos.docker.Images;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.ContainerConfig;
 import java.io.IOException;
@@ -15,6 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import minos.cluster.ClusterFailed;
+import minos.docker.Engine;
+import minos.docker.Images;
+import minos.docker.engine.DockerLabels;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,5 @@
 package minos.docker.image;
 
-import minos.docker.Engine;
-import minos.docker.Images;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.PullResponseItem;
 import com.github.dockerjava.api.model.ResponseItem.ProgressDetail;
@@ -14,6 +12,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import minos.cluster.ClusterFailed;
 import minos.cluster.StartProgress;
+import minos.docker.Engine;
+import minos.docker.Images;
 
 /**
  * Pulls images from a registry. Detects within seconds that no registry can be reached, for which

@@ -1,14 +1,14 @@
 package minos.docker.image;
 
-import minos.docker.engine.ContainerLogs;
-import minos.docker.engine.DockerLabels;
-import minos.docker.Engine;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.WaitContainerResultCallback;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
 import java.util.concurrent.TimeUnit;
 import minos.cluster.ClusterFailed;
+import minos.docker.Engine;
+import minos.docker.engine.ContainerLogs;
+import minos.docker.engine.DockerLabels;
 
 /** Runs one script in a temporary container without a network. */
 public final class OneShotContainer {

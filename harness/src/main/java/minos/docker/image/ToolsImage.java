@@ -1,26 +1,19 @@
 package minos.docker.image;
 
-import minos.text.BundledText;
-import minos.host.clock.ServerClocks;
-import minos.docker.Engine;
-import minos.docker.Images;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.util.Objects;
 import java.util.function.Consumer;
 import minos.cluster.ClusterFailed;
+import minos.docker.Engine;
+import minos.docker.Images;
+import minos.host.clock.ServerClocks;
+import minos.text.BundledText;
 
 /**
- * The image of every sidecar, with only the tools that faults need, and with a
- * folder that can be mounted into any container.
+ * The image of every sidecar, with only the tools that faults need, and with a folder that can be
+ * mounted into any container.
  */
 public final class ToolsImage {
   public static final String NAME = "minos-tools";
-
-
-
 
   /** Installs the tools only if the base image lacks them, since that needs a package mirror. */
   private static final String DOCKERFILE =
@@ -64,5 +57,4 @@ public final class ToolsImage {
             },
             log);
   }
-
 }

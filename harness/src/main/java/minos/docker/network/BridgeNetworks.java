@@ -1,7 +1,5 @@
 package minos.docker.network;
 
-import minos.docker.Engine;
-import minos.docker.engine.EngineErrorExplainer;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Network;
 import java.net.NetworkInterface;
@@ -11,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import minos.cluster.ClusterFailed;
+import minos.docker.Engine;
+import minos.docker.engine.EngineErrorExplainer;
 
 /** Creates Docker networks, each with an unused subnet. */
 public final class BridgeNetworks {

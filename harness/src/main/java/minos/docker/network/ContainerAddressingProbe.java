@@ -1,11 +1,5 @@
 package minos.docker.network;
 
-import minos.docker.engine.ContainerLogs;
-import minos.docker.engine.DockerLabels;
-import minos.docker.engine.DockerObjectRemover;
-import minos.docker.Engine;
-import minos.docker.Images;
-import minos.host.ParallelTasks;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.ContainerNetwork;
@@ -31,6 +25,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import minos.cluster.ClusterFailed;
+import minos.docker.Engine;
+import minos.docker.Images;
+import minos.docker.engine.ContainerLogs;
+import minos.docker.engine.DockerLabels;
+import minos.docker.engine.DockerObjectRemover;
+import minos.host.ParallelTasks;
 import minos.local.OwnerProcess;
 import minos.time.Polling;
 

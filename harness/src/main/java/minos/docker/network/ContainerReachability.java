@@ -1,10 +1,10 @@
 package minos.docker.network;
 
-import minos.docker.Engine;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import minos.cluster.ClusterFailed;
+import minos.docker.Engine;
 
 /**
  * How this machine reaches the containers of an engine: at their own addresses, or at published

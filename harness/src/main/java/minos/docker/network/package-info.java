@@ -1,4 +1,7 @@
-/** The networks of clusters, and how this machine reaches containers. Read {@link minos.docker.network.ContainerReachability} first. */
+/**
+ * The networks of clusters, and how this machine reaches containers. Read {@link
+ * minos.docker.network.ContainerReachability} first.
+ */
 @NullMarked
 package minos.docker.network;
 

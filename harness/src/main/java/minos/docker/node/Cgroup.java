@@ -1,6 +1,5 @@
 package minos.docker.node;
 
-import minos.docker.Engine;
 import com.github.dockerjava.api.command.UpdateContainerCmd;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +13,7 @@ import minos.cluster.Evidence;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.Resources;
+import minos.docker.Engine;
 
 /** Limits the CPU and memory of a container, and reads the limits back from its cgroup. */
 public final class Cgroup implements Resources {

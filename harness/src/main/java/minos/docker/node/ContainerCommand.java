@@ -1,8 +1,5 @@
 package minos.docker.node;
 
-import minos.local.CommandResult;
-import minos.docker.Engine;
-import minos.docker.LocalCommand;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.Frame;
 import java.io.ByteArrayOutputStream;
@@ -10,6 +7,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import minos.docker.Engine;
+import minos.local.CommandResult;
 
 /** Runs a command in a running container with the tools of its image, as docker exec does. */
 public final class ContainerCommand {
@@ -27,7 +26,8 @@ public final class ContainerCommand {
    * @param container id
    * @return its exit code, and its output and errors
    */
-  public static CommandResult run(Engine engine, String container, Duration limit, String... words) {
+  public static CommandResult run(
+      Engine engine, String container, Duration limit, String... words) {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     try {
       String exec =

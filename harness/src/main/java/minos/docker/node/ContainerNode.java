@@ -1,15 +1,16 @@
 package minos.docker.node;
 
-import minos.docker.engine.ContainerLogs;
 import com.github.dockerjava.api.exception.DockerException;
-import minos.cluster.FaultNotInjected;
-import minos.host.HostNode;
-import minos.cluster.Resources;
-import java.nio.file.Path;
-import minos.docker.Engine;
 import java.io.IOException;
-import minos.docker.ContainerSpec;
+import java.nio.file.Path;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Resources;
 import minos.cluster.StoredFiles;
+import minos.docker.ContainerSpec;
+import minos.docker.Engine;
+import minos.docker.engine.ContainerLogs;
+import minos.host.HostNode;
+
 /** A node in a container, with the faults that need the engine: limits, and files in volumes. */
 public final class ContainerNode extends HostNode {
   private final Engine engine;
@@ -23,9 +24,13 @@ public final class ContainerNode extends HostNode {
     this.spec = spec;
   }
 
-  public String id() { return processes.id(); }
+  public String id() {
+    return processes.id();
+  }
 
-  public ContainerSpec.NodeSpec spec() { return spec; }
+  public ContainerSpec.NodeSpec spec() {
+    return spec;
+  }
 
   /** Replaces the container of this node, which must be down; {@link #start} starts the new one. */
   void moveTo(String container, ContainerSpec.NodeSpec other) {
@@ -41,7 +46,9 @@ public final class ContainerNode extends HostNode {
   }
 
   @Override
-  public Resources resources() { return new Cgroup(engine, this); }
+  public Resources resources() {
+    return new Cgroup(engine, this);
+  }
 
   @Override
   public StoredFiles files() throws FaultNotInjected {
@@ -60,7 +67,6 @@ public final class ContainerNode extends HostNode {
   Path rootFolder() throws FaultNotInjected {
     return Path.of("/proc", String.valueOf(processes.pid()), "root");
   }
-
 
   /** Copies its output since its first start, and the files that its spec names. */
   public void collectLogs(Path folder) throws IOException {

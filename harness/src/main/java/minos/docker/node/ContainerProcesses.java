@@ -1,22 +1,21 @@
 package minos.docker.node;
 
-import minos.docker.engine.ContainerLogs;
-import minos.local.LocalProgram;
-import minos.host.ServerProcess.Signal;
-import minos.host.ServerProcess;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.Optional;
-import minos.host.net.HostRelay;
-import minos.docker.Engine;
-import minos.docker.LocalCommand;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node.State;
+import minos.docker.Engine;
+import minos.docker.engine.ContainerLogs;
+import minos.host.ServerProcess;
+import minos.host.ServerProcess.Signal;
+import minos.host.net.HostRelay;
+import minos.local.LocalProgram;
 import minos.time.Polling;
 
 /** The processes of one container. */
@@ -31,6 +30,7 @@ final class ContainerProcesses implements ServerProcess {
 
   /** Containers that another one has replaced, oldest first. */
   private final List<String> earlier = new CopyOnWriteArrayList<>();
+
   private volatile String id;
   private volatile long lastPid;
 
@@ -46,10 +46,14 @@ final class ContainerProcesses implements ServerProcess {
     this.network = network;
   }
 
-  String id() { return id; }
+  String id() {
+    return id;
+  }
 
   /** The ids of all containers so far, the current one last. */
-  List<String> allIds() { return Stream.concat(earlier.stream(), Stream.of(id)).toList(); }
+  List<String> allIds() {
+    return Stream.concat(earlier.stream(), Stream.of(id)).toList();
+  }
 
   void moveTo(String container) {
     earlier.add(id);
@@ -78,10 +82,14 @@ final class ContainerProcesses implements ServerProcess {
   }
 
   @Override
-  public String output() { return ContainerLogs.sinceStart(engine, id); }
+  public String output() {
+    return ContainerLogs.sinceStart(engine, id);
+  }
 
   @Override
-  public String lastWords() { return ContainerLogs.lastWords(engine, id); }
+  public String lastWords() {
+    return ContainerLogs.lastWords(engine, id);
+  }
 
   @Override
   public State state() throws FaultNotInjected {
@@ -112,7 +120,7 @@ final class ContainerProcesses implements ServerProcess {
    * then.
    */
   @Override
-public boolean hasEnded() throws FaultNotInjected {
+  public boolean hasEnded() throws FaultNotInjected {
     return pidByEngine() == 0;
   }
 
@@ -189,8 +197,7 @@ public boolean hasEnded() throws FaultNotInjected {
       ProcessHandle.of(pid).stream()
           .flatMap(ProcessHandle::descendants)
           .forEach(process ->
-              LocalProgram.of("kill", "-" + signal, Long.toString(process.pid()))
-                  .run(KILL_LIMIT));
+              LocalProgram.of("kill", "-" + signal, Long.toString(process.pid())).run(KILL_LIMIT));
     }
   }
 }

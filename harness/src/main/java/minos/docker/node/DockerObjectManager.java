@@ -1,18 +1,5 @@
 package minos.docker.node;
 
-import minos.host.clock.ServerClocks;
-import minos.docker.network.BridgeNetworks;
-import minos.docker.network.ContainerReachability;
-import minos.docker.ContainerSpec;
-import minos.docker.engine.DockerLabels;
-import minos.docker.engine.DockerObjectRemover;
-import minos.docker.Engine;
-import minos.docker.engine.EngineErrorExplainer;
-import minos.host.disk.LoopDisk;
-import minos.host.ParallelTasks;
-import minos.docker.network.PublishedPorts;
-import minos.docker.network.Subnet;
-import minos.docker.image.ToolsImage;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.CreateVolumeCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse;
@@ -41,7 +28,20 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.cluster.ClusterFailed;
+import minos.docker.ContainerSpec;
 import minos.docker.ContainerSpec.NodeSpec;
+import minos.docker.Engine;
+import minos.docker.engine.DockerLabels;
+import minos.docker.engine.DockerObjectRemover;
+import minos.docker.engine.EngineErrorExplainer;
+import minos.docker.image.ToolsImage;
+import minos.docker.network.BridgeNetworks;
+import minos.docker.network.ContainerReachability;
+import minos.docker.network.PublishedPorts;
+import minos.docker.network.Subnet;
+import minos.host.ParallelTasks;
+import minos.host.clock.ServerClocks;
+import minos.host.disk.LoopDisk;
 
 /**
  * Creates the network, volumes and containers of a cluster, and removes them again, also after a
@@ -143,7 +143,8 @@ public final class DockerObjectManager {
       create.withName(name).withLabels(own).withHostConfig(host.withBinds(binds));
       ServerStartConfigurer.describe(node, create);
       String id = make(containers, () -> create.exec().getId());
-      return new ContainerNode(engine, ContainerHost.of(engine, shell, node.name(), address, id, holder), node);
+      return new ContainerNode(
+          engine, ContainerHost.of(engine, shell, node.name(), address, id, holder), node);
     } catch (DockerException e) {
       throw new ClusterFailed(
           node.name() + ": " + EngineErrorExplainer.explain(Engine.reason(e)), e);
@@ -222,8 +223,7 @@ public final class DockerObjectManager {
   }
 
   /** Creates a container that holds the network of a node whose image has no bash and iptables. */
-private String holder(
-      NodeSpec node, String address, HostConfig host, Map<String, String> labels)
+  private String holder(NodeSpec node, String address, HostConfig host, Map<String, String> labels)
       throws ClusterFailed {
     CreateContainerCmd create = engine.client().createContainerCmd(ToolsImage.NAME);
     connect(create, node, address, host);
@@ -235,7 +235,7 @@ private String holder(
         .withEntrypoint("sleep", "infinity")
         .withHostConfig(host);
     return make(containers, () -> create.exec().getId());
-}
+  }
 
   private List<PortBinding> published(NodeSpec node, String address) {
     String at = reach.interfaceFor(engine);

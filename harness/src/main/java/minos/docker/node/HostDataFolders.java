@@ -1,13 +1,5 @@
 package minos.docker.node;
 
-import java.util.function.BiPredicate;
-import minos.host.clock.ServerClocks;
-import minos.docker.ContainerSpec;
-import minos.docker.Engine;
-import minos.host.disk.LoopDisk;
-import minos.host.disk.LoopDiskFiles;
-import minos.docker.image.ToolsImage;
-import minos.host.disk.VolumeFiles;
 import com.github.dockerjava.api.command.InspectContainerResponse.Mount;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,8 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.BiPredicate;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.StoredFiles;
+import minos.docker.Engine;
+import minos.host.clock.ServerClocks;
+import minos.host.disk.LoopDisk;
+import minos.host.disk.LoopDiskFiles;
+import minos.host.disk.VolumeFiles;
 
 /** Finds the folders with the data of a node on the Docker host. */
 public final class HostDataFolders {
@@ -27,7 +25,8 @@ public final class HostDataFolders {
    * The folders by their paths in the container. If the data folders are unknown, as in a kept
    * cluster, all volumes of Minos count, except that of the tools.
    */
-  public static SequencedMap<String, Path> of(Engine engine, ContainerNode node) throws FaultNotInjected {
+  public static SequencedMap<String, Path> of(Engine engine, ContainerNode node)
+      throws FaultNotInjected {
     List<Mount> mounts = engine.client().inspectContainerCmd(node.id()).exec().getMounts();
     List<Path> known = node.spec().dataPaths().stream().map(Path::of).toList();
     SequencedMap<String, Path> folders = new LinkedHashMap<>();

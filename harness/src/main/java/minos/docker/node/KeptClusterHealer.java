@@ -1,13 +1,5 @@
 package minos.docker.node;
 
-import minos.host.clock.ServerClocks;
-import minos.host.net.HostNetwork;
-import minos.docker.ContainerSpec;
-import minos.docker.engine.DockerLabels;
-import minos.docker.Engine;
-import minos.host.net.PacketFaultScripts;
-import minos.host.net.PartitionScripts;
-import minos.host.net.RelayInsertionScripts;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Container;
 import java.util.ArrayList;
@@ -22,6 +14,11 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.Saboteur;
+import minos.docker.ContainerSpec;
+import minos.docker.Engine;
+import minos.docker.engine.DockerLabels;
+import minos.host.clock.ServerClocks;
+import minos.host.net.HostNetwork;
 
 /**
  * Heals the faults that were active in a kept cluster when its Minos process was killed; changes
@@ -89,12 +86,13 @@ public final class KeptClusterHealer {
   private ContainerNode node(Container container) {
     String name = container.getLabels().getOrDefault(DockerLabels.NODE, "");
     Optional<String> network = Optional.ofNullable(container.getLabels().get(DockerLabels.NETWORK));
-ContainerSpec.NodeSpec spec =
+    ContainerSpec.NodeSpec spec =
         new ContainerSpec.NodeSpec(name, List.of(), Map.of(), List.of(), "", List.of());
     boolean ownDisk = container.getLabels().containsKey(DockerLabels.DISK);
-    ContainerHost host = ContainerHost.of(engine, new NodeShell(engine), name, "", container.getId(), network);
-return new ContainerNode(engine, host, ownDisk ? spec.onOwnDisk(1) : spec);
-}
+    ContainerHost host =
+        ContainerHost.of(engine, new NodeShell(engine), name, "", container.getId(), network);
+    return new ContainerNode(engine, host, ownDisk ? spec.onOwnDisk(1) : spec);
+  }
 
   private String healed(ContainerNode node) throws FaultNotInjected {
     List<String> seen = new ArrayList<>();
@@ -115,7 +113,7 @@ return new ContainerNode(engine, host, ownDisk ? spec.onOwnDisk(1) : spec);
       Saboteur.Report ignored = node.saboteur().desist();
     }
     HostNetwork.removeAllRules(node.host());
-seen.add("all rules, queues and limits of Minos removed");
+    seen.add("all rules, queues and limits of Minos removed");
     return node.name() + " " + String.join(", ", seen);
   }
 }

@@ -1,9 +1,5 @@
 package minos.docker.node;
 
-import minos.local.LocalProgram;
-import minos.local.CommandResult;
-import minos.docker.Engine;
-import minos.docker.LocalCommand;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.Frame;
 import java.io.IOException;
@@ -12,6 +8,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import minos.docker.Engine;
+import minos.local.CommandResult;
+import minos.local.LocalProgram;
 
 /**
  * Runs bash scripts in a running container: as root on the Docker host with nsenter (4 ms instead
@@ -41,9 +40,7 @@ public final class NodeShell {
   /** Returns a command that runs another one with real-time priority, if the kernel allows that. */
   private static LocalProgram ahead() {
     LocalProgram ahead = LocalProgram.of("chrt", "-f", "1");
-    return ahead.and("true").run(LIMIT).succeeded()
-        ? ahead
-        : LocalProgram.of();
+    return ahead.and("true").run(LIMIT).succeeded() ? ahead : LocalProgram.of();
   }
 
   /**
@@ -91,7 +88,6 @@ public final class NodeShell {
   }
 
   private CommandResult exec(String container, String script) {
-    return ContainerCommand.run(
-        engine, container, LIMIT, "bash", "-c", script);
+    return ContainerCommand.run(engine, container, LIMIT, "bash", "-c", script);
   }
 }

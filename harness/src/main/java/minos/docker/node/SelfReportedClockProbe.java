@@ -1,11 +1,11 @@
 package minos.docker.node;
 
+import minos.cluster.FaultNotInjected;
+import minos.docker.NodeControl;
+import minos.docker.NodeControl.Clocks;
 import minos.host.clock.ClockProbe;
 import minos.time.Time;
 import minos.time.WallClock;
-import minos.docker.NodeControl;
-import minos.cluster.FaultNotInjected;
-import minos.docker.NodeControl.Clocks;
 
 /** Reads the clocks that a node's own process reports, if the node was built for tests. */
 public record SelfReportedClockProbe(NodeControl control, Time time) implements ClockProbe {

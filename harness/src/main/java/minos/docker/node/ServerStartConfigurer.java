@@ -1,11 +1,10 @@
 package minos.docker.node;
 
-import minos.host.clock.ServerClocks;
-import minos.docker.image.ToolsImage;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import java.util.ArrayList;
 import java.util.List;
 import minos.docker.ContainerSpec.NodeSpec;
+import minos.host.clock.ServerClocks;
 
 /** Describes how the server of a container is started. */
 final class ServerStartConfigurer {

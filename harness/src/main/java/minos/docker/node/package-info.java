@@ -1,4 +1,7 @@
-/** Creates containers, and makes hosts and nodes of them. Read {@link minos.docker.node.ContainerNode} first. */
+/**
+ * Creates containers, and makes hosts and nodes of them. Read {@link
+ * minos.docker.node.ContainerNode} first.
+ */
 @NullMarked
 package minos.docker.node;
 

@@ -1,6 +1,5 @@
 package minos.docker.setup;
 
-import minos.local.LocalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +12,7 @@ import java.util.function.Consumer;
 import minos.cluster.ClusterFailed;
 import minos.docker.Engine;
 import minos.docker.Images;
-import minos.docker.LocalCommand;
+import minos.local.LocalProgram;
 
 /**
  * Creates the base image from Debian packages if no registry can be reached. Uses the package

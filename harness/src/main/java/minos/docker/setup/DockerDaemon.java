@@ -1,6 +1,5 @@
 package minos.docker.setup;
 
-import minos.local.LocalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import minos.cluster.ClusterFailed;
 import minos.docker.Engine;
-import minos.docker.LocalCommand;
+import minos.local.LocalProgram;
 import minos.time.Polling;
 import minos.time.Time;
 

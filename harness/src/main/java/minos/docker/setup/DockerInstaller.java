@@ -1,7 +1,5 @@
 package minos.docker.setup;
 
-import minos.local.LocalProgram;
-import minos.local.CommandResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,9 +9,10 @@ import java.util.function.Consumer;
 import minos.cluster.ClusterFailed;
 import minos.cluster.StartProgress;
 import minos.docker.Engine;
-import minos.docker.image.ImagePuller;
 import minos.docker.Images;
-import minos.docker.LocalCommand;
+import minos.docker.image.ImagePuller;
+import minos.local.CommandResult;
+import minos.local.LocalProgram;
 import minos.text.MinosCommandName;
 import minos.time.Time;
 

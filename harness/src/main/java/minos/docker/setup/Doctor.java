@@ -1,6 +1,5 @@
 package minos.docker.setup;
 
-import minos.local.LocalProgram;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,13 +7,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import minos.cluster.ClusterFailed;
-import minos.docker.network.ContainerReachability;
 import minos.docker.Engine;
-import minos.docker.engine.EngineRequirements;
-import minos.docker.image.ImagePuller;
 import minos.docker.Images;
+import minos.docker.engine.EngineRequirements;
 import minos.docker.engine.LeftoverRemover;
-import minos.docker.LocalCommand;
+import minos.docker.image.ImagePuller;
+import minos.docker.network.ContainerReachability;
+import minos.local.LocalProgram;
 import minos.text.MinosCommandName;
 
 /** Checks what this machine can run, and reports one finding after the other. */

@@ -1,8 +1,5 @@
 package minos.fault.inject;
 
-import minos.fault.BuiltInFaultType;
-import minos.fault.Fault;
-import minos.fault.FaultType;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +9,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import minos.cluster.Disturbance;
 import minos.cluster.Grudge;
+import minos.fault.BuiltInFaultType;
+import minos.fault.Fault;
 import minos.fault.Fault.Family;
+import minos.fault.FaultType;
 
 /**
  * The faults that are active now; they determine the state of nodes and network when another fault
@@ -71,9 +71,6 @@ record ActiveFaults(List<Fault.Resolved> all, List<String> leaders) {
   }
 
   private static Optional<Disturbance> disturbance(Fault.Resolved fault) {
-    return fault
-        .type()
-        .trouble()
-        .map(trouble -> new Disturbance(trouble, fault.value().amounts()));
+    return fault.type().trouble().map(trouble -> new Disturbance(trouble, fault.value().amounts()));
   }
 }

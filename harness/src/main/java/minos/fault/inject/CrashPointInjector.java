@@ -1,9 +1,7 @@
 package minos.fault.inject;
 
-import minos.fault.NodeChange;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +12,7 @@ import minos.cluster.Members;
 import minos.cluster.Node;
 import minos.cluster.Node.State;
 import minos.cluster.Saboteur;
+import minos.fault.NodeChange;
 
 /** Crashes a node at a named point of its protocol, and confirms this from its last output. */
 final class CrashPointInjector implements SingleNodeFaultInjector {
@@ -32,9 +31,12 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
   }
 
   @Override
-  public Injected inject(Node node, NodeChange change) throws FaultNotInjected { if (!(change instanceof NodeChange.Crash(CrashPoint point))) { throw change.refusal(); }
-String how = point.label();
-for (Node leader : fallen) {
+  public Injected inject(Node node, NodeChange change) throws FaultNotInjected {
+    if (!(change instanceof NodeChange.Crash(CrashPoint point))) {
+      throw change.refusal();
+    }
+    String how = point.label();
+    for (Node leader : fallen) {
       leader.start();
     }
     fallen.clear();
@@ -60,7 +62,8 @@ for (Node leader : fallen) {
               + "; last output: "
               + node.lastWords());
     }
-    return new Injected(change, List.of(node.name() + ": " + State.GONE + " at " + how + meanwhile));
+    return new Injected(
+        change, List.of(node.name() + ": " + State.GONE + " at " + how + meanwhile));
   }
 
   private Optional<String> refusal(Node node, CrashPoint point) {

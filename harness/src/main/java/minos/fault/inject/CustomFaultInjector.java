@@ -1,9 +1,5 @@
 package minos.fault.inject;
 
-import minos.fault.FaultValue;
-import minos.fault.FaultType;
-import minos.fault.target.TargetChooser;
-import minos.fault.target.TargetNodes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +13,8 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.Node.State;
 import minos.fault.Fault.Family;
-import minos.generate.Seed;
+import minos.fault.FaultType;
+import minos.fault.FaultValue;
 
 /** Injects custom faults, which the store itself defines, into one node after the other. */
 final class CustomFaultInjector implements TargetedFaultInjector {

@@ -1,6 +1,5 @@
 package minos.fault.inject;
 
-import minos.fault.NodeChange;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +12,7 @@ import minos.cluster.Node;
 import minos.cluster.Node.State;
 import minos.cluster.Saboteur;
 import minos.cluster.Saboteur.Report;
+import minos.fault.NodeChange;
 
 /** Makes a node's disk slow, full or faulty, or corrupts its files. */
 final class DiskFaultInjector implements SingleNodeFaultInjector {
@@ -29,7 +29,9 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
 
   @Override
   public Injected inject(Node node, NodeChange how) throws FaultNotInjected {
-    if (how instanceof NodeChange.Corruption || how instanceof NodeChange.FlippedBit || how instanceof NodeChange.CutFile) {
+    if (how instanceof NodeChange.Corruption
+        || how instanceof NodeChange.FlippedBit
+        || how instanceof NodeChange.CutFile) {
       return rotten.inject(node, how);
     }
     Optional<DiskUse> use = node.diskUse();
@@ -39,12 +41,13 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
     Saboteur saboteur = node.saboteur();
     Report before = saboteur.report();
     node.mayEnd(true); // a server whose disk fails may exit
-    Report ignored = switch (how) {
-  case NodeChange.SlowFsyncs(long millis) -> saboteur.slowForces(millis);
-  case NodeChange.Plain.FULL -> saboteur.fillDisk();
-  case NodeChange.Plain.FAIL -> saboteur.failForce();
-  default -> throw how.refusal();
-};
+    Report ignored =
+        switch (how) {
+          case NodeChange.SlowFsyncs(long millis) -> saboteur.slowForces(millis);
+          case NodeChange.Plain.FULL -> saboteur.fillDisk();
+          case NodeChange.Plain.FAIL -> saboteur.failForce();
+          default -> throw how.refusal();
+        };
     boolean bit = cluster.await(EFFECT_LIMIT, () -> hasEffect(node, before));
     if (!bit) {
       Report unused = saboteur.desist();

@@ -1,23 +1,26 @@
 package minos.fault.inject;
 
+import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import minos.cluster.Cluster;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node;
+import minos.cluster.Node.State;
 import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
-import java.util.List;
-import minos.fault.target.TargetNodes;
-import minos.fault.FaultValue;
-import minos.cluster.FaultNotInjected;
-import minos.cluster.Cluster;
-import java.util.Set;
-import minos.fault.target.PartitionShape;
-import minos.fault.FaultType;
-import minos.fault.target.TargetChooser;
-import minos.generate.Seed;
-import minos.cluster.Node;
 import minos.fault.Fault.Family;
-import minos.cluster.Node.State;
+import minos.fault.FaultType;
+import minos.fault.FaultValue;
+import minos.fault.target.PartitionShape;
+import minos.fault.target.TargetChooser;
+import minos.fault.target.TargetNodes;
+import minos.generate.Seed;
 
-/** Injects and heals all faults of one cluster. Its calls block until a change is proven, or has failed. */
+/**
+ * Injects and heals all faults of one cluster. Its calls block until a change is proven, or has
+ * failed.
+ */
 final class FaultInjector {
   private final Cluster cluster;
   private final PartitionInjector partitions;
@@ -69,10 +72,19 @@ final class FaultInjector {
 
   private FaultOutcome inject(FaultType type, TargetNodes targets, ActiveFaults active, Seed seed) {
     // Partitions, packet faults and membership changes can add to those that a node already has.
-    boolean addsUp = Set.of(Family.PARTITION, Family.PACKETS, Family.MEMBERS).contains(type.family());
+    boolean addsUp =
+        Set.of(Family.PARTITION, Family.PACKETS, Family.MEMBERS).contains(type.family());
     try {
-      TargetNodes.Choice choice = new TargetChooser(cluster, active.leaders()).choose(targets, seed, type.requiredState(), addsUp ? Set.of() : active.nodes(type.family()));
-      return choice.nodes().isEmpty() ? FaultOutcome.notApplicable(choice.notes()) : injector(type).inject(type, choice.nodes(), active, seed).withNotes(choice.notes());
+      TargetNodes.Choice choice =
+          new TargetChooser(cluster, active.leaders())
+              .choose(
+                  targets,
+                  seed,
+                  type.requiredState(),
+                  addsUp ? Set.of() : active.nodes(type.family()));
+      return choice.nodes().isEmpty()
+          ? FaultOutcome.notApplicable(choice.notes())
+          : injector(type).inject(type, choice.nodes(), active, seed).withNotes(choice.notes());
     } catch (FaultNotInjected e) {
       return FaultOutcome.failed(e);
     }

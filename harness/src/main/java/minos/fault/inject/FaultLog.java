@@ -1,9 +1,5 @@
 package minos.fault.inject;
 
-import minos.fault.FaultValue;
-import minos.fault.Fault;
-import minos.fault.schedule.FaultFootprint;
-import minos.fault.FaultRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +10,11 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import minos.fault.Fault;
+import minos.fault.FaultExposure;
+import minos.fault.FaultRecord;
+import minos.fault.FaultValue;
+import minos.fault.schedule.FaultFootprint;
 
 /** The faults of a run with their current state. Used on the run's event loop. */
 final class FaultLog {
@@ -52,7 +53,18 @@ final class FaultLog {
   int begin(Fault fault, long nanos) {
     FaultRecord asked =
         new FaultRecord(
-            fault, null, nanos, null, List.of(), null, List.of(), List.of(), 0, 0, false, FaultExposure.FULL);
+            fault,
+            null,
+            nanos,
+            null,
+            List.of(),
+            null,
+            List.of(),
+            List.of(),
+            0,
+            0,
+            false,
+            FaultExposure.FULL);
     entries.add(new Entry(fault, asked));
     int place = entries.size() - 1;
     if (isOfProcesses(fault)) {

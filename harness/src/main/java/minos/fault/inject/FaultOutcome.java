@@ -1,13 +1,13 @@
 package minos.fault.inject;
 
-import minos.fault.FaultValue;
-import minos.fault.FaultExposure;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import minos.cluster.Client.Completion;
+import minos.fault.FaultExposure;
+import minos.fault.FaultValue;
 import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param errors what failed
  */
 record FaultOutcome(
-    @Nullable FaultValue value, List<String> evidence, List<String> errors, FaultExposure exposure) {
+    @Nullable FaultValue value,
+    List<String> evidence,
+    List<String> errors,
+    FaultExposure exposure) {
 
   FaultOutcome(@Nullable FaultValue value, List<String> evidence, List<String> errors) {
     this(value, evidence, errors, FaultExposure.FULL);
@@ -30,7 +33,9 @@ record FaultOutcome(
   }
 
   /** The outcome of a healing that has succeeded. */
-  static FaultOutcome healed(List<String> evidence) { return new FaultOutcome(null, evidence, List.of()); }
+  static FaultOutcome healed(List<String> evidence) {
+    return new FaultOutcome(null, evidence, List.of());
+  }
 
   static FaultOutcome failed(Exception cause) {
     String message = cause.getMessage();

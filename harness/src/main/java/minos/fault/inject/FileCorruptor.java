@@ -1,7 +1,5 @@
 package minos.fault.inject;
 
-import minos.fault.NodeChange;
-import minos.fault.FileCorruption;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -11,12 +9,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import minos.cluster.Cluster;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.StoredFiles;
+import minos.fault.FileCorruption;
+import minos.fault.NodeChange;
 import minos.generate.Seed;
 
 /**
@@ -61,19 +59,26 @@ public final class FileCorruptor {
     }
   }
 
-
-
-  SingleNodeFaultInjector.Injected inject(Node node, NodeChange how) throws FaultNotInjected { if (how instanceof NodeChange.Corruption drawn) { awaitFile(node, drawn.kind()); }
-node.mayEnd(true);
+  SingleNodeFaultInjector.Injected inject(Node node, NodeChange how) throws FaultNotInjected {
+    if (how instanceof NodeChange.Corruption drawn) {
+      awaitFile(node, drawn.kind());
+    }
+    node.mayEnd(true);
     node.kill();
     StoredFiles files = node.files();
-    NodeChange exactly = how instanceof NodeChange.Corruption(FileCorruption kind, long seed) ? exactly(node, files, kind, new Seed(seed)) : how;
-    String seen = switch (exactly) {
-      case NodeChange.FlippedBit(String name, long offset, int bit) -> flip(node, files, name, Math.clamp(offset, 0, Integer.MAX_VALUE), 1 << bit);
-      case NodeChange.CutFile(String name, long size) -> cut(node, files, name, Math.clamp(size, 0, Integer.MAX_VALUE));
-      default -> throw exactly.refusal();
-    };
-boolean answers = runs(node);
+    NodeChange exactly =
+        how instanceof NodeChange.Corruption(FileCorruption kind, long seed)
+            ? exactly(node, files, kind, new Seed(seed))
+            : how;
+    String seen =
+        switch (exactly) {
+          case NodeChange.FlippedBit(String name, long offset, int bit) ->
+              flip(node, files, name, Math.clamp(offset, 0, Integer.MAX_VALUE), 1 << bit);
+          case NodeChange.CutFile(String name, long size) ->
+              cut(node, files, name, Math.clamp(size, 0, Integer.MAX_VALUE));
+          default -> throw exactly.refusal();
+        };
+    boolean answers = runs(node);
     return new SingleNodeFaultInjector.Injected(
         exactly,
         List.of(
@@ -85,7 +90,6 @@ boolean answers = runs(node);
                         ? "the node is running"
                         : "the node is not running; last output: " + node.lastWords())));
   }
-
 
   private void awaitFile(Node node, FileCorruption rot) throws FaultNotApplicableException {
     if (!cluster.await(FILE_LIMIT, () -> has(node, rot.file()))) {
@@ -164,7 +168,7 @@ boolean answers = runs(node);
   }
 
   private String cut(Node node, StoredFiles files, String name, int size) throws FaultNotInjected {
-byte[] before = files.read(name);
+    byte[] before = files.read(name);
     require(size < before.length, node, name + " is too short to be cut to " + size + " bytes");
     originals.put(
         node.name(),

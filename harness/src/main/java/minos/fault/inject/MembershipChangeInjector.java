@@ -1,11 +1,5 @@
 package minos.fault.inject;
 
-import minos.fault.NodeChange;
-import minos.fault.FaultValue;
-import minos.fault.NodeChange.Plain;
-import minos.fault.FaultType;
-import minos.fault.target.TargetChooser;
-import minos.fault.target.TargetNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +11,10 @@ import minos.cluster.Cluster;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Members.Wish;
 import minos.cluster.Node;
+import minos.fault.FaultType;
+import minos.fault.FaultValue;
+import minos.fault.NodeChange;
+import minos.fault.NodeChange.Plain;
 import minos.generate.Seed;
 
 /** Changes the members of a cluster, by requests of several administrators at once. */
@@ -35,10 +33,11 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
   }
 
   @Override
-  public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed)  {
-NodeChange change = type.drawChange(seed);
+  public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed) {
+    NodeChange change = type.drawChange(seed);
     Map<String, NodeChange> value = new TreeMap<>();
-    (change == Plain.TRANSFER ? nodes : limit.allowRemoval(nodes)).forEach(node -> value.put(node, change));
+    (change == Plain.TRANSFER ? nodes : limit.allowRemoval(nodes))
+        .forEach(node -> value.put(node, change));
     return ask(value);
   }
 
@@ -64,7 +63,8 @@ NodeChange change = type.drawChange(seed);
       evidence.add(voters.get() + " according to the leader");
       return new FaultOutcome(new FaultValue.Changes(value), evidence, List.of());
     } catch (FaultNotInjected e) {
-      return new FaultOutcome(new FaultValue.Changes(value), List.of(), FaultOutcome.failed(e).errors());
+      return new FaultOutcome(
+          new FaultValue.Changes(value), List.of(), FaultOutcome.failed(e).errors());
     }
   }
 
@@ -88,7 +88,8 @@ NodeChange change = type.drawChange(seed);
     return value.keySet().stream().filter(node -> Plain.DEMOTE.equals(value.get(node))).toList();
   }
 
-  private static Stream<Wish> alone(String node, NodeChange change) { return switch (change) {
+  private static Stream<Wish> alone(String node, NodeChange change) {
+    return switch (change) {
       case Plain.REMOVE -> Stream.of(new Wish.Remove(List.of(node)));
       case Plain.REPLACE -> Stream.of(new Wish.Remove(List.of(node)), new Wish.Add(node));
       case Plain.TRANSFER -> Stream.of(new Wish.Transfer(node));

@@ -1,10 +1,5 @@
 package minos.fault.inject;
 
-import minos.fault.NodeChange;
-import minos.fault.FaultValue;
-import minos.fault.FaultType;
-import minos.fault.target.TargetChooser;
-import minos.fault.target.TargetNodes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +11,9 @@ import java.util.TreeSet;
 import minos.cluster.Cluster;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
+import minos.fault.FaultType;
+import minos.fault.FaultValue;
+import minos.fault.NodeChange;
 import minos.generate.Seed;
 
 /**
@@ -73,7 +71,9 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
     }
     return value.isEmpty() && errors.isEmpty() && !spared.isEmpty()
         ? FaultOutcome.notApplicable(spared)
-        : new FaultOutcome(new FaultValue.Changes(value.isEmpty() ? amounts : value), evidence, errors).withNotes(spared);
+        : new FaultOutcome(
+                new FaultValue.Changes(value.isEmpty() ? amounts : value), evidence, errors)
+            .withNotes(spared);
   }
 
   /**

@@ -1,12 +1,5 @@
 package minos.fault.inject;
 
-import minos.fault.FaultValue;
-import minos.fault.target.AutomaticTargetNodes;
-import minos.fault.Fault;
-import minos.fault.schedule.FaultAction;
-import minos.fault.FaultExposure;
-import minos.fault.schedule.FaultFootprint;
-import minos.fault.FaultRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,7 +10,14 @@ import java.util.function.Predicate;
 import minos.cluster.Client.Completion;
 import minos.cluster.Cluster;
 import minos.cluster.Node;
+import minos.fault.Fault;
 import minos.fault.Fault.Family;
+import minos.fault.FaultExposure;
+import minos.fault.FaultRecord;
+import minos.fault.FaultValue;
+import minos.fault.schedule.FaultAction;
+import minos.fault.schedule.FaultFootprint;
+import minos.fault.target.AutomaticTargetNodes;
 import minos.generate.Seed;
 import minos.time.Attempt;
 import minos.time.Time;
@@ -209,8 +209,7 @@ public final class Nemesis {
       return outcome.with(FaultExposure.missingLeader("no leader was known"));
     }
     boolean isSpared =
-        fault.scope() == AutomaticTargetNodes.LEADER
-            && !hit.nodes().contains(leaders.getFirst());
+        fault.scope() == AutomaticTargetNodes.LEADER && !hit.nodes().contains(leaders.getFirst());
     return isSpared
         ? outcome.with(
             FaultExposure.missingLeader("the leader " + leaders.getFirst() + " could not be hit"))

@@ -1,19 +1,18 @@
 package minos.fault.inject;
 
-import minos.fault.NodeAction;
-import minos.fault.FaultValue;
 import java.util.ArrayList;
 import java.util.List;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.Node.State;
+import minos.fault.FaultValue;
+import minos.fault.NodeAction;
 
 /** Changes the processes of several nodes, and collects the evidence of each change. */
 final class NodeProcessController {
   private final List<String> changed = new ArrayList<>();
   private final List<String> evidence = new ArrayList<>();
   private final List<String> errors = new ArrayList<>();
-
 
   void changeIf(State broken, Node node, NodeAction act, State wanted) {
     try {
@@ -53,6 +52,7 @@ final class NodeProcessController {
   }
 
   FaultOutcome outcome() {
-    return new FaultOutcome(new FaultValue.Nodes(List.copyOf(changed)), List.copyOf(evidence), List.copyOf(errors));
+    return new FaultOutcome(
+        new FaultValue.Nodes(List.copyOf(changed)), List.copyOf(evidence), List.copyOf(errors));
   }
 }

@@ -1,25 +1,22 @@
 package minos.fault.inject;
 
-import minos.fault.FaultValue;
-import minos.fault.FaultType;
-import minos.fault.target.TargetChooser;
-import minos.fault.target.TargetNodes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import minos.cluster.Cluster;
 import minos.cluster.Disturbance;
 import minos.cluster.Evidence;
 import minos.cluster.FaultNotInjected;
+import minos.fault.FaultType;
+import minos.fault.FaultValue;
 import minos.generate.Seed;
 
 /** Delays, loses, duplicates or corrupts packets between nodes. */
 record PacketFaultInjector(Cluster cluster) implements TargetedFaultInjector {
   @Override
-  public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed)  {
-return disturb(disturbance(type, nodes, seed), active);
+  public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed) {
+    return disturb(disturbance(type, nodes, seed), active);
   }
 
   private static Disturbance disturbance(FaultType type, List<String> nodes, Seed seed) {
@@ -31,8 +28,7 @@ return disturb(disturbance(type, nodes, seed), active);
 
   @Override
   public FaultOutcome repeat(FaultType type, FaultValue value, ActiveFaults active) {
-    return disturb(
-        new Disturbance(type.trouble().orElseThrow(), value.amounts()), active);
+    return disturb(new Disturbance(type.trouble().orElseThrow(), value.amounts()), active);
   }
 
   /**
@@ -56,7 +52,10 @@ return disturb(disturbance(type, nodes, seed), active);
       List<String> observed = cluster.network().disturb(all).observations();
       return new FaultOutcome(new FaultValue.Amounts(disturbance.amounts()), observed, List.of());
     } catch (FaultNotInjected e) {
-      return new FaultOutcome(new FaultValue.Amounts(disturbance.amounts()), List.of(), FaultOutcome.failed(e).errors());
+      return new FaultOutcome(
+          new FaultValue.Amounts(disturbance.amounts()),
+          List.of(),
+          FaultOutcome.failed(e).errors());
     }
   }
 }

@@ -1,11 +1,5 @@
 package minos.fault.inject;
 
-import minos.fault.FaultValue;
-import minos.fault.BuiltInFaultType;
-import minos.fault.FaultType;
-import minos.fault.target.PartitionShape;
-import minos.fault.target.TargetChooser;
-import minos.fault.target.TargetNodes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +9,11 @@ import minos.cluster.Cluster;
 import minos.cluster.Evidence;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Grudge;
+import minos.fault.BuiltInFaultType;
+import minos.fault.FaultType;
+import minos.fault.FaultValue;
+import minos.fault.target.PartitionShape;
+import minos.fault.target.TargetChooser;
 import minos.generate.Seed;
 
 /** Partitions the network and heals it. */
@@ -29,9 +28,13 @@ record PartitionInjector(Cluster cluster) implements TargetedFaultInjector {
    * instead.
    */
   @Override
-  public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed)  {
-Map<String, Set<String>> drops = new TreeMap<>();
-    if (type == BuiltInFaultType.PARTITION_CLIENT_REPLIES) { drops.put(Grudge.CLIENTS, Set.copyOf(nodes)); } else { nodes.forEach(node -> drops.put(node, Set.of(Grudge.CLIENTS))); }
+  public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed) {
+    Map<String, Set<String>> drops = new TreeMap<>();
+    if (type == BuiltInFaultType.PARTITION_CLIENT_REPLIES) {
+      drops.put(Grudge.CLIENTS, Set.copyOf(nodes));
+    } else {
+      nodes.forEach(node -> drops.put(node, Set.of(Grudge.CLIENTS)));
+    }
     return drop(new Grudge(drops), active);
   }
 
@@ -61,11 +64,13 @@ Map<String, Set<String>> drops = new TreeMap<>();
           cluster.network().drop(active.partitions().map(grudge::and).orElse(grudge));
       return evidence.observations().isEmpty()
           ? new FaultOutcome(
-              new FaultValue.CutLinks(grudge), List.of(), List.of("no effect of the partition was observed"))
+              new FaultValue.CutLinks(grudge),
+              List.of(),
+              List.of("no effect of the partition was observed"))
           : new FaultOutcome(new FaultValue.CutLinks(grudge), evidence.observations(), List.of());
     } catch (FaultNotInjected e) {
-      return new FaultOutcome(new FaultValue.CutLinks(grudge), List.of(), FaultOutcome.failed(e).errors());
+      return new FaultOutcome(
+          new FaultValue.CutLinks(grudge), List.of(), FaultOutcome.failed(e).errors());
     }
   }
-
 }

@@ -1,11 +1,5 @@
 package minos.fault.inject;
 
-import minos.fault.FaultValue;
-import minos.fault.BuiltInFaultType;
-import minos.fault.FaultExposure;
-import minos.fault.FaultType;
-import minos.fault.target.TargetChooser;
-import minos.fault.target.TargetNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,8 +10,11 @@ import minos.cluster.DiskUse;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.Node.State;
+import minos.fault.BuiltInFaultType;
+import minos.fault.FaultExposure;
+import minos.fault.FaultType;
+import minos.fault.FaultValue;
 import minos.fault.NodeAction;
-import minos.generate.Seed;
 
 /**
  * Kills, stops or pauses the processes of nodes, and restarts or resumes them to heal the fault.

@@ -1,32 +1,30 @@
 package minos.fault.inject;
 
-import minos.fault.NodeChange;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import minos.cluster.Evidence;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.Node.State;
 import minos.cluster.Resources;
-import minos.generate.Seed;
+import minos.fault.NodeChange;
 
 /** Limits the CPU or memory of a node. */
 public final class ResourceLimitInjector implements SingleNodeFaultInjector {
   @Override
   public Injected inject(Node node, NodeChange how) throws FaultNotInjected {
-    Evidence evidence = switch (how) {
-      case NodeChange.CpuLimit(BigDecimal share) -> node.resources().limitCpu(share.doubleValue());
-      case NodeChange.MemoryLimit(long bytes) -> {
-        node.mayEnd(true); // the kernel kills a process that needs more
-        yield node.resources().limitMemory(bytes);
-      }
-      default -> throw how.refusal();
-    };
+    Evidence evidence =
+        switch (how) {
+          case NodeChange.CpuLimit(BigDecimal share) ->
+              node.resources().limitCpu(share.doubleValue());
+          case NodeChange.MemoryLimit(long bytes) -> {
+            node.mayEnd(true); // the kernel kills a process that needs more
+            yield node.resources().limitMemory(bytes);
+          }
+          default -> throw how.refusal();
+        };
     return new Injected(how, SingleNodeFaultInjector.named(node, evidence));
   }
 

@@ -1,11 +1,11 @@
 package minos.fault.inject;
 
-import minos.fault.NodeChange;
-import minos.cluster.Evidence;
 import java.util.List;
 import java.util.Set;
+import minos.cluster.Evidence;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
+import minos.fault.NodeChange;
 
 /** Injects one kind of fault into a node, and heals it. */
 interface SingleNodeFaultInjector {
@@ -35,6 +35,8 @@ interface SingleNodeFaultInjector {
 
   /** The lines of evidence, each beginning with the name of its node. */
   static List<String> named(Node node, Evidence evidence) {
-    return evidence.observations().stream().map(seen -> seen.startsWith(node.name()) ? seen : node.name() + ": " + seen).toList();
+    return evidence.observations().stream()
+        .map(seen -> seen.startsWith(node.name()) ? seen : node.name() + ": " + seen)
+        .toList();
   }
 }

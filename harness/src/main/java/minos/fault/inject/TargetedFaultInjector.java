@@ -2,9 +2,10 @@ package minos.fault.inject;
 
 import java.util.List;
 import minos.cluster.FaultNotInjected;
-import minos.fault.FaultValue;
 import minos.fault.FaultType;
+import minos.fault.FaultValue;
 import minos.generate.Seed;
+
 /** Injects faults of some types into the nodes that are chosen for them. */
 interface TargetedFaultInjector {
   /**
@@ -13,7 +14,8 @@ interface TargetedFaultInjector {
    * @param nodes at least one
    * @param active faults that are active and stay so
    */
-  default FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed) throws FaultNotInjected {
+  default FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed)
+      throws FaultNotInjected {
     return repeat(type, new FaultValue.Nodes(nodes), active);
   }
 

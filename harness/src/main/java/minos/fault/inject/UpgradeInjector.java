@@ -1,10 +1,5 @@
 package minos.fault.inject;
 
-import minos.fault.NodeChange;
-import minos.fault.FaultValue;
-import minos.fault.FaultType;
-import minos.fault.target.TargetChooser;
-import minos.fault.target.TargetNodes;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -16,6 +11,9 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.NodeVersions;
 import minos.fault.Fault.Family;
+import minos.fault.FaultType;
+import minos.fault.FaultValue;
+import minos.fault.NodeChange;
 import minos.generate.Seed;
 
 /**
@@ -34,15 +32,16 @@ final class UpgradeInjector implements TargetedFaultInjector {
   }
 
   @Override
-  public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed) throws FaultNotInjected {
-Map<String, NodeChange> upgrades = upgrades(nodes);
-    return upgrades.isEmpty() ? FaultOutcome.notApplicable(List.of("not applicable: the chosen nodes have no later version")) : repeat(type, new FaultValue.Changes(upgrades), active);
+  public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed)
+      throws FaultNotInjected {
+    Map<String, NodeChange> upgrades = upgrades(nodes);
+    return upgrades.isEmpty()
+        ? FaultOutcome.notApplicable(
+            List.of("not applicable: the chosen nodes have no later version"))
+        : repeat(type, new FaultValue.Changes(upgrades), active);
   }
 
-  /**
-   * Returns the upgrade of each node; omits nodes that already run the last
-   * version.
-   */
+  /** Returns the upgrade of each node; omits nodes that already run the last version. */
   private Map<String, NodeChange> upgrades(Collection<String> nodes) throws FaultNotInjected {
     NodeVersions versions = versions();
     Map<String, NodeChange> upgrades = new TreeMap<>();
@@ -66,11 +65,14 @@ Map<String, NodeChange> upgrades = upgrades(nodes);
       if (upgrade != null) {
         done.put(node.name(), upgrade);
         try {
-          if (!(upgrade instanceof NodeChange.Upgrade(String from, String version))) { throw upgrade.refusal(); }
-former.put(node.name(), versions().of(node.name()));
+          if (!(upgrade instanceof NodeChange.Upgrade(String from, String version))) {
+            throw upgrade.refusal();
+          }
+          former.put(node.name(), versions().of(node.name()));
           evidence.add(restart(node, version));
         } catch (FaultNotInjected e) {
-          return new FaultOutcome(new FaultValue.Changes(done), evidence, FaultOutcome.failed(e).errors());
+          return new FaultOutcome(
+              new FaultValue.Changes(done), evidence, FaultOutcome.failed(e).errors());
         }
       }
     }

@@ -1,19 +1,17 @@
 package minos.fault.inject;
 
-import minos.fault.NodeChange;
 import java.util.List;
 import java.util.Set;
-import minos.cluster.Cluster;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Members.Wish;
 import minos.cluster.Node;
+import minos.fault.NodeChange;
 
 /**
  * Deletes all files of a node. It has lost its votes and its log, so it rejoins as a new member:
  * the old member is removed, then the node is added.
  */
-public record WipeInjector( MembershipChangeRequester requests)
-    implements SingleNodeFaultInjector {
+public record WipeInjector(MembershipChangeRequester requests) implements SingleNodeFaultInjector {
 
   @Override
   public Injected inject(Node node, NodeChange how) throws FaultNotInjected {

@@ -1,8 +1,8 @@
 package minos.fault.schedule;
 
-import minos.fault.Fault;
 import java.util.Map;
 import java.util.OptionalLong;
+import minos.fault.Fault;
 import minos.fault.Fault.Family;
 import minos.generate.Generator.Invocation;
 

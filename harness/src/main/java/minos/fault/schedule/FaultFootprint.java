@@ -1,13 +1,13 @@
 package minos.fault.schedule;
 
-import minos.fault.target.ExplicitTargetNodes;
-import minos.fault.Fault;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import minos.fault.Fault;
 import minos.fault.Fault.Family;
+import minos.fault.target.ExplicitTargetNodes;
 
 /**
  * The nodes and links that are affected by injecting or healing a fault, as far as known in

@@ -1,9 +1,5 @@
 package minos.fault.schedule;
 
-import minos.fault.FaultValue;
-import minos.fault.Fault;
-import minos.fault.FaultRecord;
-import minos.fault.NamedFaults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
+import minos.fault.Fault;
+import minos.fault.FaultRecord;
+import minos.fault.FaultValue;
+import minos.fault.NamedFaults;
 import minos.fault.schedule.FaultSchedule.Step;
 
 /**
@@ -62,7 +62,8 @@ public record FaultScript(String source, List<Entry> entries) {
      * the fault begins.
      */
     public Entry byRole() {
-      return fault instanceof Fault.Resolved(Fault as, FaultValue value) && as.variant().equals(LEADER)
+      return fault instanceof Fault.Resolved(Fault as, FaultValue value)
+              && as.variant().equals(LEADER)
           ? new Entry(as, begin, end)
           : this;
     }

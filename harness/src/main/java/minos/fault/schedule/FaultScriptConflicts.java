@@ -1,15 +1,15 @@
 package minos.fault.schedule;
 
-import minos.fault.FaultValue;
-import minos.fault.Fault;
-import minos.fault.target.TargetChooser;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import minos.fault.Fault;
 import minos.fault.Fault.Family;
+import minos.fault.FaultValue;
 import minos.fault.schedule.FaultScript.Entry;
+import minos.fault.target.TargetChooser;
 
 /** Finds faults of a script that cannot be active at the same time. */
 final class FaultScriptConflicts {
@@ -75,8 +75,7 @@ final class FaultScriptConflicts {
     return open.type().equals(next.type())
         && open instanceof Fault.Resolved(Fault as, FaultValue amounts)
         && next instanceof Fault.Resolved(Fault other, FaultValue others)
-        && Set.copyOf(amounts.amounts().values())
-            .equals(Set.copyOf(others.amounts().values()));
+        && Set.copyOf(amounts.amounts().values()).equals(Set.copyOf(others.amounts().values()));
   }
 
   private static String described(Entry entry) {

@@ -1,9 +1,9 @@
 package minos.fault.schedule;
 
-import minos.fault.NamedFaults;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import minos.fault.NamedFaults;
 import minos.fault.schedule.SequentialSchedule.Pace;
 import minos.generate.Seed;
 

@@ -1,12 +1,12 @@
 package minos.fault.schedule;
 
-import minos.fault.BuiltInFaultType;
-import minos.fault.Fault;
-import minos.fault.NamedFaults;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import minos.fault.BuiltInFaultType;
+import minos.fault.Fault;
+import minos.fault.NamedFaults;
 import minos.fault.schedule.RoundSchedule.Round;
 import minos.fault.schedule.SequentialSchedule.Pace;
 import minos.generate.Seed;

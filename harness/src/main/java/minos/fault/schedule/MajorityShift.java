@@ -1,16 +1,16 @@
 package minos.fault.schedule;
 
-import minos.fault.target.AutomaticTargetNodes;
-import minos.fault.BuiltInFaultType;
-import minos.fault.target.ExplicitTargetNodes;
-import minos.fault.Fault;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import minos.fault.BuiltInFaultType;
+import minos.fault.Fault;
 import minos.fault.schedule.FaultSchedule.Step;
 import minos.fault.schedule.RoundSchedule.Round;
 import minos.fault.schedule.SequentialSchedule.Pace;
+import minos.fault.target.AutomaticTargetNodes;
+import minos.fault.target.ExplicitTargetNodes;
 import minos.generate.Seed;
 
 /**

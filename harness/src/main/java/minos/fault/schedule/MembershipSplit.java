@@ -1,16 +1,16 @@
 package minos.fault.schedule;
 
-import minos.fault.FaultValue;
-import minos.fault.BuiltInFaultType;
-import minos.fault.target.ExplicitTargetNodes;
-import minos.fault.Fault;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import minos.fault.BuiltInFaultType;
+import minos.fault.Fault;
+import minos.fault.FaultValue;
 import minos.fault.schedule.FaultSchedule.Step;
 import minos.fault.schedule.RoundSchedule.Round;
 import minos.fault.schedule.SequentialSchedule.Pace;
+import minos.fault.target.ExplicitTargetNodes;
 import minos.generate.Seed;
 
 /**
@@ -50,7 +50,11 @@ final class MembershipSplit {
     long end = split + seed.child("lasts").between(pace.lastsMin(), pace.lastsMax());
     List<Step> steps =
         List.of(
-            begin(0, new Fault.Resolved(Fault.on(BuiltInFaultType.PACKETS_DELAY, order), new FaultValue.Amounts(delays))),
+            begin(
+                0,
+                new Fault.Resolved(
+                    Fault.on(BuiltInFaultType.PACKETS_DELAY, order),
+                    new FaultValue.Amounts(delays))),
             begin(transfer, Fault.on(BuiltInFaultType.MEMBERS_TRANSFER, order.subList(0, 1))),
             new Step(
                 change,

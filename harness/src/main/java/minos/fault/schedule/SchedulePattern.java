@@ -1,8 +1,5 @@
 package minos.fault.schedule;
 
-import minos.fault.BuiltInFaultType;
-import minos.fault.Fault;
-import minos.fault.NamedFaults;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -18,6 +15,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import minos.fault.BuiltInFaultType;
+import minos.fault.Fault;
+import minos.fault.NamedFaults;
 import minos.fault.schedule.FaultSchedule.Step;
 import minos.fault.schedule.RoundSchedule.Round;
 import minos.fault.schedule.SequentialSchedule.Pace;

@@ -1,11 +1,11 @@
 package minos.fault.schedule;
 
-import minos.fault.Fault;
-import minos.fault.NamedFaults;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import minos.fault.Fault;
+import minos.fault.NamedFaults;
 import minos.fault.schedule.FaultSchedule.Next;
 import minos.generate.Seed;
 

@@ -1,11 +1,11 @@
 package minos.fault.schedule;
 
-import minos.fault.BuiltInFaultType;
-import minos.fault.Fault;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
+import minos.fault.BuiltInFaultType;
+import minos.fault.Fault;
 import minos.fault.schedule.FaultSchedule.Step;
 import minos.fault.schedule.RoundSchedule.Round;
 import minos.fault.schedule.SequentialSchedule.Pace;

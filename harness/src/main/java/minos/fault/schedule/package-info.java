@@ -1,4 +1,7 @@
-/** When faults begin and end: drawn from a seed, or as a script says. Pure. Read {@link minos.fault.schedule.FaultSchedule} first. */
+/**
+ * When faults begin and end: drawn from a seed, or as a script says. Pure. Read {@link
+ * minos.fault.schedule.FaultSchedule} first.
+ */
 @NullMarked
 package minos.fault.schedule;
 

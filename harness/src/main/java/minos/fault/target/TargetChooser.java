@@ -25,7 +25,9 @@ public record TargetChooser(Cluster cluster, List<String> leaders) {
     List<String> unfit = new ArrayList<>();
     List<String> spare = new ArrayList<>();
     for (Node node : cluster.nodes()) {
-      boolean fit = (required == RequiredState.ANY || required.allows(node.state())) && !taken.contains(node.name());
+      boolean fit =
+          (required == RequiredState.ANY || required.allows(node.state()))
+              && !taken.contains(node.name());
       if (!fit && chosen.nodes().contains(node.name())) {
         unfit.add(node.name());
       } else if (fit && !chosen.nodes().contains(node.name())) {

@@ -1,4 +1,6 @@
-/** Chooses the nodes and links that a fault hits. Read {@link minos.fault.target.FaultTarget} first. */
+/**
+ * Chooses the nodes and links that a fault hits. Read {@link minos.fault.target.FaultTarget} first.
+ */
 @NullMarked
 package minos.fault.target;
 

@@ -1,12 +1,11 @@
 package minos.host.clock;
 
-import minos.host.Host;
-import minos.docker.image.ToolsImage;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import minos.cluster.FaultNotInjected;
+import minos.host.Host;
 import minos.time.Polling;
 
 /**
@@ -67,7 +66,8 @@ public final class PreloadedLibraryClockProbe implements ClockProbe {
    */
   @Override
   public void requireEffect(Setting setting) throws FaultNotInjected {
-    String refused = node.run("cat " + ServerClocks.FOLDER + "/refused 2>/dev/null").output().strip();
+    String refused =
+        node.run("cat " + ServerClocks.FOLDER + "/refused 2>/dev/null").output().strip();
     if (!refused.isEmpty()) {
       throw new FaultNotInjected(
           node.name() + ": its clocks cannot be changed, because " + refused);

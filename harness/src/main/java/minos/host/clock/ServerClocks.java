@@ -1,9 +1,5 @@
 package minos.host.clock;
 
-import minos.local.CommandResult;
-import minos.host.HostNode;
-import minos.docker.LocalCommand;
-import minos.docker.image.ToolsImage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,12 +10,14 @@ import minos.cluster.Evidence;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.NodeClock;
+import minos.host.HostNode;
+import minos.local.CommandResult;
 import minos.time.Polling;
 
 /**
  * Changes the clocks of a node with libfaketime, which intercepts calls to the C library and reads
- * the current setting from a file on the host. Whether it also changes the monotonic clock is
- * fixed when the process starts, so changing the rate restarts the node.
+ * the current setting from a file on the host. Whether it also changes the monotonic clock is fixed
+ * when the process starts, so changing the rate restarts the node.
  */
 public final class ServerClocks implements NodeClock {
   /**
@@ -33,6 +31,7 @@ public final class ServerClocks implements NodeClock {
 
   /** The script that prints the clocks of a process that {@link #LAUNCHER} has started. */
   public static final String CLOCKS = "clocks.sh";
+
   private static final String FILE = "clock";
 
   /**

@@ -1,4 +1,7 @@
-/** Clock faults with libfaketime, and their evidence. Read {@link minos.host.clock.ServerClocks} first. */
+/**
+ * Clock faults with libfaketime, and their evidence. Read {@link minos.host.clock.ServerClocks}
+ * first.
+ */
 @NullMarked
 package minos.host.clock;
 

@@ -1,10 +1,10 @@
 package minos.host.cluster;
 
-import minos.host.HostNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import minos.cluster.FaultNotInjected;
+import minos.host.HostNode;
 import minos.time.Attempt;
 import minos.time.Time;
 

@@ -1,29 +1,31 @@
 package minos.host.cluster;
 
-import minos.host.ParallelTasks;
-import java.util.TreeMap;
-import minos.local.CommandResult;
 import java.util.ArrayList;
-import minos.cluster.NodeClock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import minos.host.disk.LoopDiskSaboteur;
-import minos.host.clock.ClockProbe;
+import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
+import minos.cluster.Network;
+import minos.cluster.Node;
+import minos.cluster.NodeClock;
+import minos.cluster.StartProgress;
 import minos.host.Host;
 import minos.host.HostNode;
+import minos.host.ParallelTasks;
+import minos.host.clock.ClockProbe;
 import minos.host.clock.ServerClocks;
-import java.util.Optional;
-import minos.cluster.ClusterFailed;
-import minos.cluster.Node;
-import minos.cluster.StartProgress;
-import minos.local.MachineLoad;
-import java.util.Map;
-import java.util.List;
-import minos.cluster.Network;
+import minos.host.disk.LoopDiskSaboteur;
 import minos.host.net.HostNetwork;
+import minos.local.CommandResult;
+import minos.local.MachineLoad;
 import minos.time.Time;
+
 /**
- * Servers that each run on a {@link Host}, with all faults of processes, network and clocks. A world adds how they are described and removed.
+ * Servers that each run on a {@link Host}, with all faults of processes, network and clocks. A
+ * world adds how they are described and removed.
  *
  * @param <N> the nodes of the world
  */
@@ -34,7 +36,9 @@ public abstract class HostServers<N extends HostNode> implements Servers {
   private final Map<String, ServerClocks> clocks = new TreeMap<>();
   private volatile Optional<ExitWatch> exits = Optional.empty();
 
-  /** @param nodes not started yet */
+  /**
+   * @param nodes not started yet
+   */
   protected HostServers(List<N> nodes, Time time) {
     this.nodes = List.copyOf(nodes);
     this.time = time;
@@ -44,11 +48,14 @@ public abstract class HostServers<N extends HostNode> implements Servers {
   /** Starts all servers at the same time; they may not serve yet when this returns. */
   protected void startAll(StartProgress progress) throws FaultNotInjected {
     AtomicInteger up = new AtomicInteger();
-    ParallelTasks.each(nodes, FaultNotInjected.class, node -> {
-      node.start();
-      progress.at("starting nodes", up.incrementAndGet() + " of " + nodes.size());
-      return node;
-    });
+    ParallelTasks.each(
+        nodes,
+        FaultNotInjected.class,
+        node -> {
+          node.start();
+          progress.at("starting nodes", up.incrementAndGet() + " of " + nodes.size());
+          return node;
+        });
   }
 
   /** Enables the clock faults of a node that starts with libfaketime. */
@@ -59,20 +66,31 @@ public abstract class HostServers<N extends HostNode> implements Servers {
   }
 
   protected N node(String name) {
-    return nodes.stream().filter(node -> node.name().equals(name)).findFirst().orElseThrow(() -> new IllegalArgumentException("no node " + name));
+    return nodes.stream()
+        .filter(node -> node.name().equals(name))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("no node " + name));
   }
 
   @Override
-  public List<Node> nodes() { return List.copyOf(nodes); }
+  public List<Node> nodes() {
+    return List.copyOf(nodes);
+  }
 
   @Override
-  public Network network() { return network; }
+  public Network network() {
+    return network;
+  }
 
   @Override
-  public Optional<Host> host(String node) { return Optional.of(node(node).host()); }
+  public Optional<Host> host(String node) {
+    return Optional.of(node(node).host());
+  }
 
   @Override
-  public boolean keepsClientsFrom(String node) { return network.keepsClientsFrom(node); }
+  public boolean keepsClientsFrom(String node) {
+    return network.keepsClientsFrom(node);
+  }
 
   @Override
   public void requireRunning() throws ClusterFailed {
@@ -94,14 +112,17 @@ public abstract class HostServers<N extends HostNode> implements Servers {
   }
 
   @Override
-  public boolean isExtinct() { return exits.filter(ExitWatch::areAllGone).isPresent(); }
+  public boolean isExtinct() {
+    return exits.filter(ExitWatch::areAllGone).isPresent();
+  }
 
   @Override
   public void proveClocks() throws FaultNotInjected {
     for (HostNode node : nodes) {
       NodeClock unused = node.clock(); // fails for a node without settable clocks
     }
-    ParallelTasks.each(List.copyOf(clocks.values()), FaultNotInjected.class, ServerClocks::selfTest);
+    ParallelTasks.each(
+        List.copyOf(clocks.values()), FaultNotInjected.class, ServerClocks::selfTest);
   }
 
   @Override
@@ -156,8 +177,9 @@ public abstract class HostServers<N extends HostNode> implements Servers {
     }
   }
 
-
   /** Restarts no more servers; a world then removes them. */
   @Override
-  public void close() { exits.ifPresent(ExitWatch::close); }
+  public void close() {
+    exits.ifPresent(ExitWatch::close);
+  }
 }

@@ -1,17 +1,18 @@
 package minos.host.cluster;
 
-import minos.cluster.FaultNotInjected;
-import minos.host.Host;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import minos.cluster.ClusterFailed;
-import minos.cluster.Node;
-import java.nio.file.Path;
-import minos.local.MachineLoad;
-import java.io.IOException;
-import java.util.Map;
-import java.util.List;
-import minos.cluster.capability.ServerHealth;
+import minos.cluster.FaultNotInjected;
 import minos.cluster.Network;
+import minos.cluster.Node;
+import minos.cluster.capability.ServerHealth;
+import minos.host.Host;
+import minos.local.MachineLoad;
+
 /** The running servers of one cluster: all that a world provides. It knows nothing of the store. */
 public interface Servers extends ServerHealth, AutoCloseable {
   List<Node> nodes();
@@ -19,18 +20,26 @@ public interface Servers extends ServerHealth, AutoCloseable {
   Network network();
 
   /** The host of a node; empty if the servers share this machine. */
-  default Optional<Host> host(String node) { return Optional.empty(); }
+  default Optional<Host> host(String node) {
+    return Optional.empty();
+  }
 
   /** Whether the active partition separates a node from clients, and thus from Minos. */
-  default boolean keepsClientsFrom(String node) { return false; }
+  default boolean keepsClientsFrom(String node) {
+    return false;
+  }
 
   /** The load of the machine of the servers; empty if it is unknown. */
   Optional<MachineLoad> load();
 
   @Override
-  default Optional<String> overload() { return load().filter(MachineLoad::isHeavy).map(MachineLoad::toString); }
+  default Optional<String> overload() {
+    return load().filter(MachineLoad::isHeavy).map(MachineLoad::toString);
+  }
 
-  /** @throws ClusterFailed with its last output, if a server has ended during the start */
+  /**
+   * @throws ClusterFailed with its last output, if a server has ended during the start
+   */
   void requireRunning() throws ClusterFailed;
 
   /** The error of servers that run but are not ready, with what their output shows. */
@@ -56,10 +65,14 @@ public interface Servers extends ServerHealth, AutoCloseable {
   void collectLogs(Path folder) throws IOException;
 
   /** See {@link Cluster#howToReach}. */
-  default List<String> howToReach() { return List.of(); }
+  default List<String> howToReach() {
+    return List.of();
+  }
 
   /** Removes everything, even if the user wants to keep it, because the start has failed. */
-  default void remove() { close(); }
+  default void remove() {
+    close();
+  }
 
   /** Removes everything, unless the user wants to keep it. Idempotent. */
   @Override

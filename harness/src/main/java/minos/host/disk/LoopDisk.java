@@ -1,9 +1,5 @@
 package minos.host.disk;
 
-import minos.local.LocalProgram;
-import minos.local.CommandResult;
-import minos.docker.LocalCommand;
-import minos.docker.engine.VolumeAccessCheck;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.FileStore;
@@ -15,6 +11,8 @@ import java.util.Objects;
 import java.util.Optional;
 import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
+import minos.local.CommandResult;
+import minos.local.LocalProgram;
 
 /**
  * A file system for one node, stored in a file on the Docker host, so that faults can affect it
@@ -42,8 +40,14 @@ public record LoopDisk(Path folder) {
 
   /** Why this machine cannot have such file systems, in one line; empty if it can. */
   public static Optional<String> obstacle() {
-    return PROGRAMS.stream().filter(program -> LocalProgram.find(program).isEmpty()).findFirst().map(program -> "this machine has no program " + program)
-        .or(() -> Files.exists(Path.of("/dev/loop-control")) ? Optional.empty() : Optional.of("the kernel of this machine has no loop devices"));
+    return PROGRAMS.stream()
+        .filter(program -> LocalProgram.find(program).isEmpty())
+        .findFirst()
+        .map(program -> "this machine has no program " + program)
+        .or(() ->
+            Files.exists(Path.of("/dev/loop-control"))
+                ? Optional.empty()
+                : Optional.of("the kernel of this machine has no loop devices"));
   }
 
   /**
@@ -93,8 +97,7 @@ public record LoopDisk(Path folder) {
   /** Shuts the file system down: all reads and writes fail until it is mounted again. */
   void shutDown() throws FaultNotInjected {
     requireMounted();
-    CommandResult result =
-        LocalProgram.of("perl", "-e", SHUT_DOWN, folder.toString()).run(LIMIT);
+    CommandResult result = LocalProgram.of("perl", "-e", SHUT_DOWN, folder.toString()).run(LIMIT);
     if (!result.succeeded()) {
       throw new FaultNotInjected(folder + " could not be shut down: " + result.output().strip());
     }
@@ -112,8 +115,7 @@ public record LoopDisk(Path folder) {
       long most = Files.getFileStore(folder).getUsableSpace() / BLOCK * BLOCK;
       // Some space remains, which is then filled block by block.
       CommandResult ignored =
-          LocalProgram.of("fallocate", "-l", String.valueOf(most), filler.toString())
-              .run(LIMIT);
+          LocalProgram.of("fallocate", "-l", String.valueOf(most), filler.toString()).run(LIMIT);
       for (long block = 0; block <= most / BLOCK; block++) {
         out.write(new byte[BLOCK]);
       }

@@ -1,8 +1,7 @@
 package minos.host.disk;
 
-import java.util.function.BiPredicate;
-import minos.docker.ContainerSpec;
 import java.util.List;
+import java.util.function.BiPredicate;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.StoredFiles;
 
@@ -10,7 +9,8 @@ import minos.cluster.StoredFiles;
  * Accesses the files on the {@link LoopDisk} of a node that is down; mounts the disk for each
  * access.
  */
-public record LoopDiskFiles(LoopDisk disk, BiPredicate<StoredFiles.Kind, String> layout) implements StoredFiles {
+public record LoopDiskFiles(LoopDisk disk, BiPredicate<StoredFiles.Kind, String> layout)
+    implements StoredFiles {
   private interface Work<T> {
     T on(VolumeFiles files) throws FaultNotInjected;
   }

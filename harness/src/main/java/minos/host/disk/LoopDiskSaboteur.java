@@ -1,6 +1,5 @@
 package minos.host.disk;
 
-import minos.cluster.Node;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +46,8 @@ public final class LoopDiskSaboteur implements Saboteur {
       case "none" -> desist();
       default -> {
         if (!order.startsWith(SLOW)) {
-          throw new FaultNotInjected(node.name() + " does not support '" + order + "', only disk faults");
+          throw new FaultNotInjected(
+              node.name() + " does not support '" + order + "', only disk faults");
         }
         yield slowForces(Long.parseLong(order.substring(SLOW.length())));
       }
@@ -75,7 +75,8 @@ public final class LoopDiskSaboteur implements Saboteur {
     if (!slow.isEmpty() && node.state() == Node.State.RUNNING && slow.getFirst().hasEffect()) {
       slowed++;
     }
-    return new Report("real", "", slow.isEmpty() ? 0 : slow.getFirst().millis(), full, slowed, failed);
+    return new Report(
+        "real", "", slow.isEmpty() ? 0 : slow.getFirst().millis(), full, slowed, failed);
   }
 
   public synchronized void beginCounting() {
@@ -115,10 +116,13 @@ public final class LoopDiskSaboteur implements Saboteur {
   }
 
   @Override
-public synchronized Report failForce() throws FaultNotInjected {
+  public synchronized Report failForce() throws FaultNotInjected {
     shutDown();
     if (objection().isEmpty()) {
-      throw new FaultNotInjected(node.name() + ": its disk still works"); } failed++; return report();
+      throw new FaultNotInjected(node.name() + ": its disk still works");
+    }
+    failed++;
+    return report();
   }
 
   @Override

@@ -1,20 +1,18 @@
 package minos.host.disk;
 
-import minos.text.BundledText;
-import minos.local.LocalProgram;
-import minos.local.CommandResult;
-import minos.docker.LocalCommand;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import minos.cluster.FaultNotInjected;
+import minos.local.CommandResult;
+import minos.local.LocalProgram;
+import minos.text.BundledText;
 
 /** Slows down the {@link LoopDisk} of a node for as long as the node's process runs. */
 public final class SlowDisk implements AutoCloseable {
@@ -37,8 +35,8 @@ public final class SlowDisk implements AutoCloseable {
     this.millis = millis;
     this.probe = folder.resolve(LoopDisk.PROBE);
     String script = BundledText.of(SlowDisk.class, SCRIPT);
-try {
-Files.write(probe, new byte[0]); // creating it later would wait before the measurement
+    try {
+      Files.write(probe, new byte[0]); // creating it later would wait before the measurement
       this.process =
           LocalProgram.of("perl", "-e", script, folder.toString(), String.valueOf(millis)).start();
     } catch (IOException e) {
@@ -62,12 +60,8 @@ Files.write(probe, new byte[0]); // creating it later would wait before the meas
       throw new FaultNotInjected(folder + " could not be slowed down: " + output());
     }
     CommandResult written =
-        LocalProgram.of("dd",
-                "if=/dev/zero",
-                "of=" + probe,
-                "bs=4096",
-                "count=1",
-                "conv=fsync,notrunc")
+        LocalProgram.of(
+                "dd", "if=/dev/zero", "of=" + probe, "bs=4096", "count=1", "conv=fsync,notrunc")
             .with("LC_ALL", "C")
             .run(LIMIT);
     Matcher took = TOOK.matcher(written.output());

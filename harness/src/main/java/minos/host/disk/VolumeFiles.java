@@ -1,19 +1,17 @@
 package minos.host.disk;
 
-import minos.local.Folders;
-import java.util.function.BiPredicate;
-import minos.docker.ContainerSpec;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.StoredFiles;
+import minos.local.Folders;
 
 /** The files in the volume of a node that is down; works only on the Docker host. */
 public final class VolumeFiles implements StoredFiles {
@@ -23,7 +21,8 @@ public final class VolumeFiles implements StoredFiles {
   /**
    * @param folder of the volume
    */
-  public VolumeFiles(Path folder, BiPredicate<StoredFiles.Kind, String> layout) throws FaultNotInjected {
+  public VolumeFiles(Path folder, BiPredicate<StoredFiles.Kind, String> layout)
+      throws FaultNotInjected {
     if (!Files.isReadable(folder) || !Files.isWritable(folder)) {
       throw new FaultNotInjected(
           folder + ": changing files of a node needs root on the Docker host");
@@ -104,7 +103,7 @@ public final class VolumeFiles implements StoredFiles {
         ".",
         ignored -> {
           Folders.deleteUnless(folder, folder::equals);
-return files;
+          return files;
         });
     return files;
   }

@@ -1,9 +1,9 @@
 package minos.host.net;
 
-import java.net.InetAddress;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
+import java.net.InetAddress;
 
 /**
  * Sends a node one packet from this machine, where clients run; the packet counters of the node

@@ -4,8 +4,8 @@ import java.util.List;
 import minos.cluster.FaultNotInjected;
 
 /**
- * The clock that all hosts share, read by their shells, so that they can act at the same
- * moment. Times are microseconds since 1970.
+ * The clock that all hosts share, read by their shells, so that they can act at the same moment.
+ * Times are microseconds since 1970.
  */
 final class HostClock {
   /** A shell command that prints the time; prints nothing in a bash older than version 5. */

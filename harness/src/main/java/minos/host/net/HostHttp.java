@@ -1,25 +1,26 @@
 package minos.host.net;
 
 import java.nio.charset.StandardCharsets;
-import java.util.TreeMap;
-import minos.local.CommandResult;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import minos.cluster.FaultNotInjected;
 import java.time.Duration;
-import minos.host.Host;
-import java.util.regex.Pattern;
-import minos.docker.Containers;
+import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import minos.cluster.FaultNotInjected;
+import minos.host.Host;
+import minos.local.CommandResult;
+
 /** Sends HTTP requests to a server from its own host, which no partition keeps from it. */
 public record HostHttp(Host host, int port) {
   private static final Pattern ANSWER =
       Pattern.compile("HTTP/1\\.[01] (\\d{3})[^\\n]*\\n.*?\\r?\\n\\r?\\n(.*)", Pattern.DOTALL);
 
-
   /** The status and the body of a response. */
   public record Response(int status, String body) {
-    /** @param text the whole response, with its headers */
+    /**
+     * @param text the whole response, with its headers
+     */
     static Response read(String text) throws FaultNotInjected {
       Matcher answer = ANSWER.matcher(text);
       if (!answer.matches()) {
@@ -34,7 +35,9 @@ public record HostHttp(Host host, int port) {
    * @param headers besides those that every request has
    * @throws FaultNotInjected if the server does not answer in time
    */
-  public Response ask(String method, String path, Map<String, String> headers, String body, Duration patience) throws FaultNotInjected {
+  public Response ask(
+      String method, String path, Map<String, String> headers, String body, Duration patience)
+      throws FaultNotInjected {
     StringBuilder request = new StringBuilder(method + " " + path + " HTTP/1.0\r\n");
     Map<String, String> all = new TreeMap<>(headers);
     all.putIfAbsent("Host", host.name());
@@ -57,5 +60,4 @@ public record HostHttp(Host host, int port) {
         request.replace("'", "'\\''"),
         patience.toMillis() / 1e3);
   }
-
 }

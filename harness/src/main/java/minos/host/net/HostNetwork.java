@@ -1,9 +1,5 @@
 package minos.host.net;
 
-import minos.host.HostNode;
-import minos.host.Host;
-import minos.docker.LocalCommand;
-import minos.host.ParallelTasks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +13,9 @@ import minos.cluster.Evidence;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Grudge;
 import minos.cluster.Network;
-import minos.cluster.Node;
+import minos.host.Host;
+import minos.host.HostNode;
+import minos.host.ParallelTasks;
 import minos.host.net.PartitionScripts.Counter;
 import minos.time.Polling;
 import minos.time.Time;
@@ -35,7 +33,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   private static final long SHELLS_START_MICROS = 100_000;
 
   private final Peers cluster;
-private final List<Host> nodes;
+  private final List<Host> nodes;
   private final Map<String, String> addresses = new TreeMap<>();
   private final Time time;
   private final HostPacketFaults packets;
@@ -57,8 +55,15 @@ private final List<Host> nodes;
 
   /** Removes all rules, queues and relays of Minos from a host, and verifies that. */
   public static void removeAllRules(Host host) throws FaultNotInjected {
-    String left = Peers.run(host, PartitionScripts.remove() + PacketFaultScripts.remove() + RelayInsertionScripts.remove());
-    if (PartitionScripts.isLeft(left) || PacketFaultScripts.isLeft(left) || RelayInsertionScripts.isLeft(left)) {
+    String left =
+        Peers.run(
+            host,
+            PartitionScripts.remove()
+                + PacketFaultScripts.remove()
+                + RelayInsertionScripts.remove());
+    if (PartitionScripts.isLeft(left)
+        || PacketFaultScripts.isLeft(left)
+        || RelayInsertionScripts.isLeft(left)) {
       throw new FaultNotInjected(host.name() + " still has rules of Minos: " + left.strip());
     }
   }
@@ -141,7 +146,7 @@ private final List<Host> nodes;
 
   /** Sets the rules again on a node that has lost them by a restart. */
   @Override
-public synchronized void afterStart(Host node) throws FaultNotInjected {
+  public synchronized void afterStart(Host node) throws FaultNotInjected {
     packets.onStart(node);
     if (!cut) {
       return;
@@ -170,8 +175,6 @@ public synchronized void afterStart(Host node) throws FaultNotInjected {
       }
     }
   }
-
-
 
   private List<String> skipped(List<Host> alive) {
     return nodes.stream()
@@ -204,11 +207,12 @@ public synchronized void afterStart(Host node) throws FaultNotInjected {
         inForce.drops().getOrDefault(node.name(), Set.of()).stream()
             .map(this::address)
             .collect(Collectors.toSet());
-    Set<String> muted = inForce.cuts(node.name(), Grudge.CLIENTS) ? Set.of(nodes.getFirst().clientAddress()) : Set.of();
+    Set<String> muted =
+        inForce.cuts(node.name(), Grudge.CLIENTS)
+            ? Set.of(nodes.getFirst().clientAddress())
+            : Set.of();
     return PartitionScripts.set(peers(node), dropped, inForce.manner(), muted);
   }
-
-
 
   /**
    * Sends a packet over every link in both directions, and checks that it passes or is dropped as
@@ -253,9 +257,7 @@ public synchronized void afterStart(Host node) throws FaultNotInjected {
     return sources;
   }
 
-
-  private Map<String, Map<String, Counter>> counters(List<Host> alive)
-      throws FaultNotInjected {
+  private Map<String, Map<String, Counter>> counters(List<Host> alive) throws FaultNotInjected {
     List<String> printed =
         ParallelTasks.each(
             alive, FaultNotInjected.class, node -> Peers.run(node, PartitionScripts.read()));
@@ -271,7 +273,6 @@ public synchronized void afterStart(Host node) throws FaultNotInjected {
     }
     return byNode;
   }
-
 
   private List<String> peers(Host node) {
     return sources().entrySet().stream()

@@ -1,7 +1,5 @@
 package minos.host.net;
 
-import minos.host.Host;
-import minos.host.ParallelTasks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,19 +9,23 @@ import minos.cluster.Disturbance;
 import minos.cluster.Evidence;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Trouble;
+import minos.host.Host;
+import minos.host.ParallelTasks;
 
 /**
- * Disturbs packets between hosts with iptables and tc(8). The rules are set again
- * when a process restarts.
+ * Disturbs packets between hosts with iptables and tc(8). The rules are set again when a process
+ * restarts.
  */
 final class HostPacketFaults {
   private final Peers cluster;
-private final List<Host> nodes;
+  private final List<Host> nodes;
   private final HostRelay relay;
   private Optional<Disturbance> inForce = Optional.empty();
   private Optional<Boolean> netem = Optional.empty();
 
-  HostPacketFaults(Peers cluster) { this.cluster = cluster; this.nodes = cluster.all();
+  HostPacketFaults(Peers cluster) {
+    this.cluster = cluster;
+    this.nodes = cluster.all();
     this.relay = new HostRelay(cluster);
   }
 
@@ -129,8 +131,7 @@ private final List<Host> nodes;
   }
 
   /** Reads how many probes were affected; only running nodes receive probes. */
-  private List<String> seen(Host node, List<Host> alive, Trouble trouble)
-      throws FaultNotInjected {
+  private List<String> seen(Host node, List<Host> alive, Trouble trouble) throws FaultNotInjected {
     Map<String, Long> amounts = amounts(node, alive);
     if (amounts.isEmpty()) {
       return List.of();
@@ -151,11 +152,14 @@ private final List<Host> nodes;
           node.name() + ": no packet was affected by " + trouble.label() + ": " + printed.strip());
     }
     if (trouble == Trouble.DELAY) {
-      lines.addAll(cluster.delays(node, PacketFaultScripts.roundTrips(amounts.keySet()), peer -> amounts.getOrDefault(peer, 0L)));
+      lines.addAll(
+          cluster.delays(
+              node,
+              PacketFaultScripts.roundTrips(amounts.keySet()),
+              peer -> amounts.getOrDefault(peer, 0L)));
     }
     return lines;
   }
-
 
   private List<String> totals(Host node, String printed) {
     List<String> lines = new ArrayList<>();
@@ -173,5 +177,4 @@ private final List<Host> nodes;
     }
     return lines;
   }
-
 }

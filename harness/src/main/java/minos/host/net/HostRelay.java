@@ -1,12 +1,5 @@
 package minos.host.net;
 
-import minos.text.BundledText;
-import minos.host.Host;
-import minos.host.ParallelTasks;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,13 +8,16 @@ import java.util.TreeMap;
 import minos.cluster.Disturbance;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Trouble;
+import minos.host.Host;
+import minos.host.ParallelTasks;
 import minos.host.net.RelayInsertionScripts.Carried;
 import minos.host.net.RelayInsertionScripts.Ways;
+import minos.text.BundledText;
 
 /**
- * Injects network faults that the kernel cannot inject: starts a relay (a TCP
- * proxy) on each affected host, and sends the connections between nodes through it. The relay
- * is restarted with its server.
+ * Injects network faults that the kernel cannot inject: starts a relay (a TCP proxy) on each
+ * affected host, and sends the connections between nodes through it. The relay is restarted with
+ * its server.
  */
 public final class HostRelay {
   /** The name of the relay's process, which does not count as part of the node. */
@@ -34,10 +30,12 @@ public final class HostRelay {
   private static final List<String> PATIENCE = List.of("0.5", "2", "8");
 
   private final Peers cluster;
-private final List<Host> nodes;
+  private final List<Host> nodes;
   private Optional<Disturbance> inForce = Optional.empty();
 
-  HostRelay(Peers cluster) { this.cluster = cluster; this.nodes = cluster.all();
+  HostRelay(Peers cluster) {
+    this.cluster = cluster;
+    this.nodes = cluster.all();
   }
 
   /** Whether this disturbance needs the relay, because the kernel cannot inject it. */
@@ -93,7 +91,10 @@ private final List<Host> nodes;
     }
     node.launch(
         RelayInsertionScripts.command(
-            BundledText.of(HostRelay.class, "relay.pl"), inForce.get().trouble(), ways, ways.hashCode()));
+            BundledText.of(HostRelay.class, "relay.pl"),
+            inForce.get().trouble(),
+            ways,
+            ways.hashCode()));
     Peers.run(node, RelayInsertionScripts.awaitRelay());
     return Peers.run(node, RelayInsertionScripts.set(ways.keySet()));
   }
@@ -136,14 +137,20 @@ private final List<Host> nodes;
       return List.of();
     }
     if (disturbance.trouble() == Trouble.DELAY) {
-      return cluster.delays(node, RelayInsertionScripts.roundTrips(ways.keySet()), peer -> ways.getOrDefault(peer, new Ways(0, 0)).forth());
+      return cluster.delays(
+          node,
+          RelayInsertionScripts.roundTrips(ways.keySet()),
+          peer -> ways.getOrDefault(peer, new Ways(0, 0)).forth());
     }
     String printed = "";
     for (String seconds : PATIENCE) {
       Peers.run(
           node,
           RelayInsertionScripts.probe(
-              BundledText.of(HostRelay.class, "probe.pl"), ways.keySet(), PROBES / ways.size(), seconds));
+              BundledText.of(HostRelay.class, "probe.pl"),
+              ways.keySet(),
+              PROBES / ways.size(),
+              seconds));
       printed = Peers.run(node, RelayInsertionScripts.read());
       if (RelayInsertionScripts.carried(printed).values().stream()
           .anyMatch(carried -> carried.met(disturbance.trouble()))) {
@@ -155,7 +162,6 @@ private final List<Host> nodes;
             .formatted(node.name(), disturbance.trouble().label(), printed.strip()));
   }
 
-
   private List<String> totals(Host node, String printed) {
     List<String> lines = new ArrayList<>();
     Map<String, Carried> carried = RelayInsertionScripts.carried(printed);
@@ -163,6 +169,4 @@ private final List<Host> nodes;
         lines.add("%s to %s, by relay: %s".formatted(node.name(), cluster.name(peer), much)));
     return lines;
   }
-
-
 }

@@ -1,27 +1,40 @@
 package minos.host.net;
 
-import minos.host.ParallelTasks;
-import java.util.Optional;
-import minos.cluster.Node;
-import minos.local.CommandResult;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 import minos.cluster.FaultNotInjected;
+import minos.cluster.Node;
 import minos.host.Host;
 import minos.host.HostNode;
-import java.util.List;
+import minos.host.ParallelTasks;
+import minos.local.CommandResult;
+
 /** The nodes of a cluster as network faults see them. */
 record Peers(List<HostNode> nodes) {
-  List<Host> all() { return nodes.stream().map(HostNode::host).toList(); }
+  List<Host> all() {
+    return nodes.stream().map(HostNode::host).toList();
+  }
 
   /** The hosts whose servers are running or paused. */
   List<Host> alive() throws FaultNotInjected {
-    return ParallelTasks.each(nodes, FaultNotInjected.class, node -> node.state() == Node.State.GONE ? Optional.<Host>empty() : Optional.of(node.host()))
-        .stream().flatMap(Optional::stream).toList();
+    return ParallelTasks.each(
+            nodes,
+            FaultNotInjected.class,
+            node ->
+                node.state() == Node.State.GONE ? Optional.<Host>empty() : Optional.of(node.host()))
+        .stream()
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   String name(String address) {
-    return all().stream().filter(host -> host.address().equals(address)).map(Host::name).findFirst().orElse(address);
+    return all().stream()
+        .filter(host -> host.address().equals(address))
+        .map(Host::name)
+        .findFirst()
+        .orElse(address);
   }
 
   /** Runs a script that must succeed, and returns its output. */
@@ -39,13 +52,16 @@ record Peers(List<HostNode> nodes) {
    * @param script prints the address of each peer and the microseconds of a round trip
    * @param wantedMillis the delay by the address of the peer
    */
-  List<String> delays(Host host, String script, ToLongFunction<String> wantedMillis) throws FaultNotInjected {
+  List<String> delays(Host host, String script, ToLongFunction<String> wantedMillis)
+      throws FaultNotInjected {
     List<String> lines = new ArrayList<>();
     for (String line : run(host, script).lines().toList()) {
       String[] words = line.split(" ", 2);
       double millis = Long.parseLong(words[1]) / 1e3;
       if (millis < 0.8 * wantedMillis.applyAsLong(words[0])) {
-        throw new FaultNotInjected("%s to %s: a round trip took only %.1f ms".formatted(host.name(), name(words[0]), millis));
+        throw new FaultNotInjected(
+            "%s to %s: a round trip took only %.1f ms"
+                .formatted(host.name(), name(words[0]), millis));
       }
       lines.add("%s to %s and back: %.1f ms".formatted(host.name(), name(words[0]), millis));
     }

@@ -15,9 +15,9 @@ import minos.cluster.Trouble;
  * Shell scripts that insert a relay between a node and some peers, and the parser of their output.
  * Pure.
  *
- * <p>The relay runs on the node's host, so its connections have the node's address, and
- * partitions still apply to them. New connections to these peers are redirected to it; older ones
- * are reset, so that they are opened again.
+ * <p>The relay runs on the node's host, so its connections have the node's address, and partitions
+ * still apply to them. New connections to these peers are redirected to it; older ones are reset,
+ * so that they are opened again.
  */
 public final class RelayInsertionScripts {
   static final String CHAIN = "MINOS-RELAY";

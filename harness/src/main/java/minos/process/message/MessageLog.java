@@ -1,6 +1,7 @@
 package minos.process.message;
 
 import static minos.json.JsonTrees.JSON;
+
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -24,7 +25,8 @@ public final class MessageLog implements AutoCloseable {
   static final String FILE = "messages.jsonl";
   private static final int WAITING_MAX = 1 << 16;
 
-  private static final ObjectWriter TREES = JSON.writer().without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE);
+  private static final ObjectWriter TREES =
+      JSON.writer().without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE);
 
   private final Path folder;
 

@@ -1,18 +1,12 @@
 package minos.process.message;
 
-import minos.local.LocalProgram;
 import static minos.json.JsonTrees.JSON;
-import minos.process.ProcessTree;
-import minos.process.ProgramOutput;
-import minos.process.ProtocolViolations;
-import minos.process.RunningProgram;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +14,11 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import minos.local.LocalProgram;
+import minos.process.ProcessTree;
+import minos.process.ProgramOutput;
+import minos.process.ProtocolViolations;
+import minos.process.RunningProgram;
 import minos.time.Time;
 
 /**
@@ -82,12 +81,7 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
         socket.isPresent() ? OptionalInt.of(socket.get().port()) : OptionalInt.empty();
     try {
       List<String> command = setting.dialect().command(setting.words(), node, port);
-      program =
-          ProcessTree.start(
-              LocalProgram.of(command),
-              setting.writings(),
-              node,
-              datagrams);
+      program = ProcessTree.start(LocalProgram.of(command), setting.writings(), node, datagrams);
     } catch (IOException e) {
       socket.ifPresent(DatagramTransport::close);
       throw e;

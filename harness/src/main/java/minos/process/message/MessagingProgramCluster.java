@@ -1,6 +1,5 @@
 package minos.process.message;
 
-import minos.process.ClusterPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,10 +12,11 @@ import java.util.TreeMap;
 import minos.cluster.Client;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
-import minos.local.MachineLoad;
 import minos.cluster.Network;
 import minos.cluster.Node;
 import minos.cluster.SystemUnderTest.Setup;
+import minos.local.MachineLoad;
+import minos.process.ClusterPrograms;
 import minos.process.message.MessageNetwork.Conditions;
 import minos.time.Time;
 import minos.time.WallClock;

@@ -1,4 +1,7 @@
-/** Programs that send all their messages through Minos. Read {@link minos.process.message.MessageProtocol} first. */
+/**
+ * Programs that send all their messages through Minos. Read {@link
+ * minos.process.message.MessageProtocol} first.
+ */
 @NullMarked
 package minos.process.message;
 

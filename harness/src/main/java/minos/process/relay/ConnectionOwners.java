@@ -1,6 +1,5 @@
 package minos.process.relay;
 
-import minos.host.cluster.ListeningPorts;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -18,6 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import minos.host.cluster.ListeningPorts;
 
 /**
  * Finds out which nodes opened the TCP connections on this machine, from Linux's /proc.

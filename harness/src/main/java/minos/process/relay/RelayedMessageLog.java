@@ -1,10 +1,10 @@
 package minos.process.relay;
 
-import minos.process.message.MessageLog;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import minos.process.message.MessageLog;
 import minos.time.Time;
 import minos.time.WallClock;
 

@@ -1,18 +1,9 @@
 package minos.process.relay;
 
-import minos.host.cluster.Servers;
-import minos.process.ClusterPrograms;
-import minos.process.message.MessageLog;
-import minos.process.ProgramOutput;
-import minos.process.ProtocolViolations;
-import minos.process.RunningProgram;
-import minos.host.cluster.ServerLocation;
-import minos.host.cluster.ServerPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,23 +11,21 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 import java.util.stream.Collectors;
-import minos.cluster.Client;
-import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
-import minos.cluster.CustomFaults;
-import minos.local.MachineLoad;
-import minos.cluster.Members;
 import minos.cluster.Network;
 import minos.cluster.Node;
-import minos.cluster.NodeVersions;
 import minos.cluster.SystemUnderTest.Setup;
-import minos.time.Attempt;
-import minos.time.Polling;
+import minos.host.cluster.ServerLocation;
+import minos.host.cluster.ServerPort;
+import minos.host.cluster.Servers;
+import minos.local.MachineLoad;
+import minos.process.ClusterPrograms;
+import minos.process.ProgramOutput;
+import minos.process.ProtocolViolations;
+import minos.process.RunningProgram;
+import minos.process.message.MessageLog;
 import minos.time.Time;
 
 /** Ordinary servers on this machine, with a relay between them. */
@@ -63,11 +52,8 @@ public final class RelayedServers implements Servers {
 
   private final Duration startLimit;
 
-  private RelayedServers(
-      Setup setup,
-      Path folder,
-      Time time,
-      ServerPlan plan) throws IOException {this.setup = setup;
+  private RelayedServers(Setup setup, Path folder, Time time, ServerPlan plan) throws IOException {
+    this.setup = setup;
     this.time = time;
     for (String node : setup.nodes()) {
       sites.put(node, site(node, folder, plan.ports()));
@@ -92,12 +78,15 @@ public final class RelayedServers implements Servers {
   private final class ServerLauncher implements RunningProgram.Launcher {
     private final ProgramOutput output;
 
-ServerLauncher(ProgramOutput output) { this.output = output; }
+    ServerLauncher(ProgramOutput output) {
+      this.output = output;
+    }
 
-@Override
+    @Override
     public RunningProgram launch(String node, ProtocolViolations violations) throws IOException {
       ServerLocation site = Objects.requireNonNull(sites.get(node));
-      return new ServerProgram(site, plan.command().apply(site, locations()), startLimit, time, output);
+      return new ServerProgram(
+          site, plan.command().apply(site, locations()), startLimit, time, output);
     }
 
     @Override
@@ -151,7 +140,8 @@ ServerLauncher(ProgramOutput output) { this.output = output; }
     try {
       servers = new RelayedServers(setup, ClusterPrograms.folder(), time, plan);
     } catch (IOException e) {
-      throw new ClusterFailed("cannot allocate ports or folders for the servers: " + e.getMessage(), e);
+      throw new ClusterFailed(
+          "cannot allocate ports or folders for the servers: " + e.getMessage(), e);
     }
     try {
       servers.openLinks();
@@ -166,14 +156,19 @@ ServerLauncher(ProgramOutput output) { this.output = output; }
     }
   }
 
-  public List<ServerLocation> locations() { return List.copyOf(sites.values()); }
+  public List<ServerLocation> locations() {
+    return List.copyOf(sites.values());
+  }
 
   @Override
-  public void requireRunning() throws ClusterFailed { programs.requireSound(); }
+  public void requireRunning() throws ClusterFailed {
+    programs.requireSound();
+  }
 
   @Override
-  public ClusterFailed notReady(String why) { return programs.failure(setup.nodes().getFirst(), why); }
-
+  public ClusterFailed notReady(String why) {
+    return programs.failure(setup.nodes().getFirst(), why);
+  }
 
   private void openLinks() throws IOException {
     for (ServerLocation site : sites.values()) {
@@ -182,7 +177,6 @@ ServerLauncher(ProgramOutput output) { this.output = output; }
       }
     }
   }
-
 
   @Override
   public List<Node> nodes() {
@@ -194,13 +188,6 @@ ServerLauncher(ProgramOutput output) { this.output = output; }
     return relay;
   }
 
-
-
-
-
-
-
-
   @Override
   public Map<String, String> description() {
     String addresses =
@@ -211,15 +198,16 @@ ServerLauncher(ProgramOutput output) { this.output = output; }
     Map<String, String> description = new TreeMap<>();
     description.put("program", String.join(" ", setup.deployment().program()));
     description.put("addresses", addresses);
-    
+
     description.put("network", "relay of Minos between the servers");
     MachineLoad.here().ifPresent(load -> description.put("machine", load.toString()));
     return description;
   }
 
-
   @Override
-  public Optional<MachineLoad> load() { return MachineLoad.here(); }
+  public Optional<MachineLoad> load() {
+    return MachineLoad.here();
+  }
 
   @Override
   public List<String> deaths() {
@@ -237,12 +225,14 @@ ServerLauncher(ProgramOutput output) { this.output = output; }
     Files.createDirectories(target);
     log.copyTo(target);
     programs.copyWritings(target);
-    for (ServerLocation site : sites.values()) { ServerLogCollector.copy(plan.logs().apply(site), target.resolve(site.node())); }
+    for (ServerLocation site : sites.values()) {
+      ServerLogCollector.copy(plan.logs().apply(site), target.resolve(site.node()));
+    }
   }
 
   @Override
   public void close() {
-    
+
     programs.end();
     relay.close();
     messages.close();

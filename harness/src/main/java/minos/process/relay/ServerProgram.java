@@ -1,11 +1,5 @@
 package minos.process.relay;
 
-import minos.local.LocalProgram;
-import minos.host.cluster.ListeningPorts;
-import minos.process.ProcessTree;
-import minos.process.ProgramOutput;
-import minos.process.RunningProgram;
-import minos.host.cluster.ServerLocation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +9,12 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import minos.cluster.FaultNotInjected;
+import minos.host.cluster.ListeningPorts;
+import minos.host.cluster.ServerLocation;
+import minos.local.LocalProgram;
+import minos.process.ProcessTree;
+import minos.process.ProgramOutput;
+import minos.process.RunningProgram;
 import minos.time.Polling;
 import minos.time.Time;
 

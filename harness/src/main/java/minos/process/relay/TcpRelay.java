@@ -1,6 +1,5 @@
 package minos.process.relay;
 
-import minos.host.cluster.ServerLocation;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -25,6 +24,7 @@ import minos.cluster.Grudge;
 import minos.cluster.Latency;
 import minos.cluster.Network;
 import minos.cluster.Trouble;
+import minos.host.cluster.ServerLocation;
 import minos.link.DelayDistribution;
 import minos.link.FaultyLinks;
 import minos.link.PartitionPacketFilter;

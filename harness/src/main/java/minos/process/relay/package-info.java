@@ -1,4 +1,7 @@
-/** Ordinary servers with a TCP relay between them. Read {@link minos.process.relay.RelayedServers} first. */
+/**
+ * Ordinary servers with a TCP relay between them. Read {@link minos.process.relay.RelayedServers}
+ * first.
+ */
 @NullMarked
 package minos.process.relay;
 

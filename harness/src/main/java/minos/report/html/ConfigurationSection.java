@@ -2,7 +2,8 @@ package minos.report.html;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import minos.report.RunReport;
+import minos.report.html.markup.MarkupWriter;
+import minos.report.run.RunReport;
 import minos.run.Test;
 import minos.text.UrlPath;
 import minos.time.Durations;
@@ -16,7 +17,7 @@ final class ConfigurationSection {
     HtmlReport.rows(markup, settings(run));
     markup.leaf("h2", "Files of this run");
     markup.open("ul");
-    for (String file : run.files()) {
+    for (String file : run.surroundings().files()) {
       markup.open("li").leaf("a", file, "href", "./" + UrlPath.encode(file)).close();
     }
     markup.close();

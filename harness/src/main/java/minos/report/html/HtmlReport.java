@@ -3,9 +3,17 @@ package minos.report.html;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import minos.report.RunReport;
-import minos.report.Timeline;
-import minos.report.VerdictLine;
+import minos.report.html.chart.ChartFrame;
+import minos.report.html.chart.ClockChart;
+import minos.report.html.chart.TimeAxis;
+import minos.report.html.chart.ZoomWindow;
+import minos.report.html.markup.FillPatterns;
+import minos.report.html.markup.MarkupWriter;
+import minos.report.html.markup.PageScript;
+import minos.report.html.markup.StyleSheet;
+import minos.report.run.RunReport;
+import minos.report.run.Timeline;
+import minos.report.terminal.VerdictLine;
 import minos.time.Durations;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +26,8 @@ public final class HtmlReport {
     head(markup, VerdictLine.verdict(run) + " · " + run.test().name());
     VerdictSection.write(markup, run);
     Timeline timeline = run.timeline();
-    Optional<String> file = Optional.of(RunReport.COUNTEREXAMPLE).filter(run.files()::contains);
+    Optional<String> file =
+        Optional.of(RunReport.COUNTEREXAMPLE).filter(run.surroundings().files()::contains);
     run.contradiction()
         .ifPresent(found -> ContradictionSection.write(markup, timeline, found, file));
     if (ZoomWindow.isAtFailure(timeline)) {
@@ -51,13 +60,13 @@ public final class HtmlReport {
   }
 
   private static void clocks(MarkupWriter markup, RunReport run) {
-    if (run.clockOffsets().isEmpty()) {
+    if (run.figures().clockOffsets().isEmpty()) {
       return;
     }
     TimeAxis axis = TimeAxis.whole(0, run.end(), ChartFrame.LEFT, ChartFrame.RIGHT);
     markup.leaf("h2", "Clocks");
     markup.open("div", "class", "scroll");
-    new ClockChart(run.clockOffsets(), run.faultPeriods(), axis).draw(markup);
+    new ClockChart(run.figures().clockOffsets(), run.faultPeriods(), axis).draw(markup);
     markup.close();
     markup.leaf(
         "p",
@@ -85,9 +94,9 @@ public final class HtmlReport {
   }
 
   private static void replication(MarkupWriter markup, RunReport run) {
-    if (!run.replication().lines().isEmpty()) {
+    if (!run.figures().replication().lines().isEmpty()) {
       markup.leaf("h2", "Replication");
-      rows(markup, run.replication().lines());
+      rows(markup, run.figures().replication().lines());
     }
   }
 

@@ -10,12 +10,13 @@ import java.util.Optional;
 import minos.check.StoreFailure;
 import minos.check.Validity;
 import minos.cluster.KnownBug;
-import minos.report.CoverageText;
-import minos.report.EarlierOccurrences;
-import minos.report.RunReport;
-import minos.report.StatisticsText;
-import minos.report.StoreFailureTrace;
-import minos.report.VerdictLine;
+import minos.report.html.markup.MarkupWriter;
+import minos.report.run.EarlierOccurrences;
+import minos.report.run.RunReport;
+import minos.report.run.StoreFailureTrace;
+import minos.report.terminal.CoverageText;
+import minos.report.terminal.StatisticsText;
+import minos.report.terminal.VerdictLine;
 import minos.results.RepeatCommandBuilder;
 import minos.results.runs.RunSummary;
 import minos.text.MinosCommandName;
@@ -36,7 +37,8 @@ final class VerdictSection {
     run.proof().forEach(reason -> markup.leaf("p", reason));
     run.info().knownBug().ifPresent(bug -> knownBug(markup, bug));
     run.info().shrunk().ifPresent(how -> markup.leaf("p", how));
-    run.contradiction().ifPresent(found -> anomaly(markup, found.rule(), run.earlierOccurrences()));
+    run.contradiction()
+        .ifPresent(found -> anomaly(markup, found.rule(), run.surroundings().earlierOccurrences()));
     if (!run.doubts().isEmpty()) {
       markup.leaf("p", "Also: " + String.join(" ", run.doubts()), "class", "quiet");
     }
@@ -57,7 +59,7 @@ final class VerdictSection {
             + " in "
             + run.test().deployment().world().label()
             + ", checked in "
-            + Durations.readable(run.checkNanos())
+            + Durations.readable(run.findings().checkNanos())
             + " (checker: "
             + run.verdict().checker()
             + run.secondOpinion().map("; "::concat).orElse("")

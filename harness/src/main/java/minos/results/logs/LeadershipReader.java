@@ -1,8 +1,5 @@
 package minos.results.logs;
 
-import minos.results.FileAccessException;
-import minos.results.RunFolder;
-import minos.results.RunInfo;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,6 +10,9 @@ import java.util.regex.Pattern;
 import minos.cluster.Traced;
 import minos.history.History;
 import minos.history.Op;
+import minos.results.FileAccessException;
+import minos.results.RunFolder;
+import minos.results.RunInfo;
 
 /**
  * Finds out who led when: from the nodes' events, else from their answers during the run, else from

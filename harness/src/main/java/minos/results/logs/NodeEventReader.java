@@ -1,9 +1,5 @@
 package minos.results.logs;
 
-import minos.results.FileAccessException;
-import minos.json.JsonTrees;
-import minos.results.RunFolder;
-import minos.results.RunInfo;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -17,7 +13,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import minos.cluster.Traced;
-import minos.cluster.World;
+import minos.json.JsonTrees;
+import minos.results.FileAccessException;
+import minos.results.RunFolder;
+import minos.results.RunInfo;
 
 /**
  * Reads the nodes' {@code events.jsonl} and converts their timestamps to the run's time. Containers

@@ -1,8 +1,5 @@
 package minos.results.logs;
 
-import minos.results.FileAccessException;
-import minos.results.RunFolder;
-import minos.results.RunInfo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +15,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import minos.cluster.LogArrivalTimes;
-import minos.cluster.World;
+import minos.results.FileAccessException;
+import minos.results.RunFolder;
+import minos.results.RunInfo;
 
 /**
  * Merges the logs of a run's nodes by time. A line has the time that the node wrote into it, unless

@@ -1,4 +1,7 @@
-/** Reads the logs and events of nodes, in the time of their run. Read {@link minos.results.logs.NodeLogMerger} first. */
+/**
+ * Reads the logs and events of nodes, in the time of their run. Read {@link
+ * minos.results.logs.NodeLogMerger} first.
+ */
 @NullMarked
 package minos.results.logs;
 

@@ -1,6 +1,5 @@
 package minos.results.runs;
 
-import minos.local.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import minos.local.Folders;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 
@@ -127,7 +127,9 @@ public final class RunPruner {
   public void remove(List<Removed> removed) throws FileAccessException {
     for (Removed each : removed) {
       Path folder = results.resolve(each.run().path());
-      try { Folders.delete(folder);} catch (IOException e) {
+      try {
+        Folders.delete(folder);
+      } catch (IOException e) {
         throw FileAccessException.writing(folder, e);
       }
     }

@@ -1,11 +1,10 @@
 package minos.run.loop;
 
-import minos.cluster.capability.ClientSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import minos.cluster.Client;
-import minos.cluster.Cluster;
+import minos.cluster.capability.ClientSource;
 import minos.history.Op;
 
 /**

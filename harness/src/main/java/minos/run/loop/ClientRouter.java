@@ -1,6 +1,5 @@
 package minos.run.loop;
 
-import minos.run.OperationEffect;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,6 +16,7 @@ import java.util.stream.Stream;
 import minos.cluster.Client;
 import minos.generate.Generator.Invocation;
 import minos.history.Op;
+import minos.run.OperationEffect;
 
 /**
  * Chooses the node of each operation, for all clients that do not find their node themselves.

@@ -1,6 +1,5 @@
 package minos.run.loop;
 
-import minos.run.OperationEffect;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,6 +16,7 @@ import minos.cluster.Node;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
 import minos.history.Op;
+import minos.run.OperationEffect;
 
 /**
  * Finds out whether clients could have seen the harm of each fault: a change was acknowledged

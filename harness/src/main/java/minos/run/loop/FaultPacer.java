@@ -1,17 +1,16 @@
 package minos.run.loop;
 
-import minos.cluster.capability.LeaderSource;
-import minos.run.RunPlan;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import minos.cluster.Cluster;
+import minos.cluster.capability.LeaderSource;
 import minos.fault.Fault;
-import minos.fault.schedule.FaultAction;
 import minos.fault.FaultRecord;
+import minos.fault.inject.Nemesis;
+import minos.fault.schedule.FaultAction;
 import minos.fault.schedule.FaultSchedule;
 import minos.fault.schedule.FaultSchedule.Next;
-import minos.fault.inject.Nemesis;
+import minos.run.RunPlan;
 
 /**
  * Holds a schedule back until its faults can test something, and repeats a round whose fault missed

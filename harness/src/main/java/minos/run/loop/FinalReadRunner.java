@@ -1,7 +1,5 @@
 package minos.run.loop;
 
-import minos.run.NodeSwitches;
-import minos.run.RunPlan;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +14,8 @@ import minos.generate.Generator.Invocation;
 import minos.generate.Generator.Next;
 import minos.generate.Generators;
 import minos.history.Op;
+import minos.run.NodeSwitches;
+import minos.run.RunPlan;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,5 @@
 package minos.run.loop;
 
-import minos.run.RunPlan;
-import minos.run.RunResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,6 +18,8 @@ import minos.generate.Generator.Context;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generator.Next;
 import minos.history.Op;
+import minos.run.RunPlan;
+import minos.run.RunResult;
 import minos.time.Time;
 
 /**

@@ -1,8 +1,5 @@
 package minos.run.loop;
 
-import minos.run.Coverage;
-import minos.run.OperationEffect;
-import minos.run.RunResult;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -11,6 +8,9 @@ import minos.cluster.Client.Completion;
 import minos.fault.inject.Nemesis;
 import minos.generate.Generator.Invocation;
 import minos.history.Op;
+import minos.run.Coverage;
+import minos.run.OperationEffect;
+import minos.run.RunResult;
 import minos.time.Time;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;

@@ -1,15 +1,14 @@
 package minos.run.loop;
 
-import minos.cluster.capability.LeaderSource;
-import minos.run.RunResult;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import minos.cluster.Client.Completion;
-import minos.cluster.Cluster;
+import minos.cluster.capability.LeaderSource;
 import minos.generate.Generator.Invocation;
 import minos.history.Op;
+import minos.run.RunResult;
 import minos.time.Attempt;
 import minos.time.Time;
 

@@ -1,6 +1,5 @@
 package minos.run.loop;
 
-import minos.run.NodeSwitches;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -14,6 +13,7 @@ import minos.cluster.Client.Completion;
 import minos.cluster.ClientContractViolationException;
 import minos.generate.Generator.Invocation;
 import minos.history.Op;
+import minos.run.NodeSwitches;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 

@@ -1,17 +1,17 @@
 package minos.run.loop;
 
-import minos.run.RunTimeouts;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import minos.cluster.Client.Completion;
+import minos.fault.inject.Nemesis;
 import minos.fault.schedule.FaultAction;
 import minos.fault.schedule.FaultFootprint;
 import minos.fault.schedule.FaultSchedule;
 import minos.fault.schedule.FaultSchedule.Next;
-import minos.fault.inject.Nemesis;
 import minos.generate.Generator.Invocation;
 import minos.history.Op;
+import minos.run.RunTimeouts;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 

@@ -1,13 +1,13 @@
 package minos.run.loop;
 
-import minos.run.NodeSwitches;
-import minos.run.OpScript;
-import minos.run.OperationEffect;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import minos.generate.Generator.Invocation;
 import minos.history.Op;
+import minos.run.NodeSwitches;
+import minos.run.OpScript;
+import minos.run.OperationEffect;
 import org.jspecify.annotations.Nullable;
 
 /**

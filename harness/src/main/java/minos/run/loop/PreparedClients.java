@@ -1,7 +1,5 @@
 package minos.run.loop;
 
-import minos.run.NodeSwitches;
-import minos.run.RunPlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +10,8 @@ import minos.generate.Generator.Context;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generator.Next;
 import minos.history.Op;
+import minos.run.NodeSwitches;
+import minos.run.RunPlan;
 import minos.time.Time;
 
 /**

@@ -1,11 +1,5 @@
 package minos.run.loop;
 
-import minos.run.trust.ClientRecoveryCheck;
-import minos.run.Coverage;
-import minos.run.NodeSwitches;
-import minos.run.RunPlan;
-import minos.run.RunResult;
-import minos.run.RunStatus;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +15,13 @@ import minos.fault.inject.Nemesis;
 import minos.generate.Generator;
 import minos.generate.Generators;
 import minos.history.Op;
+import minos.run.Coverage;
+import minos.run.NodeSwitches;
+import minos.run.RunPlan;
+import minos.run.RunResult;
 import minos.run.RunResult.Phase;
+import minos.run.RunStatus;
+import minos.run.trust.ClientRecoveryCheck;
 import minos.time.Time;
 
 /**

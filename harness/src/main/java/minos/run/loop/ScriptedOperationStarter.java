@@ -1,6 +1,5 @@
 package minos.run.loop;
 
-import minos.run.OpScript;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -8,6 +7,7 @@ import java.util.List;
 import minos.generate.Generator;
 import minos.generate.Generators;
 import minos.history.Op;
+import minos.run.OpScript;
 import minos.time.Time;
 
 /** Starts the operations of a script, each at its time, or as soon as its client is free. */

@@ -1,11 +1,5 @@
 package minos.run.loop;
 
-import minos.run.RunnableTest;
-import minos.time.Time;
-import minos.run.RunPlan;
-import minos.run.RunResult;
-import minos.run.Test;
-import minos.run.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -14,9 +8,12 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.Traced;
 import minos.fault.schedule.FaultScript;
-import minos.fault.FaultSupport;
 import minos.history.Op;
-import minos.time.VirtualTime;
+import minos.run.RunResult;
+import minos.run.RunnableTest;
+import minos.run.Test;
+import minos.run.Workload;
+import minos.time.Time;
 
 /** A run in the simulation that writes nothing to disk. */
 public record SimulatedRun(List<Op> history, RunResult result) {
@@ -54,8 +51,8 @@ public record SimulatedRun(List<Op> history, RunResult result) {
       Consumer<Traced> viewer)
       throws ClusterFailed {
     RunnableTest run = new RunnableTest(test, workload, system);
-Time time = run.newTime();
-try (Cluster cluster = system.start(run.setup(test.name(), false, false), time)) {
+    Time time = run.newTime();
+    try (Cluster cluster = system.start(run.setup(test.name(), false, false), time)) {
       cluster.trace(viewer);
       return new Runner(run.plan(cluster), cluster, time, sink, status -> {}).run();
     }

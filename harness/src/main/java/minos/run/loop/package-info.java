@@ -1,4 +1,7 @@
-/** Generator, clients and nemesis on one event loop, and the history that they produce. Read {@link minos.run.loop.Runner} first, whose phases are the life of a run. */
+/**
+ * Generator, clients and nemesis on one event loop, and the history that they produce. Read {@link
+ * minos.run.loop.Runner} first, whose phases are the life of a run.
+ */
 @NullMarked
 package minos.run.loop;
 

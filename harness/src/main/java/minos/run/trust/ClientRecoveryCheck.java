@@ -1,6 +1,5 @@
 package minos.run.trust;
 
-import minos.run.RunResult;
 import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
@@ -10,6 +9,7 @@ import minos.check.StoreFailure;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.generate.Generator.Invocation;
+import minos.run.RunResult;
 
 /**
  * Decides whether clients were served again after the load had ended and all faults were healed.

@@ -1,6 +1,5 @@
 package minos.run.trust;
 
-import minos.run.RunResult;
 import static java.util.stream.Collectors.joining;
 
 import java.time.Duration;
@@ -14,6 +13,7 @@ import minos.fault.BuiltInFaultType;
 import minos.fault.Fault.Family;
 import minos.fault.FaultRecord;
 import minos.fault.schedule.FaultScript;
+import minos.run.RunResult;
 import minos.time.Durations;
 
 /** Compares the faults of a run with its script, and describes each deviation in one sentence. */

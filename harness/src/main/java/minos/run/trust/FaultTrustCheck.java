@@ -1,12 +1,12 @@
 package minos.run.trust;
 
-import minos.run.RunResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import minos.fault.FaultRecord;
 import minos.fault.NamedFaults;
+import minos.run.RunResult;
 
 /**
  * Decides whether the faults of a run have tested what was asked for: each must be proven and

@@ -1,6 +1,5 @@
 package minos.run.trust;
 
-import minos.run.RunResult;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -9,6 +8,7 @@ import java.util.stream.Stream;
 import minos.check.StoreFailure;
 import minos.check.Validity;
 import minos.check.Verdict;
+import minos.run.RunResult;
 
 /**
  * Decides whether a run can be trusted: if a requested fault is missing or not proven, or if the

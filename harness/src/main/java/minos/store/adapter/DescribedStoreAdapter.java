@@ -1,35 +1,36 @@
 package minos.store.adapter;
 
-import minos.store.client.DescribedStoreClient;
-import minos.cluster.FaultNotInjected;
-import java.util.concurrent.CopyOnWriteArrayList;
-import minos.store.client.ExternalProgramClient;
-import minos.cluster.ServerLogFormat;
-import minos.time.Polling;
-import minos.cluster.CustomFaults;
-import minos.store.client.ClientProgramPool;
-import minos.cluster.SystemUnderTest.Setup;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import minos.cluster.Cluster;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import minos.cluster.Capability;
+import minos.cluster.Client;
+import minos.cluster.Cluster;
+import minos.cluster.CustomFaults;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Members;
+import minos.cluster.NodeVersions;
+import minos.cluster.ServerLogFormat;
+import minos.cluster.SystemUnderTest.Setup;
+import minos.host.cluster.ServerLocation;
+import minos.host.cluster.Servers;
+import minos.host.cluster.StoreAdapter;
+import minos.process.ClientPrograms;
+import minos.store.client.ClientProgramPool;
+import minos.store.client.DescribedStoreClient;
+import minos.store.client.ExternalProgramClient;
+import minos.store.description.StoreDescription;
+import minos.store.driver.StoreDriver;
 import minos.store.request.RequestSender;
 import minos.store.world.StoreWorld;
-import minos.cluster.Client;
-import minos.store.driver.StoreDriver;
-import minos.process.ClientPrograms;
-import minos.cluster.NodeVersions;
-import minos.host.cluster.ServerLocation;
-import java.nio.file.Path;
-import minos.cluster.Capability;
-import java.util.List;
-import minos.store.description.StoreDescription;
-import minos.host.cluster.StoreAdapter;
+import minos.time.Polling;
 import minos.time.Time;
-import java.time.Duration;
-import minos.host.cluster.Servers;
-import java.io.IOException;
-import java.util.Map;
-import minos.cluster.Members;
+
 /** Uses the servers of a store as its description says, in any world. */
 public final class DescribedStoreAdapter implements StoreAdapter {
   /**
@@ -57,8 +58,15 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   /** The driver of the built-in client, which is created for the first client. */
   private Optional<StoreDriver> driver = Optional.empty();
 
-  /** @param programs runs the client program, if the store has one */
-  public DescribedStoreAdapter(StoreDescription store, Setup setup, StoreWorld.Started started, Optional<ClientPrograms> programs, Time time) {
+  /**
+   * @param programs runs the client program, if the store has one
+   */
+  public DescribedStoreAdapter(
+      StoreDescription store,
+      Setup setup,
+      StoreWorld.Started started,
+      Optional<ClientPrograms> programs,
+      Time time) {
     this.store = store;
     this.setup = setup;
     this.servers = started.servers();
@@ -67,31 +75,55 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     this.late = new CopyOnWriteArrayList<>(sites);
     this.sender = new RequestSender(store.server().folder());
     this.probe = new ServerProbe(store, started, sender);
-    this.faults = new FaultCommandInjector(store.faults(), new HostShell(servers::host, started.inside(), new LocalServerShell(sender, sites)));
+    this.faults =
+        new FaultCommandInjector(
+            store.faults(),
+            new HostShell(servers::host, started.inside(), new LocalServerShell(sender, sites)));
     this.versions = new RunningVersions(store.versions(), sites, probe::serves, started.upgrade());
-    this.members = store.members().map(calls -> new DescribedStoreMembers(store, calls, sites, started.inside(), sender, probe::serves));
+    this.members =
+        store
+            .members()
+            .map(calls ->
+                new DescribedStoreMembers(
+                    store, calls, sites, started.inside(), sender, probe::serves));
     this.leaders = leaderQuestion().map(question -> new LeaderWatch(setup.nodes(), question, time));
-    this.clients = programs.map(it -> new ClientProgramPool(store.client().orElseThrow(), sites, it, time));
+    this.clients =
+        programs.map(it -> new ClientProgramPool(store.client().orElseThrow(), sites, it, time));
   }
 
   private Optional<LeaderWatch.Question> leaderQuestion() {
-    return store.leads().<LeaderWatch.Question>map(call -> node -> probe.term(call, LocalServerShell.server(sites, node)))
-        .or(() -> store.logFormat().filter(ServerLogFormat::hasRoles).map(format -> new LoggedLeadership(format, servers.nodes())));
+    return store
+        .leads()
+        .<LeaderWatch.Question>map(
+            call -> node -> probe.term(call, LocalServerShell.server(sites, node)))
+        .or(() ->
+            store
+                .logFormat()
+                .filter(ServerLogFormat::hasRoles)
+                .map(format -> new LoggedLeadership(format, servers.nodes())));
   }
 
   /** Whether all servers have served, since clients use each of them. */
   @Override
   public boolean isReady() {
     late.removeIf(probe::hasStarted);
-    return late.isEmpty() && (store.leads().isEmpty() || !StoreWorld.of(setup.deployment().world()).waitsForLeader() || !primaries().isEmpty());
+    return late.isEmpty()
+        && (store.leads().isEmpty()
+            || !StoreWorld.of(setup.deployment().world()).waitsForLeader()
+            || !primaries().isEmpty());
   }
 
   @Override
   public String whyNotReady() {
-    return late.isEmpty() ? store.place("leads") + ": the request 'leads' succeeds on no server" : probe.whyNotStarted(late.getFirst());
+    return late.isEmpty()
+        ? store.place("leads") + ": the request 'leads' succeeds on no server"
+        : probe.whyNotStarted(late.getFirst());
   }
 
-  /** Verifies the clock faults; sends requests meanwhile, because some servers read their clocks only then. */
+  /**
+   * Verifies the clock faults; sends requests meanwhile, because some servers read their clocks
+   * only then.
+   */
   @Override
   public Map<Capability, String> lacks() {
     if (!setup.needsAny(Capability.CLOCK_WALL, Capability.CLOCK_RATE)) {
@@ -111,17 +143,24 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   }
 
   private void sendRequestsUntil(AtomicBoolean proven) {
-    boolean ignored = Polling.until(PROOF_LIMIT, () -> {
-      sites.forEach(probe::sendAnyRequest);
-      return proven.get();
-    });
+    boolean ignored =
+        Polling.until(
+            PROOF_LIMIT,
+            () -> {
+              sites.forEach(probe::sendAnyRequest);
+              return proven.get();
+            });
   }
 
   @Override
-  public Optional<CustomFaults> customFaults() { return Optional.of(faults); }
+  public Optional<CustomFaults> customFaults() {
+    return Optional.of(faults);
+  }
 
   @Override
-  public Optional<Members> members(Cluster cluster) { return members; }
+  public Optional<Members> members(Cluster cluster) {
+    return members;
+  }
 
   @Override
   public List<String> remarks() {
@@ -191,5 +230,4 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     driver.ifPresent(StoreDriver::close);
     sender.close();
   }
-
 }

@@ -1,13 +1,5 @@
 package minos.store.adapter;
 
-import minos.store.description.MembershipRequests;
-import minos.store.parse.MembershipRequestsParser;
-import minos.store.request.Placeholders;
-import minos.store.request.RequestDescription;
-import minos.store.request.RequestResult;
-import minos.store.request.RequestSender;
-import minos.store.request.RequestTemplate;
-import minos.store.description.StoreDescription;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,6 +12,13 @@ import java.util.regex.Pattern;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Members;
 import minos.host.cluster.ServerLocation;
+import minos.store.description.MembershipRequests;
+import minos.store.description.StoreDescription;
+import minos.store.request.Placeholders;
+import minos.store.request.RequestDescription;
+import minos.store.request.RequestResult;
+import minos.store.request.RequestSender;
+import minos.store.request.RequestTemplate;
 
 /**
  * Changes the members of a described store with the requests in its description, one after the

@@ -1,7 +1,5 @@
 package minos.store.adapter;
 
-import minos.store.description.FaultCommand;
-import minos.store.request.TextTemplate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +10,8 @@ import minos.cluster.CustomFaults;
 import minos.cluster.Evidence;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
+import minos.store.description.FaultCommand;
+import minos.store.request.TextTemplate;
 import minos.time.Polling;
 
 /**

@@ -1,13 +1,13 @@
 package minos.store.adapter;
 
-import minos.store.request.Placeholders;
-import minos.store.request.RequestResult;
-import minos.store.request.RequestSender;
-import minos.store.request.TextTemplate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import minos.host.cluster.ServerLocation;
+import minos.store.request.Placeholders;
+import minos.store.request.RequestResult;
+import minos.store.request.RequestSender;
+import minos.store.request.TextTemplate;
 
 /**
  * Runs shell commands on this machine, in the folder of the store description.

@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import minos.cluster.FaultNotInjected;
+import minos.cluster.LogLineState;
 import minos.cluster.Node;
 import minos.cluster.ServerLogFormat;
-import minos.cluster.LogLineState;
 
 /**
  * Reads in the output of servers whether they lead, for stores without the request {@code leads}.

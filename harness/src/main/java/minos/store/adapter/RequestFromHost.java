@@ -1,16 +1,15 @@
 package minos.store.adapter;
 
-import minos.host.net.HostHttp;
-import minos.host.Host;
-import minos.store.request.Placeholders;
-import minos.store.request.RequestResult;
-import minos.store.request.RequestTemplate;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 import minos.cluster.FaultNotInjected;
-import minos.docker.Containers;
+import minos.host.Host;
 import minos.host.cluster.ServerLocation;
+import minos.host.net.HostHttp;
+import minos.store.request.Placeholders;
+import minos.store.request.RequestResult;
+import minos.store.request.RequestTemplate;
 
 /** Sends an HTTP request to a server from its own host. */
 public record RequestFromHost(Host host, RequestTemplate.Http request) {
@@ -25,7 +24,9 @@ public record RequestFromHost(Host host, RequestTemplate.Http request) {
     String query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();
     String body = request.body().map(text -> text.fill(values)).orElse("");
     try {
-      HostHttp.Response answer = new HostHttp(host, uri.getPort()).ask(
+      HostHttp.Response answer =
+          new HostHttp(host, uri.getPort())
+              .ask(
                   request.method(),
                   uri.getRawPath() + query,
                   request.headersWith(body),

@@ -1,9 +1,5 @@
 package minos.store.adapter;
 
-import minos.store.world.StoreWorld;
-import minos.store.description.ServerDescription;
-import minos.store.description.StoreVersion;
-import minos.store.description.StoreVersions;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,6 +9,10 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.NodeVersions;
 import minos.host.cluster.ServerLocation;
+import minos.store.description.ServerDescription;
+import minos.store.description.StoreVersion;
+import minos.store.description.StoreVersions;
+import minos.store.world.StoreWorld;
 import minos.time.Polling;
 
 /** The versions that the servers of one cluster run. */
@@ -22,7 +22,6 @@ public final class RunningVersions implements NodeVersions {
   private final Predicate<ServerLocation> serves;
   private final StoreWorld.Upgrade preparation;
   private final Map<String, StoreVersion> running = new ConcurrentHashMap<>();
-
 
   /**
    * @param serves whether a server answers now

@@ -1,8 +1,5 @@
 package minos.store.client;
 
-import minos.store.description.ClientProgramDescription;
-import minos.store.request.Placeholders;
-import minos.store.request.StoreCommandFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,8 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import minos.cluster.ClientContractViolationException;
-import minos.process.ClientPrograms;
 import minos.host.cluster.ServerLocation;
+import minos.process.ClientPrograms;
+import minos.store.description.ClientProgramDescription;
+import minos.store.request.Placeholders;
+import minos.store.request.StoreCommandFactory;
 import minos.time.Time;
 
 /**

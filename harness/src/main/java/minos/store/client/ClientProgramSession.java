@@ -1,13 +1,13 @@
 package minos.store.client;
 
-import minos.store.request.ClientProgramProtocol;
-import minos.store.request.StoreOperation;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import minos.history.Op;
 import minos.process.ClientProgram;
+import minos.store.request.ClientProgramProtocol;
+import minos.store.request.StoreOperation;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 

@@ -1,13 +1,5 @@
 package minos.store.client;
 
-import minos.store.request.ClientProgramProtocol;
-import minos.store.request.Placeholders;
-import minos.store.request.RequestDescription;
-import minos.store.request.RequestResult;
-import minos.store.request.RequestSender;
-import minos.store.request.RequestTemplate;
-import minos.store.description.StoreDescription;
-import minos.store.request.StoreOperation;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +9,13 @@ import java.util.function.Consumer;
 import minos.cluster.Client;
 import minos.history.Op;
 import minos.host.cluster.ServerLocation;
-import minos.time.Attempt;
+import minos.store.description.StoreDescription;
+import minos.store.request.ClientProgramProtocol;
+import minos.store.request.Placeholders;
+import minos.store.request.RequestDescription;
+import minos.store.request.RequestSender;
+import minos.store.request.RequestTemplate;
+import minos.store.request.StoreOperation;
 import minos.time.Time;
 
 /**
@@ -75,12 +73,12 @@ public final class DescribedStoreClient implements Client {
     time.offload(
         () -> asker.askWhole(call, places, call.changes() ? PATIENCE : READ_PATIENCE),
         said -> {
-          Completion completion = call.completion(op, said.orThrow(RuntimeException.class), site.node());
+          Completion completion =
+              call.completion(op, said.orThrow(RuntimeException.class), site.node());
 
           end(op, call.request().isRepeatable(), attempt, completion, done);
         });
   }
-
 
   /**
    * Ends an operation, or sends its request again if its outcome is unknown and the store

@@ -1,12 +1,12 @@
 package minos.store.client;
 
-import minos.store.request.ClientProgramProtocol;
-import minos.store.request.StoreOperation;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import minos.cluster.Client;
 import minos.history.Op;
+import minos.store.request.ClientProgramProtocol;
+import minos.store.request.StoreOperation;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,4 +1,7 @@
-/** The clients that send the requests of a description, or use its client program. Read {@link minos.store.client.DescribedStoreClient} first. */
+/**
+ * The clients that send the requests of a description, or use its client program. Read {@link
+ * minos.store.client.DescribedStoreClient} first.
+ */
 @NullMarked
 package minos.store.client;
 

@@ -1,8 +1,5 @@
 package minos.store.description;
 
-import minos.store.request.Placeholders;
-import minos.store.request.StoreOperation;
-import minos.store.request.TextTemplate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +11,9 @@ import minos.host.cluster.ServerLocation;
 import minos.store.driver.DriverSettings;
 import minos.store.driver.StoreDriver;
 import minos.store.driver.StoreProtocol;
+import minos.store.request.Placeholders;
+import minos.store.request.StoreOperation;
+import minos.store.request.TextTemplate;
 import minos.time.Time;
 
 /**

@@ -1,10 +1,10 @@
 package minos.store.description;
 
-import minos.store.request.StoreOperation;
-import minos.store.request.TextTemplate;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import minos.store.request.StoreOperation;
+import minos.store.request.TextTemplate;
 
 /**
  * Describes a client program: its command, and the operations that it supports.

@@ -1,7 +1,7 @@
 package minos.store.description;
 
-import minos.store.request.TextTemplate;
 import java.util.Optional;
+import minos.store.request.TextTemplate;
 
 /**
  * A fault that a store description defines by shell commands, which run for one server.

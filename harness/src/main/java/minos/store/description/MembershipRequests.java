@@ -1,7 +1,7 @@
 package minos.store.description;
 
-import minos.store.request.RequestDescription;
 import java.util.Optional;
+import minos.store.request.RequestDescription;
 
 /**
  * The requests that change the members of a described store.
@@ -21,7 +21,6 @@ public record MembershipRequests(
   public static final String MEMBER = "member";
 
   public static final String MEMBER_ID = "member-id";
-
 
   /** The value for stores whose servers join by themselves, even with an empty disk. */
   public static final MembershipRequests AUTOMATIC =

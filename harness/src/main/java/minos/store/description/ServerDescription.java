@@ -1,9 +1,5 @@
 package minos.store.description;
 
-import minos.local.LocalProgram;
-import minos.store.request.Placeholders;
-import minos.store.request.StoreCommandFactory;
-import minos.store.request.TextTemplate;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +10,10 @@ import java.util.TreeMap;
 import minos.host.cluster.FileGlob;
 import minos.host.cluster.ServerLocation;
 import minos.host.cluster.ServerPort;
+import minos.local.LocalProgram;
+import minos.store.request.Placeholders;
+import minos.store.request.StoreCommandFactory;
+import minos.store.request.TextTemplate;
 
 /**
  * Describes how to start the servers of a store.

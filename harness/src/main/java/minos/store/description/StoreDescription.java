@@ -1,8 +1,5 @@
 package minos.store.description;
 
-import minos.store.request.Placeholders;
-import minos.store.request.RequestDescription;
-import minos.store.request.StoreOperation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +10,9 @@ import minos.check.anomaly.Isolation;
 import minos.cluster.Secrets;
 import minos.cluster.ServerLogFormat;
 import minos.store.compose.ComposeService;
+import minos.store.request.Placeholders;
+import minos.store.request.RequestDescription;
+import minos.store.request.StoreOperation;
 
 /**
  * Describes a store: how to start its servers, and how to read and write.
@@ -86,7 +86,9 @@ public record StoreDescription(
   }
 
   /** The file and the line that define what a server runs, for messages. */
-  public String placeOfServer() { return server().command().isEmpty() ? image().orElseThrow().place() : place("command"); }
+  public String placeOfServer() {
+    return server().command().isEmpty() ? image().orElseThrow().place() : place("command");
+  }
 
   /** A copy that uses another image. */
   public StoreDescription inImage(String other) {

@@ -7,9 +7,9 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.StartProgress;
 import minos.docker.Engine;
 import minos.docker.ImageBuild;
+import minos.docker.Images;
 import minos.docker.image.ImageDefaults;
 import minos.docker.image.ImagePuller;
-import minos.docker.Images;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

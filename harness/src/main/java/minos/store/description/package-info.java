@@ -1,4 +1,7 @@
-/** What a store description says, as values. Read {@link minos.store.description.StoreDescription} first. */
+/**
+ * What a store description says, as values. Read {@link minos.store.description.StoreDescription}
+ * first.
+ */
 @NullMarked
 package minos.store.description;
 

@@ -1,8 +1,8 @@
 package minos.store.driver;
 
 import static minos.json.JsonTrees.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import minos.cluster.Client.Completion;
-import minos.history.Op;
 import minos.cluster.OperationArguments;
+import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import minos.history.Op;
 import minos.cluster.OperationArguments;
+import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /**

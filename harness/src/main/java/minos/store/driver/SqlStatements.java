@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import minos.history.Op;
 import minos.cluster.OperationArguments;
+import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /**

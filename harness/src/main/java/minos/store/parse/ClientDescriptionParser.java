@@ -1,17 +1,17 @@
 package minos.store.parse;
 
-import minos.store.description.BuiltInClientDescription;
-import minos.store.description.ClientProgramDescription;
-import minos.store.request.Placeholders;
-import minos.store.request.StoreOperation;
-import minos.store.request.TextTemplate;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import minos.store.description.BuiltInClientDescription;
+import minos.store.description.ClientProgramDescription;
 import minos.store.driver.StoreProtocol;
+import minos.store.request.Placeholders;
+import minos.store.request.StoreOperation;
+import minos.store.request.TextTemplate;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 import minos.yaml.YamlNode;

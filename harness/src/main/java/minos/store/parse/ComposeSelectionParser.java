@@ -1,6 +1,5 @@
 package minos.store.parse;
 
-import minos.store.description.StoreImage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import java.util.stream.Collectors;
 import minos.host.cluster.ServerPort;
 import minos.store.compose.ComposeFile;
 import minos.store.compose.ComposeService;
+import minos.store.description.StoreImage;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 

@@ -1,13 +1,13 @@
 package minos.store.parse;
 
-import minos.store.description.FaultCommand;
-import minos.store.request.Placeholders;
-import minos.store.request.TextTemplate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.fault.CustomFaultType;
+import minos.store.description.FaultCommand;
+import minos.store.request.Placeholders;
+import minos.store.request.TextTemplate;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 import minos.yaml.YamlNode;

@@ -1,10 +1,10 @@
 package minos.store.parse;
 
+import java.util.List;
+import java.util.Optional;
 import minos.store.description.MembershipRequests;
 import minos.store.request.Placeholders;
 import minos.store.request.RequestDescription;
-import java.util.List;
-import java.util.Optional;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 import minos.yaml.YamlNode;
@@ -15,8 +15,6 @@ import minos.yaml.YamlNode;
  */
 public final class MembershipRequestsParser {
   static final String KEY = "members";
-
-
 
   private static final String AUTOMATIC = "automatic";
 
@@ -37,9 +35,14 @@ public final class MembershipRequestsParser {
     YamlFields part = root.parts(KEY).getFirst();
     part.requireKnownKeys(List.of("add", "remove", "list"));
     Optional<RequestDescription> add =
-        RequestDescriptionParser.change(part, "add", places, List.of(MembershipRequests.MEMBER, MembershipRequests.MEMBER_ID));
+        RequestDescriptionParser.change(
+            part, "add", places, List.of(MembershipRequests.MEMBER, MembershipRequests.MEMBER_ID));
     Optional<RequestDescription> remove =
-        RequestDescriptionParser.change(part, "remove", places, List.of(MembershipRequests.MEMBER, MembershipRequests.MEMBER_ID));
+        RequestDescriptionParser.change(
+            part,
+            "remove",
+            places,
+            List.of(MembershipRequests.MEMBER, MembershipRequests.MEMBER_ID));
     if (add.isEmpty() || remove.isEmpty()) {
       throw root.error(KEY, "needs 'add' and 'remove', each with 'http:' or 'command:' below it");
     }

@@ -1,11 +1,5 @@
 package minos.store.parse;
 
-import minos.store.request.AnswerPattern;
-import minos.store.request.Placeholders;
-import minos.store.request.RequestDescription;
-import minos.store.request.RequestTemplate;
-import minos.store.request.StoreOperation;
-import minos.store.request.TextTemplate;
 import com.fasterxml.jackson.core.JsonPointer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,6 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import minos.store.request.AnswerPattern;
+import minos.store.request.Placeholders;
+import minos.store.request.RequestDescription;
+import minos.store.request.RequestTemplate;
+import minos.store.request.StoreOperation;
+import minos.store.request.TextTemplate;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 import minos.yaml.YamlNode;

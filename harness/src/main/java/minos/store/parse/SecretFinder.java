@@ -1,6 +1,5 @@
 package minos.store.parse;
 
-import minos.store.request.TextTemplate;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -12,6 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.cluster.Secrets;
 import minos.store.compose.ComposeService;
+import minos.store.request.TextTemplate;
 import minos.yaml.YamlNode;
 
 /**

@@ -1,8 +1,5 @@
 package minos.store.parse;
 
-import minos.store.request.Placeholders;
-import minos.store.description.ServerDescription;
-import minos.store.request.TextTemplate;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import minos.host.cluster.ServerPort;
+import minos.store.description.ServerDescription;
+import minos.store.request.Placeholders;
+import minos.store.request.TextTemplate;
 import minos.time.Durations;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;

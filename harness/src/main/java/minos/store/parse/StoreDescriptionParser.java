@@ -1,12 +1,5 @@
 package minos.store.parse;
 
-import minos.store.description.BuiltInClientDescription;
-import minos.store.description.ClientProgramDescription;
-import minos.store.request.Placeholders;
-import minos.store.description.Promises;
-import minos.store.request.RequestDescription;
-import minos.store.description.StoreDescription;
-import minos.store.request.StoreOperation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +14,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import minos.store.compose.ComposeService;
+import minos.store.description.BuiltInClientDescription;
+import minos.store.description.ClientProgramDescription;
+import minos.store.description.Promises;
+import minos.store.description.StoreDescription;
+import minos.store.request.Placeholders;
+import minos.store.request.RequestDescription;
+import minos.store.request.StoreOperation;
 import minos.text.ClosestMatch;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;

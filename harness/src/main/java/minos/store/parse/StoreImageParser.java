@@ -1,11 +1,11 @@
 package minos.store.parse;
 
-import minos.store.description.StoreImage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import minos.docker.ImageBuild;
+import minos.store.description.StoreImage;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 

@@ -1,8 +1,5 @@
 package minos.store.parse;
 
-import minos.store.description.StoreImage;
-import minos.store.description.StoreVersion;
-import minos.store.description.StoreVersions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,6 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import minos.store.compose.ComposeService;
+import minos.store.description.StoreImage;
+import minos.store.description.StoreVersion;
+import minos.store.description.StoreVersions;
 import minos.text.ClosestMatch;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;

@@ -1,4 +1,7 @@
-/** Parses store descriptions; each error names its line. Read {@link minos.store.parse.StoreDescriptionParser} first. */
+/**
+ * Parses store descriptions; each error names its line. Read {@link
+ * minos.store.parse.StoreDescriptionParser} first.
+ */
 @NullMarked
 package minos.store.parse;
 

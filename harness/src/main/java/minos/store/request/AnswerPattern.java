@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
  * @param has must be found in the answer
  * @param lacks must not be found in the answer
  */
-public record AnswerPattern(Optional<Integer> status, Optional<Pattern> has, Optional<Pattern> lacks) {
+public record AnswerPattern(
+    Optional<Integer> status, Optional<Pattern> has, Optional<Pattern> lacks) {
   boolean fits(RequestResult.Answer answer) {
     return status.map(it -> it == answer.status()).orElse(true)
         && has.map(answer::holds).orElse(true)

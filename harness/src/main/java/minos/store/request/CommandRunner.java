@@ -1,6 +1,5 @@
 package minos.store.request;
 
-import minos.local.LocalProgram;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -8,11 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import minos.local.LocalProgram;
 import minos.process.OrphanProcessKiller;
 
 /**
@@ -28,7 +27,8 @@ record CommandRunner(Path folder) {
   RequestResult run(List<String> words, Duration limit) {
     Process process;
     try {
-      process = StoreCommandFactory.of(words, folder, OrphanProcessKiller.labels()).builder().start();
+      process =
+          StoreCommandFactory.of(words, folder, OrphanProcessKiller.labels()).builder().start();
     } catch (IOException e) {
       return new RequestResult.NotSent(String.valueOf(e.getMessage()));
     }

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
-import minos.local.CommandSplitter;
 import minos.host.cluster.ServerLocation;
 import minos.host.cluster.ServerPort;
+import minos.local.CommandSplitter;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 
@@ -43,7 +43,8 @@ public record Placeholders(List<String> ports) {
   /**
    * @throws MalformedYamlException if a port has the name of another placeholder
    */
-  public static Placeholders of(List<ServerPort> ports, YamlFields root) throws MalformedYamlException {
+  public static Placeholders of(List<ServerPort> ports, YamlFields root)
+      throws MalformedYamlException {
     Set<String> taken = new HashSet<>(OF_SERVERS);
     for (StoreOperation operation : StoreOperation.values()) {
       taken.addAll(operation.placeholders());
@@ -83,7 +84,8 @@ public record Placeholders(List<String> ports) {
    *
    * @param texts to fill; {@code {address}} is where the server listens on the ports that they name
    */
-  public static Map<String, String> ofClient(ServerLocation server, Collection<TextTemplate> texts) {
+  public static Map<String, String> ofClient(
+      ServerLocation server, Collection<TextTemplate> texts) {
     Map<String, String> values = values(server);
     Set<String> named = new HashSet<>(server.ports().keySet());
     named.retainAll(texts.stream().flatMap(text -> text.placeholders().stream()).toList());
@@ -104,8 +106,8 @@ public record Placeholders(List<String> ports) {
   }
 
   /** Splits a command into words, and checks its placeholders. */
-  public static List<TextTemplate> words(YamlFields part, String key, String text, List<String> known)
-      throws MalformedYamlException {
+  public static List<TextTemplate> words(
+      YamlFields part, String key, String text, List<String> known) throws MalformedYamlException {
     try {
       List<String> split = CommandSplitter.of(text);
       List<TextTemplate> words =
@@ -144,7 +146,8 @@ public record Placeholders(List<String> ports) {
     }
   }
 
-  public static void requireKnown(YamlFields part, String key, TextTemplate text, List<String> known)
+  public static void requireKnown(
+      YamlFields part, String key, TextTemplate text, List<String> known)
       throws MalformedYamlException {
     requireSet(part, key, text);
     for (String place : text.placeholders()) {

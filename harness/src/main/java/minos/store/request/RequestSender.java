@@ -82,7 +82,8 @@ public final class RequestSender implements AutoCloseable {
    * afterwards; the second answer to a read is not compared, since the first may be the very
    * violation.
    */
-  public RequestResult askWhole(RequestDescription call, Map<String, String> places, Duration patience) {
+  public RequestResult askWhole(
+      RequestDescription call, Map<String, String> places, Duration patience) {
     RequestResult result = ask(call.request(), places, patience);
     if (!(result instanceof RequestResult.Answer answer) || !call.needsText(answer)) {
       return result;

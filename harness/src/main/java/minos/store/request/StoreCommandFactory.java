@@ -1,6 +1,5 @@
 package minos.store.request;
 
-import minos.local.LocalProgram;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import minos.local.LocalProgram;
 
 /**
  * Creates the commands of a store description. They find the programs in {@link #PROGRAMS} before
@@ -24,8 +24,7 @@ public final class StoreCommandFactory {
   /**
    * @param folder of the description
    */
-  public static LocalProgram of(
-      List<String> words, Path folder, Map<String, String> environment) {
+  public static LocalProgram of(List<String> words, Path folder, Map<String, String> environment) {
     Path programs = folder.resolve(PROGRAMS).toAbsolutePath();
     if (!Files.isDirectory(programs)) {
       return new LocalProgram(words, folder, environment);

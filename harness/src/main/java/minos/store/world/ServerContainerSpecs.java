@@ -1,8 +1,5 @@
 package minos.store.world;
 
-import minos.store.description.StoreDescription;
-import minos.store.description.StoreVersion;
-import minos.store.request.TextTemplate;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,12 +16,15 @@ import minos.docker.ContainerSettings;
 import minos.docker.ContainerSpec;
 import minos.docker.ContainerSpec.NodeSpec;
 import minos.docker.Containers;
-import minos.host.cluster.FileGlob;
 import minos.docker.image.ImageDefaults;
+import minos.host.cluster.FileGlob;
 import minos.host.cluster.ServerLocation;
 import minos.host.cluster.ServerPort;
 import minos.store.compose.ComposeContainer;
 import minos.store.compose.ComposeService;
+import minos.store.description.StoreDescription;
+import minos.store.description.StoreVersion;
+import minos.store.request.TextTemplate;
 
 /** Creates the specifications of the containers for the servers of a described store. */
 record ServerContainerSpecs(StoreDescription store, Setup setup) {
@@ -88,7 +88,9 @@ record ServerContainerSpecs(StoreDescription store, Setup setup) {
                 server.data().toString(),
                 version.server().logs(server).stream().map(FileGlob::text).toList())
             .with(
-                (setup.needsAny(Capability.CLOCK_WALL, Capability.CLOCK_RATE) ? settings.withClocks() : settings)
+                (setup.needsAny(Capability.CLOCK_WALL, Capability.CLOCK_RATE)
+                        ? settings.withClocks()
+                        : settings)
                     .withImage(version.image().orElseThrow().name()));
     return setup.needsAny(Capability.POWER_LOSS, Capability.DISK_TROUBLE, Capability.DISK_SLOW)
         ? container.onOwnDisk(DISK_MEGABYTES)
@@ -134,8 +136,6 @@ record ServerContainerSpecs(StoreDescription store, Setup setup) {
     List<String> command = store.server().command().stream().map(TextTemplate::text).toList();
     return store.image().flatMap(image -> Containers.clockObstacle(image.name(), command));
   }
-
-
 
   /**
    * The ports of a node by name; all nodes may have the same ones, since each container has its own

@@ -1,6 +1,5 @@
 package minos.store.world;
 
-import minos.store.description.StoreVersion;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -8,6 +7,7 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.StartProgress;
 import minos.docker.Engine;
 import minos.docker.image.ImageDefaults;
+import minos.store.description.StoreVersion;
 
 /**
  * The images for all versions of a store that a run needs.

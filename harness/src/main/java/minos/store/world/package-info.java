@@ -1,4 +1,7 @@
-/** Starts the servers of a description in each world. Read {@link minos.store.world.StoreWorld} first. */
+/**
+ * Starts the servers of a description in each world. Read {@link minos.store.world.StoreWorld}
+ * first.
+ */
 @NullMarked
 package minos.store.world;
 

@@ -1,6 +1,5 @@
 package minos.cli.folder;
 
-import minos.cli.TestCommandLine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import minos.cli.TestCommandLine;
 import minos.results.runs.RunIndex;
 import minos.results.runs.RunSummary;
 import minos.results.runs.SampleRunFolders;

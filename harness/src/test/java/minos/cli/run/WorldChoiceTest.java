@@ -1,6 +1,5 @@
 package minos.cli.run;
 
-import minos.cli.BadArguments;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import minos.cli.BadArguments;
 import minos.cli.run.WorldChoice.WorldUnavailable;
 import minos.cluster.Cluster;
 import minos.cluster.SystemUnderTest;

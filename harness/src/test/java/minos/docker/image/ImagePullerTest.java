@@ -1,8 +1,5 @@
 package minos.docker.image;
 
-import minos.docker.Engine;
-import minos.docker.Images;
-import minos.docker.RequiresDocker;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -28,6 +25,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import minos.cluster.ClusterFailed;
 import minos.cluster.StartProgress;
+import minos.docker.Engine;
+import minos.docker.Images;
+import minos.docker.RequiresDocker;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;

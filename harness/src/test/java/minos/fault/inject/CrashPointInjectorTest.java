@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.Saboteur;
 import minos.cluster.Saboteur.Report;
+import minos.fault.Fault;
+import minos.fault.FaultValue;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -77,7 +80,8 @@ class CrashPointInjectorTest {
   }
 
   private static SingleNodeFaultInjector.Injected inflict(Doomed node) throws FaultNotInjected {
-    return new CrashPointInjector(new OneNodeCluster(node)).inject(node, FaultValue.read(Fault.Family.CRASH, Map.of("n1", POINT)).changes().get("n1"));
+    return new CrashPointInjector(new OneNodeCluster(node))
+        .inject(node, FaultValue.read(Fault.Family.CRASH, Map.of("n1", POINT)).changes().get("n1"));
   }
 
   /**

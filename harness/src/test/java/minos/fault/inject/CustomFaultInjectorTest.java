@@ -1,10 +1,5 @@
 package minos.fault.inject;
 
-import minos.fault.target.AutomaticTargetNodes;
-import minos.fault.BuiltInFaultType;
-import minos.fault.CustomFaultType;
-import minos.fault.Fault;
-import minos.fault.FaultType;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.lang.reflect.Proxy;
@@ -15,6 +10,12 @@ import minos.cluster.CustomFaults;
 import minos.cluster.Evidence;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
+import minos.fault.BuiltInFaultType;
+import minos.fault.CustomFaultType;
+import minos.fault.Fault;
+import minos.fault.FaultType;
+import minos.fault.FaultValue;
+import minos.fault.target.AutomaticTargetNodes;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;

@@ -1,12 +1,13 @@
 package minos.fault.inject;
 
-import minos.fault.Fault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import minos.fault.Fault;
+import minos.fault.FaultValue;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -27,7 +28,8 @@ class FaultLogTest {
       String killed, long answers, boolean expected) {
     FaultLog log = new FaultLog();
     FaultOutcome outcome =
-        new FaultOutcome(new FaultValue.Nodes(List.of(killed.split("\\+"))), List.of("GONE"), List.of());
+        new FaultOutcome(
+            new FaultValue.Nodes(List.of(killed.split("\\+"))), List.of("GONE"), List.of());
 
     int number = log.begin(Fault.byLabel("kill-one").orElseThrow(), 1);
     log.applied(number, outcome, new Seen(2, 9, 9, answers), NODES);
@@ -41,7 +43,10 @@ class FaultLogTest {
     Seen now = new Seen(2, 9, 9, 9);
     int failed = log.begin(Fault.byLabel("kill-leader").orElseThrow(), 1);
     log.applied(
-        failed, new FaultOutcome(FaultValue.NOBODY, List.of(), List.of("n1 is RUNNING")), now, NODES);
+        failed,
+        new FaultOutcome(FaultValue.NOBODY, List.of(), List.of("n1 is RUNNING")),
+        now,
+        NODES);
     int cut = log.begin(Fault.byLabel("partition-client-one").orElseThrow(), 2);
     FaultValue value = FaultValue.read(Fault.Family.PARTITION, Map.of("n2", List.of("clients")));
     log.applied(cut, new FaultOutcome(value, List.of("dropped"), List.of()), now, NODES);

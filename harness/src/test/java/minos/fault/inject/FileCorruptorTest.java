@@ -1,6 +1,5 @@
 package minos.fault.inject;
 
-import minos.fault.FileCorruption;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -9,7 +8,8 @@ import java.util.List;
 import minos.cluster.Node;
 import minos.cluster.Node.State;
 import minos.cluster.StoredFiles;
-import minos.generate.Seed;
+import minos.fault.FileCorruption;
+import minos.fault.NodeChange;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;

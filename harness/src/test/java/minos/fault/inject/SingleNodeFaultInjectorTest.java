@@ -1,11 +1,5 @@
 package minos.fault.inject;
 
-import minos.fault.BuiltInFaultType;
-import minos.fault.Fault;
-import minos.fault.FaultSupport;
-import minos.fault.FaultType;
-import minos.fault.FileCorruption;
-import minos.fault.NamedFaults;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,24 +10,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import minos.cluster.Capability;
-import minos.cluster.ClockSetting;
+import minos.fault.Fault;
+import minos.fault.FaultSupport;
+import minos.fault.FaultValue;
+import minos.fault.NamedFaults;
 import minos.generate.Generator;
-import minos.generate.Seed;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("What is done to nodes")
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class SingleNodeFaultInjectorTest {
-
-
-
-
 
   @Test
   void to_a_file_falls_where_something_was_written() {

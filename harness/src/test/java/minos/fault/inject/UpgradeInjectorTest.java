@@ -1,12 +1,5 @@
 package minos.fault.inject;
 
-import minos.fault.target.AutomaticTargetNodes;
-import minos.fault.BuiltInFaultType;
-import minos.fault.target.ExplicitTargetNodes;
-import minos.fault.Fault;
-import minos.fault.FaultSupport;
-import minos.fault.NamedFaults;
-import minos.fault.target.TargetNodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,6 +15,14 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Network;
 import minos.cluster.Node;
 import minos.cluster.NodeVersions;
+import minos.fault.BuiltInFaultType;
+import minos.fault.Fault;
+import minos.fault.FaultSupport;
+import minos.fault.FaultValue;
+import minos.fault.NamedFaults;
+import minos.fault.target.AutomaticTargetNodes;
+import minos.fault.target.ExplicitTargetNodes;
+import minos.fault.target.TargetNodes;
 import minos.generate.Seed;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -39,12 +40,15 @@ class UpgradeInjectorTest {
   private final UpgradeInjector injector = new UpgradeInjector(cluster);
 
   @Test
-  void restarts_one_node_after_the_other_with_the_next_version_and_then_back() throws FaultNotInjected {
+  void restarts_one_node_after_the_other_with_the_next_version_and_then_back()
+      throws FaultNotInjected {
     cluster.running.put("n3", "v2");
 
     FaultOutcome upgraded = upgrade(AutomaticTargetNodes.ALL);
 
-    assertEquals(Map.of("n1", "v1 to v2", "n2", "v1 to v2", "n3", "v2 to v3"), upgraded.asCompletion().value());
+    assertEquals(
+        Map.of("n1", "v1 to v2", "n2", "v1 to v2", "n3", "v2 to v3"),
+        upgraded.asCompletion().value());
     assertEquals("n1: runs v2 (store), ran v1 before", upgraded.evidence().getFirst());
     assertEquals(
         List.of("stop n1", "start n1 v2", "stop n2", "start n2 v2", "stop n3", "start n3 v3"),
@@ -95,7 +99,8 @@ class UpgradeInjectorTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"kill-one", "wipe-one"})
-  void is_taken_back_without_starting_a_node_that_another_fault_keeps_down(String other) {
+  void is_taken_back_without_starting_a_node_that_another_fault_keeps_down(String other)
+      throws FaultNotInjected {
     FaultOutcome unused = upgrade(AutomaticTargetNodes.ALL);
     cluster.done.clear();
     Object value = other.startsWith("kill") ? List.of("n1") : Map.of("n1", "wipe");
@@ -110,7 +115,10 @@ class UpgradeInjectorTest {
   @Test
   void is_repeated_from_its_record() {
     FaultOutcome repeated =
-        injector.repeat(BuiltInFaultType.UPGRADE, FaultValue.read(Fault.Family.UPGRADE, Map.of("n2", "v1 to v3")), NONE);
+        injector.repeat(
+            BuiltInFaultType.UPGRADE,
+            FaultValue.read(Fault.Family.UPGRADE, Map.of("n2", "v1 to v3")),
+            NONE);
 
     assertEquals(List.of(), repeated.errors());
     assertEquals("v3", cluster.running.get("n2"));
@@ -129,7 +137,11 @@ class UpgradeInjectorTest {
   }
 
   private FaultOutcome upgrade(TargetNodes targets) throws FaultNotInjected {
-    return injector.inject(BuiltInFaultType.UPGRADE, targets.choose(List.of("n1", "n2", "n3"), List.of(), new Seed(1)).nodes(), NONE, new Seed(1));
+    return injector.inject(
+        BuiltInFaultType.UPGRADE,
+        targets.choose(List.of("n1", "n2", "n3"), List.of(), new Seed(1)).nodes(),
+        NONE,
+        new Seed(1));
   }
 
   /** Three nodes that run the first of three versions. */

@@ -1,6 +1,5 @@
 package minos.fault.inject;
 
-import minos.fault.Fault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
@@ -14,6 +13,7 @@ import minos.cluster.Cluster;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Members;
 import minos.cluster.Node;
+import minos.fault.Fault;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -40,7 +40,8 @@ class WipeInjectorTest {
     Node node = new StrictNode();
     Cluster cluster = new OneNodeCluster(node, Optional.empty(), Optional.of(new StrictMembers()));
     Fault wipe = Fault.byLabel("wipe-one").orElseThrow();
-    ActiveFaults active = new ActiveFaults(List.of(Fault.Resolved.read(wipe, Map.of("n1", "wipe"))));
+    ActiveFaults active =
+        new ActiveFaults(List.of(Fault.Resolved.read(wipe, Map.of("n1", "wipe"))));
 
     FaultOutcome unused =
         new FaultInjector(cluster).heal(Fault.Family.KILL, active, anyNode -> false);

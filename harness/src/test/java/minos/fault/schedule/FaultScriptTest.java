@@ -1,7 +1,5 @@
 package minos.fault.schedule;
 
-import minos.fault.Fault;
-import minos.fault.NamedFaults;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import minos.fault.Fault;
+import minos.fault.NamedFaults;
 import minos.generate.Generator.Invocation;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;

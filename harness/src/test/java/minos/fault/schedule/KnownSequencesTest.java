@@ -1,11 +1,5 @@
 package minos.fault.schedule;
 
-import minos.fault.BuiltInFaultType;
-import minos.fault.target.ExplicitTargetNodes;
-import minos.fault.Fault;
-import minos.fault.FaultSupport;
-import minos.fault.NamedFaults;
-import minos.fault.target.PartitionShape;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,6 +16,12 @@ import java.util.stream.IntStream;
 import minos.cluster.Capability;
 import minos.cluster.Deployment;
 import minos.cluster.Grudge;
+import minos.fault.BuiltInFaultType;
+import minos.fault.Fault;
+import minos.fault.FaultSupport;
+import minos.fault.NamedFaults;
+import minos.fault.target.ExplicitTargetNodes;
+import minos.fault.target.PartitionShape;
 import minos.generate.Seed;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;

@@ -1,9 +1,5 @@
 package minos.fault.schedule;
 
-import minos.fault.BuiltInFaultType;
-import minos.fault.Fault;
-import minos.fault.FaultSupport;
-import minos.fault.NamedFaults;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,6 +15,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cluster.Deployment;
+import minos.fault.BuiltInFaultType;
+import minos.fault.Fault;
+import minos.fault.FaultSupport;
+import minos.fault.NamedFaults;
 import minos.fault.schedule.FaultSchedule.Next;
 import minos.generate.Generator;
 import minos.generate.Seed;

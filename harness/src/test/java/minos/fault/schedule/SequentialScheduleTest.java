@@ -1,7 +1,5 @@
 package minos.fault.schedule;
 
-import minos.fault.FaultSupport;
-import minos.fault.NamedFaults;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +7,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import minos.fault.FaultSupport;
+import minos.fault.NamedFaults;
 import minos.fault.schedule.FaultSchedule.Next;
 import minos.fault.schedule.SequentialSchedule.Pace;
 import minos.generate.Seed;

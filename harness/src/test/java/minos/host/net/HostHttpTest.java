@@ -1,7 +1,5 @@
 package minos.host.net;
 
-import minos.local.CommandResult;
-import minos.local.LocalProgram;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.sun.net.httpserver.HttpServer;
@@ -11,7 +9,8 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
-import minos.docker.LocalCommand;
+import minos.local.CommandResult;
+import minos.local.LocalProgram;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;

@@ -1,6 +1,5 @@
 package minos.host.net;
 
-import minos.docker.Kernel;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import minos.cluster.Capability;
 import minos.cluster.Trouble;
+import minos.docker.Kernel;
 import minos.host.net.RelayInsertionScripts.Carried;
 import minos.host.net.RelayInsertionScripts.Ways;
 import org.junit.jupiter.api.DisplayName;

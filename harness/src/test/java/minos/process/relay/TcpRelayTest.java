@@ -1,7 +1,5 @@
 package minos.process.relay;
 
-import minos.process.message.MessageLog;
-import minos.host.cluster.ServerLocation;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -22,6 +20,8 @@ import java.util.Set;
 import minos.cluster.Disturbance;
 import minos.cluster.Grudge;
 import minos.cluster.Trouble;
+import minos.host.cluster.ServerLocation;
+import minos.process.message.MessageLog;
 import minos.time.RealTime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -21,14 +21,18 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import minos.check.Verdict;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
+import minos.fault.StoredFaults;
 import minos.history.History;
 import minos.history.Op;
-import minos.report.EarlierOccurrences;
 import minos.report.FaultPeriod;
-import minos.report.NodeActivity;
-import minos.report.NodeStates;
-import minos.report.RunReport;
-import minos.report.SampleReports;
+import minos.report.html.chart.ZoomWindow;
+import minos.report.html.markup.PageScript;
+import minos.report.html.markup.StyleSheet;
+import minos.report.run.EarlierOccurrences;
+import minos.report.run.NodeActivity;
+import minos.report.run.NodeStates;
+import minos.report.run.RunReport;
+import minos.report.run.SampleReports;
 import minos.results.logs.NodeLogMerger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -299,7 +303,9 @@ class HtmlReportTest {
 
     FaultRecord fault =
         StoredFaults.record(
-            Fault.byLabel("kill-one").orElseThrow(), List.of(ATTACK), 0,
+            Fault.byLabel("kill-one").orElseThrow(),
+            List.of(ATTACK),
+            0,
             1L,
             List.of(ATTACK),
             2L,

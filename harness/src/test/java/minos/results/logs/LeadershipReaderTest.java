@@ -1,6 +1,5 @@
 package minos.results.logs;
 
-import minos.results.RunFolder;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Files;
@@ -10,7 +9,8 @@ import java.util.Map;
 import minos.cluster.Traced;
 import minos.history.History;
 import minos.history.Op;
-import minos.report.SampleReports;
+import minos.report.run.SampleReports;
+import minos.results.RunFolder;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;

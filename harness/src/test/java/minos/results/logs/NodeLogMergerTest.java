@@ -1,7 +1,5 @@
 package minos.results.logs;
 
-import minos.results.RunFolder;
-import minos.results.RunInfo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,7 +15,9 @@ import minos.cluster.Traced;
 import minos.cluster.World;
 import minos.history.History;
 import minos.history.Op;
-import minos.report.SampleReports;
+import minos.report.run.SampleReports;
+import minos.results.RunFolder;
+import minos.results.RunInfo;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;

@@ -1,11 +1,11 @@
 package minos.run.loop;
 
-import minos.run.MapSystem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.stream.IntStream;
 import minos.cluster.Client;
+import minos.run.MapSystem;
 import minos.time.VirtualTime;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;

@@ -1,7 +1,5 @@
 package minos.run.loop;
 
-import minos.run.RunResult;
-import minos.run.SimulatedMapRun;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,6 +14,8 @@ import minos.fault.FaultRecord;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.history.Op;
+import minos.run.RunResult;
+import minos.run.SimulatedMapRun;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;

@@ -1,8 +1,5 @@
 package minos.run.loop;
 
-import minos.run.RunResult;
-import minos.run.trust.RunTrustCheck;
-import minos.run.SimulatedMapRun;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,6 +13,9 @@ import minos.check.StoreFailure;
 import minos.check.Verdict;
 import minos.generate.Generator;
 import minos.run.MapSystem.Vice;
+import minos.run.RunResult;
+import minos.run.SimulatedMapRun;
+import minos.run.trust.RunTrustCheck;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;

@@ -1,12 +1,12 @@
 package minos.run.loop;
 
-import minos.run.MapSystem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import minos.history.Op;
+import minos.run.MapSystem;
 import minos.time.VirtualTime;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;

@@ -1,6 +1,5 @@
 package minos.run.loop;
 
-import minos.run.SimulatedMapRun;
 import static minos.run.loop.LoadSurges.AFTER_NANOS;
 import static minos.run.loop.LoadSurges.BEFORE_NANOS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -11,6 +10,7 @@ import java.util.List;
 import minos.generate.Generator;
 import minos.generate.Generators;
 import minos.history.Op;
+import minos.run.SimulatedMapRun;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;

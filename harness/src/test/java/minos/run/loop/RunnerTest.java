@@ -1,8 +1,5 @@
 package minos.run.loop;
 
-import minos.run.RunResult;
-import minos.run.RunStatus;
-import minos.run.SimulatedMapRun;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -22,7 +19,10 @@ import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.history.Op;
 import minos.run.MapSystem.Vice;
+import minos.run.RunResult;
 import minos.run.RunResult.Phase;
+import minos.run.RunStatus;
+import minos.run.SimulatedMapRun;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;

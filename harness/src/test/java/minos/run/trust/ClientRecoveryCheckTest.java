@@ -1,10 +1,5 @@
 package minos.run.trust;
 
-import minos.run.MapSystem;
-import minos.run.RunResult;
-import minos.run.RunTimeouts;
-import minos.run.loop.Runner;
-import minos.run.SimulatedMapRun;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,7 +9,12 @@ import java.util.Optional;
 import minos.check.StoreFailure;
 import minos.check.Validity;
 import minos.check.Verdict;
+import minos.run.MapSystem;
 import minos.run.MapSystem.Vice;
+import minos.run.RunResult;
+import minos.run.RunTimeouts;
+import minos.run.SimulatedMapRun;
+import minos.run.loop.Runner;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;

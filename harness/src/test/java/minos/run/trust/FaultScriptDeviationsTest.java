@@ -1,9 +1,5 @@
 package minos.run.trust;
 
-import minos.run.Coverage;
-import minos.run.RunResult;
-import minos.run.loop.Runner;
-import minos.run.SimulatedMapRun;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Duration;
@@ -15,8 +11,13 @@ import minos.check.Validity;
 import minos.check.Verdict;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
+import minos.fault.StoredFaults;
 import minos.fault.schedule.FaultScript;
 import minos.generate.Generators;
+import minos.run.Coverage;
+import minos.run.RunResult;
+import minos.run.SimulatedMapRun;
+import minos.run.loop.Runner;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;

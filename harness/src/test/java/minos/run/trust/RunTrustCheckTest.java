@@ -1,8 +1,5 @@
 package minos.run.trust;
 
-import minos.run.RunResult;
-import minos.run.loop.Runner;
-import minos.run.SimulatedMapRun;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,9 +10,13 @@ import java.util.Optional;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.fault.FaultRecord;
+import minos.fault.StoredFaults;
 import minos.generate.Generator;
 import minos.generate.Generators;
 import minos.run.MapSystem.Vice;
+import minos.run.RunResult;
+import minos.run.SimulatedMapRun;
+import minos.run.loop.Runner;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;

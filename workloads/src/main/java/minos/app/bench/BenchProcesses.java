@@ -1,6 +1,5 @@
 package minos.app.bench;
 
-import minos.local.LocalProgram;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -13,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import minos.local.LocalProgram;
 
 /** The named processes of a benchmark, which are stopped when it ends. */
 final class BenchProcesses implements AutoCloseable {
@@ -41,7 +41,7 @@ final class BenchProcesses implements AutoCloseable {
 
   void start(String name, List<String> command) throws IOException {
     running.put(name, LocalProgram.of(command).in(folder).startInto(folder.resolve(name + ".log")));
-}
+  }
 
   /** Kills a process with {@code kill -9}, and waits until it has ended. */
   void kill(String name) throws InterruptedException {

@@ -1,6 +1,5 @@
 package minos.app.bench;
 
-import minos.local.LocalProgram;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import minos.bytes.Encoder;
+import minos.local.LocalProgram;
 
 /** Sends gRPC requests to etcd with the program {@code h2load}, which needs little CPU time. */
 final class H2loadClient {
@@ -43,7 +43,8 @@ final class H2loadClient {
     Files.deleteIfExists(log);
     Files.write(body, grpc(request(load.kind())));
     await(
-        LocalProgram.of(command(url, load, body, log)).startInto(folder.resolve("h2load.log")),load.warmUp().plus(load.time()).plusSeconds(30));
+        LocalProgram.of(command(url, load, body, log)).startInto(folder.resolve("h2load.log")),
+        load.warmUp().plus(load.time()).plusSeconds(30));
     if (!Files.exists(log)) {
       throw new IOException("h2load wrote no log");
     }

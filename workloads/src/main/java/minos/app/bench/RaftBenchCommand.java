@@ -1,20 +1,18 @@
 package minos.app.bench;
 
-import minos.local.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ExitCode;
 import minos.cluster.ClusterFailed;
+import minos.local.Folders;
 import minos.time.RealTime;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -184,5 +182,4 @@ final class RaftBenchCommand implements Callable<Integer> {
             p99 / ELECTION_TIMEOUT_MILLIS,
             ELECTION_TIMEOUT_MILLIS));
   }
-
 }

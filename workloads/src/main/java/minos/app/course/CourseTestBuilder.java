@@ -1,6 +1,5 @@
 package minos.app.course;
 
-import minos.fault.FaultValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -11,11 +10,12 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
-import minos.cluster.Deployment;
-import minos.cluster.World;
 import minos.app.course.CourseTestConfiguration.Event;
 import minos.app.course.CourseTestConfiguration.Kind;
+import minos.cluster.Deployment;
+import minos.cluster.World;
 import minos.fault.Fault;
+import minos.fault.FaultValue;
 import minos.fault.schedule.FaultScript;
 import minos.fault.schedule.FaultScript.Entry;
 import minos.fault.schedule.FaultTiming;

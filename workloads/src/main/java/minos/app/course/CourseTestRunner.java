@@ -1,19 +1,16 @@
 package minos.app.course;
 
-import minos.results.RunOutcome;
-import minos.execution.RunRequest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import minos.check.Limits;
 import minos.cluster.ClusterFailed;
-import minos.results.FileAccessException;
-import minos.execution.RunSeries;
-import minos.execution.RunExecution;
 import minos.execution.RunListener;
+import minos.execution.RunRequest;
+import minos.execution.RunSeries;
+import minos.results.FileAccessException;
+import minos.results.RunOutcome;
 import minos.systems.cs3700.Cs3700;
-import minos.time.WallClock;
 import minos.workload.ReadWriteWorkload;
 
 /** Runs tests of the course, one after another or in parallel. */
@@ -42,7 +39,10 @@ final class CourseTestRunner {
    */
   void run(List<Asked> all, int parallel, Consumer<Done> listener)
       throws FileAccessException, ClusterFailed {
-    runs.runAll(all.iterator(), all.size(), parallel,
+    runs.runAll(
+        all.iterator(),
+        all.size(),
+        parallel,
         this::one,
         done -> {
           listener.accept(done);
@@ -64,7 +64,11 @@ final class CourseTestRunner {
 
   private Done one(Asked asked) throws FileAccessException {
     RunRequest request =
-        RunRequest.of(CourseTestBuilder.test(asked.course(), asked.seed(), program), new ReadWriteWorkload(), new Cs3700(), results);
+        RunRequest.of(
+            CourseTestBuilder.test(asked.course(), asked.seed(), program),
+            new ReadWriteWorkload(),
+            new Cs3700(),
+            results);
     try {
       RunOutcome outcome = runs.execute(request, listener);
       return new Done(asked, Optional.of(ScoredRun.of(asked.course(), asked.seed(), outcome)), "");

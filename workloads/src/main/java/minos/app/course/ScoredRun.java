@@ -1,9 +1,8 @@
 package minos.app.course;
 
-import minos.results.RunOutcome;
 import static minos.json.JsonTrees.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -15,7 +14,7 @@ import java.util.Map;
 import minos.check.Validity;
 import minos.history.Op;
 import minos.results.FileAccessException;
-import minos.execution.RunExecution;
+import minos.results.RunOutcome;
 import minos.schema.StoredJsonFormat;
 
 /**

@@ -3,12 +3,12 @@ package minos.app.shell;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
-import minos.cluster.ClusterFailed;
 import minos.app.shell.verb.ShellSession;
 import minos.app.shell.verb.ShellWords;
 import minos.app.shell.verb.Verb;
 import minos.app.shell.verb.VerbResult;
 import minos.app.shell.verb.Verbs;
+import minos.cluster.ClusterFailed;
 import minos.text.ClosestMatch;
 import minos.time.Durations;
 

@@ -1,6 +1,5 @@
 package minos.gallery.fetch;
 
-import minos.local.LocalProgram;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import minos.cluster.StartProgress;
+import minos.local.LocalProgram;
 
 /**
  * Runs the command-line clients of package registries, such as {@code npm}.
@@ -72,8 +72,13 @@ record RegistryClientRunner(String path, StartProgress progress) {
     if (missing.isPresent()) {
       throw new PackagesUnavailableException(missing.get());
     }
-    LocalProgram program = LocalProgram.of(find(client.program()).orElseThrow().toString()).and(arguments).in(folder).with("PATH", path).with("LC_ALL", "C.UTF-8");
-try {
+    LocalProgram program =
+        LocalProgram.of(find(client.program()).orElseThrow().toString())
+            .and(arguments)
+            .in(folder)
+            .with("PATH", path)
+            .with("LC_ALL", "C.UTF-8");
+    try {
       return output(client, program.start());
     } catch (IOException e) {
       throw new PackagesUnavailableException(

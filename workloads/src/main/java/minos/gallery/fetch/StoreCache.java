@@ -1,17 +1,16 @@
 package minos.gallery.fetch;
 
-import minos.local.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import minos.cluster.StartProgress;
+import minos.local.Folders;
 
 /**
  * The stores that were fetched, each version in a folder of its own: its packages, and the files of
@@ -199,5 +198,4 @@ public record StoreCache(Path root, String path) {
     Path compiled = folder.resolve(LIBRARIES).resolve(source.replace(JAVA, ".class"));
     return compiled.toFile().lastModified() > folder.resolve(source).toFile().lastModified();
   }
-
 }

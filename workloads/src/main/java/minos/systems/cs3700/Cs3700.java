@@ -7,8 +7,8 @@ import minos.cluster.Capability;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.World;
-import minos.process.message.MessagingProgramCluster;
 import minos.process.ProgramSystemUnderTest;
+import minos.process.message.MessagingProgramCluster;
 import minos.time.Time;
 
 /** The system for programs of the course CS3700; see {@link Cs3700Protocol}. */

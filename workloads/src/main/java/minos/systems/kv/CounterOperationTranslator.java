@@ -1,9 +1,9 @@
 package minos.systems.kv;
 
-import minos.systems.OpArguments;
 import minos.history.Op;
 import minos.kv.Reply;
 import minos.kv.StoredCounter;
+import minos.systems.OpArguments;
 import minos.systems.kv.KvRequest.Answer;
 
 /** Translates operations on counters: {@code add} (a whole number) and {@code read}. */

@@ -1,6 +1,5 @@
 package minos.systems.kv;
 
-import minos.systems.OpArguments;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +12,7 @@ import minos.cluster.UnexpectedReplyException;
 import minos.history.Op;
 import minos.raft.MembershipChange;
 import minos.raft.NodeId;
+import minos.systems.OpArguments;
 
 /**
  * Translates operations on the membership into requests: {@code members}, {@code add} and {@code

@@ -1,12 +1,12 @@
 package minos.systems.kv;
 
-import minos.systems.OpArguments;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongFunction;
 import minos.history.Op;
 import minos.kv.Reply;
 import minos.kv.StoredQueue;
+import minos.systems.OpArguments;
 import minos.systems.kv.KvRequest.Answer;
 
 /**

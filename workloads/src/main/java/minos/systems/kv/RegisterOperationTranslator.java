@@ -1,11 +1,11 @@
 package minos.systems.kv;
 
-import minos.systems.OpArguments;
 import java.util.List;
 import minos.history.Op;
 import minos.kv.Command.Change;
 import minos.kv.Reply;
 import minos.kv.StateQuery;
+import minos.systems.OpArguments;
 import minos.systems.kv.KvRequest.Answer;
 
 /**

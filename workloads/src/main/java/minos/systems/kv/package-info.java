@@ -1,4 +1,7 @@
-/** Translates operations into requests to the reference store, in any world. Read {@link minos.systems.kv.KvOperationTranslator} first. */
+/**
+ * Translates operations into requests to the reference store, in any world. Read {@link
+ * minos.systems.kv.KvOperationTranslator} first.
+ */
 @NullMarked
 package minos.systems.kv;
 

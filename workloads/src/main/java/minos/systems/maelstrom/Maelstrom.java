@@ -8,8 +8,8 @@ import minos.cluster.Capability;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.World;
-import minos.process.message.MessagingProgramCluster;
 import minos.process.ProgramSystemUnderTest;
+import minos.process.message.MessagingProgramCluster;
 import minos.time.Time;
 import minos.workload.maelstrom.BroadcastTopology;
 

@@ -1,8 +1,8 @@
 package minos.systems.maelstrom;
 
 import static minos.json.JsonTrees.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
@@ -55,7 +55,6 @@ record WorkloadRpcTranslator(String workload) {
    * Error codes that mean "had no effect", from doc/protocol.md. Any other code leaves that open.
    */
   private static final Set<Integer> DEFINITE = Set.of(1, 10, 11, 12, 14, 20, 21, 22, 30);
-
 
   /** Whether the operation reads from all nodes and returns each node's answer. */
   static boolean isReadAll(Op op) {

@@ -1,7 +1,5 @@
 package minos.systems.simulated;
 
-import minos.systems.RaftKvContainers;
-import minos.systems.kv.RaftKvMembers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +20,7 @@ import minos.sim.SimClient;
 import minos.sim.SimProgramEnvironment;
 import minos.sim.SimSystem;
 import minos.sim.SimulatedCrashException;
+import minos.systems.kv.RaftKvMembers;
 
 /** Runs the reference store in the simulation, with its real protocol, log and client code. */
 public final class RaftKvSimulation implements SimSystem<SimulatedKvServer, SimulatedKvStorage> {
@@ -37,7 +36,7 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer, Simu
    */
   public static final double LEASE_DRIFT = 0.99;
 
-private final List<NodeId> servers;
+  private final List<NodeId> servers;
   private final RaftRules rules;
   private final Optional<DeviationCounter> deviations;
   private final String rulesText;
@@ -62,8 +61,7 @@ private final List<NodeId> servers;
     this.rules = deviations.map(DeviationCounter::rules).orElse(rules);
     this.rulesText = rules instanceof Flaw flaw ? flaw.toString() : "of the paper";
     this.tuning = tuning;
-    TimingAssumptions timing =
-        new TimingAssumptions(LEASE_DRIFT, tuning.leases(), PAUSE_MAX);
+    TimingAssumptions timing = new TimingAssumptions(LEASE_DRIFT, tuning.leases(), PAUSE_MAX);
     this.witness = nanos.map(time -> new InvariantMonitor(servers, timing, time));
   }
 

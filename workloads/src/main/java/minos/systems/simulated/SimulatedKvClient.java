@@ -1,6 +1,5 @@
 package minos.systems.simulated;
 
-import minos.systems.kv.KvOperationTranslator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,6 +16,7 @@ import minos.raft.NodeId;
 import minos.raft.RaftRules;
 import minos.sim.SimClient;
 import minos.sim.SimProgramEnvironment;
+import minos.systems.kv.KvOperationTranslator;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package minos.systems.simulated;
 
-import minos.systems.RaftKvContainers;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalDouble;

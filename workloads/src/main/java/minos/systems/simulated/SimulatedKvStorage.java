@@ -1,6 +1,5 @@
 package minos.systems.simulated;
 
-import minos.systems.kv.RaftKvFileClassifier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -13,6 +12,7 @@ import minos.node.disk.Disk;
 import minos.node.disk.SabotagedDisk;
 import minos.node.disk.SimulatedDisk;
 import minos.sim.SimStorage;
+import minos.systems.kv.RaftKvFileClassifier;
 
 /** The disk of a simulated server, which survives the server's process. */
 public record SimulatedKvStorage(SimulatedDisk disk, Optional<MonitoredServer> watched)

@@ -1,4 +1,7 @@
-/** The reference store in the simulation. Read {@link minos.systems.simulated.RaftKvSimulation} first. */
+/**
+ * The reference store in the simulation. Read {@link minos.systems.simulated.RaftKvSimulation}
+ * first.
+ */
 @NullMarked
 package minos.systems.simulated;
 

@@ -1,6 +1,5 @@
 package minos.workload.maelstrom;
 
-import minos.workload.TransactionGenerator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +9,7 @@ import minos.check.aggregate.AggregateChecks;
 import minos.generate.Generator;
 import minos.generate.Seed;
 import minos.run.Workload;
+import minos.workload.TransactionGenerator;
 
 /** Maelstrom's workload kafka: append-only logs that clients read from an offset. */
 public final class KafkaWorkload implements Workload {

@@ -1,9 +1,9 @@
 package minos.workload.maelstrom;
 
+import minos.check.Checker;
 import minos.workload.ObjectOperationGenerator;
 import minos.workload.ObjectWorkload;
 import minos.workload.RegisterWorkload;
-import minos.check.Checker;
 
 /** Maelstrom's workload lin-kv, which is the same as {@link RegisterWorkload}. */
 public final class LinKvWorkload implements ObjectWorkload {

@@ -1,11 +1,11 @@
 package minos.cli.options;
 
-import minos.cli.BadArguments;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.List;
 import java.util.Optional;
+import minos.cli.BadArguments;
 import minos.cluster.SystemUnderTest;
 import minos.fault.schedule.FaultTiming;
 import minos.run.FaultPlan;

@@ -1,9 +1,5 @@
 package minos.store.adapter;
 
-import minos.store.DescribedStoreSystem;
-import minos.store.request.RequestSender;
-import minos.store.description.StoreDescription;
-import minos.store.parse.StoreDescriptionParser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,6 +15,10 @@ import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.fault.FaultRecord;
 import minos.host.cluster.ServerLocation;
+import minos.store.DescribedStoreSystem;
+import minos.store.description.StoreDescription;
+import minos.store.parse.StoreDescriptionParser;
+import minos.store.request.RequestSender;
 import minos.systems.maelstrom.ProgramRun;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;

@@ -1,15 +1,17 @@
 package minos.store.adapter;
 
-import minos.local.CommandResult;
-import minos.store.request.TextTemplate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import minos.docker.LocalCommand;
+import java.util.Optional;
+import minos.host.Host;
 import minos.host.cluster.ServerLocation;
+import minos.local.CommandResult;
+import minos.store.request.TextTemplate;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -68,25 +70,38 @@ class HostShellTest {
   /** A host on which every program ends with the same exit code. */
   private record ExitingHost(String name, int exit) implements Host {
     @Override
-    public CommandResult runBesideServer(Duration limit, String... words) { return new CommandResult(exit, "in " + name); }
+    public CommandResult runBesideServer(Duration limit, String... words) {
+      return new CommandResult(exit, "in " + name);
+    }
 
     @Override
-    public String address() { return "10.0.0.2"; }
+    public String address() {
+      return "10.0.0.2";
+    }
 
     @Override
-    public String clientAddress() { return "10.0.0.1"; }
+    public String clientAddress() {
+      return "10.0.0.1";
+    }
 
     @Override
-    public CommandResult run(String script) { throw new UnsupportedOperationException(); }
+    public CommandResult run(String script) {
+      throw new UnsupportedOperationException();
+    }
 
     @Override
-    public void launch(List<String> words) { throw new UnsupportedOperationException(); }
+    public void launch(List<String> words) {
+      throw new UnsupportedOperationException();
+    }
 
     @Override
-    public void put(String folder, String file, String text) { throw new UnsupportedOperationException(); }
+    public void put(String folder, String file, String text) {
+      throw new UnsupportedOperationException();
+    }
 
     @Override
-    public boolean outlivesServer() { return true; }
-
-}
+    public boolean outlivesServer() {
+      return true;
+    }
+  }
 }

@@ -1,9 +1,5 @@
 package minos.store.adapter;
 
-import minos.store.request.RequestDescription;
-import minos.store.request.RequestResult;
-import minos.store.description.StoreDescription;
-import minos.store.parse.StoreDescriptionParser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,6 +13,10 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import minos.store.description.StoreDescription;
+import minos.store.parse.StoreDescriptionParser;
+import minos.store.request.RequestDescription;
+import minos.store.request.RequestResult;
 import minos.systems.Etcd;
 import minos.time.Polling;
 import minos.time.RealTime;

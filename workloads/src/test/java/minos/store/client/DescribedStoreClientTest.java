@@ -1,8 +1,5 @@
 package minos.store.client;
 
-import minos.store.request.RequestSender;
-import minos.store.description.StoreDescription;
-import minos.store.parse.StoreDescriptionParser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,6 +19,9 @@ import minos.cluster.Client;
 import minos.cluster.Client.Completion;
 import minos.history.Op;
 import minos.host.cluster.ServerLocation;
+import minos.store.description.StoreDescription;
+import minos.store.parse.StoreDescriptionParser;
+import minos.store.request.RequestSender;
 import minos.time.RealTime;
 import minos.time.Time;
 import org.junit.jupiter.api.AfterEach;

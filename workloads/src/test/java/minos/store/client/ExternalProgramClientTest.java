@@ -1,6 +1,5 @@
 package minos.store.client;
 
-import minos.store.DescribedStoreSystem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,6 +21,7 @@ import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
 import minos.history.Op;
 import minos.run.RunResult;
+import minos.store.DescribedStoreSystem;
 import minos.systems.InstalledInterpreter;
 import minos.systems.maelstrom.ProgramRun;
 import minos.time.RealTime;

@@ -1,7 +1,5 @@
 package minos.store.parse;
 
-import minos.store.description.BuiltInClientDescription;
-import minos.store.description.StoreDescription;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import minos.cluster.ClusterFailed;
+import minos.store.description.BuiltInClientDescription;
+import minos.store.description.StoreDescription;
 import minos.store.driver.StoreProtocol;
 import minos.yaml.MalformedYamlException;
 import org.junit.jupiter.api.DisplayName;

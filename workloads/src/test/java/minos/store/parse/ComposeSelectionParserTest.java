@@ -1,7 +1,5 @@
 package minos.store.parse;
 
-import minos.store.DescribedStoreSystem;
-import minos.store.description.StoreDescription;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import minos.store.DescribedStoreSystem;
 import minos.store.compose.ComposeService;
+import minos.store.description.StoreDescription;
 import minos.yaml.MalformedYamlException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;

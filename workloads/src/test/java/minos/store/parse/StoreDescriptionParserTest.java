@@ -1,8 +1,5 @@
 package minos.store.parse;
 
-import minos.store.description.ServerDescription;
-import minos.store.description.StoreDescription;
-import minos.store.request.StoreOperation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +12,9 @@ import java.util.Map;
 import java.util.OptionalInt;
 import minos.host.cluster.ServerLocation;
 import minos.host.cluster.ServerPort;
+import minos.store.description.ServerDescription;
+import minos.store.description.StoreDescription;
+import minos.store.request.StoreOperation;
 import minos.yaml.MalformedYamlException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;

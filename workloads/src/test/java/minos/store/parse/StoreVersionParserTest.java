@@ -1,10 +1,5 @@
 package minos.store.parse;
 
-import minos.local.LocalProgram;
-import minos.store.DescribedStoreSystem;
-import minos.store.description.StoreDescription;
-import minos.store.description.StoreVersion;
-import minos.store.description.StoreVersions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -18,6 +13,11 @@ import java.util.stream.IntStream;
 import minos.check.Validity;
 import minos.fault.FaultRecord;
 import minos.host.cluster.ServerLocation;
+import minos.local.LocalProgram;
+import minos.store.DescribedStoreSystem;
+import minos.store.description.StoreDescription;
+import minos.store.description.StoreVersion;
+import minos.store.description.StoreVersions;
 import minos.systems.InstalledInterpreter;
 import minos.systems.maelstrom.ProgramRun;
 import minos.yaml.MalformedYamlException;

@@ -1,7 +1,5 @@
 package minos.store.request;
 
-import minos.store.description.StoreDescription;
-import minos.store.parse.StoreDescriptionParser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
@@ -10,6 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 import minos.cluster.Client.Completion;
 import minos.history.Op;
+import minos.store.description.StoreDescription;
+import minos.store.parse.StoreDescriptionParser;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;

@@ -1,7 +1,5 @@
 package minos.store.request;
 
-import minos.store.description.StoreDescription;
-import minos.store.parse.StoreDescriptionParser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
@@ -9,6 +7,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import minos.store.description.StoreDescription;
+import minos.store.parse.StoreDescriptionParser;
 import minos.yaml.MalformedYamlException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;

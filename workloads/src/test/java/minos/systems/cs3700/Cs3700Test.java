@@ -1,6 +1,5 @@
 package minos.systems.cs3700;
 
-import minos.systems.Cs3700Programs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -25,9 +24,10 @@ import minos.run.ClientPlan;
 import minos.run.FaultPlan;
 import minos.run.RunPlan;
 import minos.run.RunResult;
-import minos.run.trust.RunTrustCheck;
-import minos.run.loop.Runner;
 import minos.run.Workload;
+import minos.run.loop.Runner;
+import minos.run.trust.RunTrustCheck;
+import minos.systems.Cs3700Programs;
 import minos.time.RealTime;
 import minos.workload.ReadWriteWorkload;
 import org.junit.jupiter.api.DisplayName;

@@ -1,6 +1,5 @@
 package minos.systems.maelstrom;
 
-import minos.run.RunnableTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,8 +25,9 @@ import minos.run.FaultPlan;
 import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.run.RunTimeouts;
-import minos.run.loop.Runner;
+import minos.run.RunnableTest;
 import minos.run.Workload;
+import minos.run.loop.Runner;
 import minos.time.RealTime;
 
 /**
@@ -94,7 +94,7 @@ public record ProgramRun(Verdict verdict, RunResult result) {
                 FaultTiming.DEFAULT),
             LOAD,
             seed);
-    Setup setup = new RunnableTest(test, workload, system).setup( "test", false, false);
+    Setup setup = new RunnableTest(test, workload, system).setup("test", false, false);
     RunPlan plan =
         hurried(
             RunPlan.of(test, workload, FaultSupport.of(system, test.deployment()))

@@ -1,6 +1,5 @@
 package minos.app.shell.cluster;
 
-import minos.local.Folders;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -9,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +17,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import minos.cluster.ClusterFailed;
+import minos.local.Folders;
 import minos.node.ConsoleLog;
 import minos.node.KvServer;
 import minos.node.config.ServerOptions;
@@ -228,7 +226,10 @@ public final class EmbeddedCluster implements ShellCluster {
         one.server().close();
         one.log().close();
       }
-      if (temporary) { Folders.delete(folder); }} catch (IOException e) {
+      if (temporary) {
+        Folders.delete(folder);
+      }
+    } catch (IOException e) {
       throw new ClusterFailed("cannot stop the cluster in " + folder + ": " + e.getMessage(), e);
     }
   }

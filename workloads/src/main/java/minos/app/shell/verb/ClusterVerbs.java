@@ -5,6 +5,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import minos.app.shell.cluster.ClusterStatus;
+import minos.app.shell.cluster.ConnectedCluster;
+import minos.app.shell.cluster.EmbeddedCluster;
 import minos.client.ServerAdminRequest;
 import minos.client.ServerAdminResponse;
 import minos.client.ServerAdminResponse.ServerStatus;
@@ -12,9 +15,6 @@ import minos.client.socket.DecodedLogEntry;
 import minos.cluster.ClusterFailed;
 import minos.raft.Entry;
 import minos.raft.NodeId;
-import minos.app.shell.cluster.ClusterStatus;
-import minos.app.shell.cluster.ConnectedCluster;
-import minos.app.shell.cluster.EmbeddedCluster;
 import minos.text.ClosestMatch;
 
 /** Commands that inspect, stop, start and disconnect servers. */

@@ -1,6 +1,9 @@
 package minos.app.shell.verb;
 
 import java.util.Optional;
+import minos.app.shell.cluster.ConnectedCluster;
+import minos.app.shell.cluster.EmbeddedCluster;
+import minos.app.shell.cluster.ShellCluster;
 import minos.client.CallOutcome;
 import minos.client.ClusterView;
 import minos.client.socket.SocketClient;
@@ -8,9 +11,6 @@ import minos.cluster.ClusterFailed;
 import minos.node.net.HostPort;
 import minos.raft.Member;
 import minos.raft.NodeId;
-import minos.app.shell.cluster.ConnectedCluster;
-import minos.app.shell.cluster.EmbeddedCluster;
-import minos.app.shell.cluster.ShellCluster;
 
 /**
  * A server that the user wants to add to the cluster.

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import minos.app.shell.cluster.ClusterStatus;
 import minos.client.ServerAdminResponse.ServerStatus;
 import minos.cluster.ClusterFailed;
 import minos.raft.NodeId;
-import minos.app.shell.cluster.ClusterStatus;
 import minos.time.Durations;
 import minos.time.Polling;
 

@@ -10,6 +10,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import minos.app.shell.cluster.ClusterStatus;
+import minos.app.shell.cluster.ConnectedCluster;
+import minos.app.shell.cluster.EmbeddedCluster;
 import minos.client.CallOutcome;
 import minos.client.ClusterView;
 import minos.client.socket.SocketClient;
@@ -17,9 +20,6 @@ import minos.cluster.ClusterFailed;
 import minos.raft.Membership;
 import minos.raft.MembershipChange;
 import minos.raft.NodeId;
-import minos.app.shell.cluster.ClusterStatus;
-import minos.app.shell.cluster.ConnectedCluster;
-import minos.app.shell.cluster.EmbeddedCluster;
 import minos.text.TextTable;
 
 /** Commands that change the members and the leader. */

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import minos.app.shell.cluster.ShellCluster;
 import minos.client.CallOutcome;
 import minos.client.socket.SocketClient;
 import minos.cluster.ClusterFailed;
@@ -18,7 +19,6 @@ import minos.kv.Command;
 import minos.kv.StateQuery;
 import minos.raft.Membership;
 import minos.raft.NodeId;
-import minos.app.shell.cluster.ShellCluster;
 import minos.time.RealTime;
 
 /**

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import minos.app.shell.cluster.ClusterStatus;
 import minos.client.ServerAdminResponse.ServerStatus;
 import minos.raft.NodeId;
-import minos.app.shell.cluster.ClusterStatus;
 import minos.text.TextTable;
 
 /** Prints the status of the cluster as a table. */

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.SynchronousQueue;
+import minos.app.shell.cluster.ClusterStatus;
 import minos.client.ServerAdminResponse.ServerStatus;
 import minos.client.socket.DecodedLogEntry;
 import minos.client.socket.Subscription;
 import minos.cluster.ClusterFailed;
 import minos.raft.NodeId;
-import minos.app.shell.cluster.ClusterStatus;
 
 /**
  * {@code watch}: prints log entries as soon as they are committed.
