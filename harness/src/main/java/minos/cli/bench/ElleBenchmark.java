@@ -1,6 +1,5 @@
 package minos.cli.bench;
 
-import minos.local.LocalProgram;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Writer;
@@ -13,6 +12,7 @@ import minos.check.hard.HardTransactionGenerator.Kind;
 import minos.history.Columns;
 import minos.history.convert.HistoryConverter;
 import minos.history.convert.NotRepresentableException;
+import minos.local.LocalProgram;
 
 /**
  * Measures Elle in a JVM of its own.

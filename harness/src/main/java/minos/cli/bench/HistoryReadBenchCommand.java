@@ -1,6 +1,5 @@
 package minos.cli.bench;
 
-import minos.local.LocalProgram;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -22,6 +21,7 @@ import minos.history.convert.JepsenFolderWriter;
 import minos.history.convert.NotRepresentableException;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.HistoryReader;
+import minos.local.LocalProgram;
 import minos.time.RealTime;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

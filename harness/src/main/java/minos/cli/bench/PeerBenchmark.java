@@ -1,6 +1,5 @@
 package minos.cli.bench;
 
-import minos.local.LocalProgram;
 import java.io.IOException;
 import java.io.Writer;
 import java.lang.ProcessBuilder.Redirect;
@@ -24,6 +23,7 @@ import minos.history.convert.NotRepresentableException;
 import minos.history.format.HistoryFormat;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.HistoryReader;
+import minos.local.LocalProgram;
 import minos.time.RealTime;
 
 /** Checks the same files with Minos and with another checker, a program that the user provides. */
