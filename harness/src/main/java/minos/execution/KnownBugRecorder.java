@@ -39,7 +39,7 @@ final class KnownBugRecorder {
       return ended.info();
     }
     RunInfo info = ended.info().withKnownBug(known.get());
-    folder.write("run.json", info.toJson(folder.path().toString()));
+    info.writeTo(folder);
     return info;
   }
 

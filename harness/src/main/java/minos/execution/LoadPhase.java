@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -124,7 +123,7 @@ final class LoadPhase {
           begun.withMessages(cluster.messages()).withFlawDeviations(cluster.flawDeviations()),
           secrets.mask(stopped(withAvailability(runVerdict, result), live)),
           result.faults().stream().map(secrets::mask).toList(),
-          result.coverage(),
+          result.operations().coverage(),
           live);
     } catch (UnexpectedReplyException e) {
       live.ifPresent(LiveChecker::close);
@@ -214,7 +213,7 @@ final class LoadPhase {
     Verdict honest = RunTrustCheck.of(result);
     Optional<Verdict> broken =
         cluster.sighting().map(seen -> Verdict.invalid(INVARIANTS, seen.sentence()));
-    return broken.isEmpty() && result.deaths().isEmpty()
+    return broken.isEmpty() && result.servers().deaths().isEmpty()
         ? honest
         : new Verdict(
             Validity.INVALID,
@@ -236,21 +235,19 @@ final class LoadPhase {
 
   /** Makes the verdict invalid if fewer operations succeeded than the test requires. */
   private Verdict withAvailability(Verdict runVerdict, RunResult result) {
-    Optional<Verdict> tooFew =
-        request
-            .test()
-            .clients()
-            .settings()
-            .availability()
-            .map(required -> AvailabilityCheck.of(result.total(), required))
-            .filter(availability -> availability.validity() == Validity.INVALID);
-    return tooFew
-        .map(availability ->
+    return request
+        .test()
+        .clients()
+        .settings()
+        .availability()
+        .map(required -> AvailabilityCheck.of(result.total(), required))
+        .filter(availability -> availability.validity() == Validity.INVALID)
+        .map(tooFew ->
             new Verdict(
                 Validity.INVALID,
                 RunVerdicts.RUN,
-                Stream.of(availability, runVerdict).flatMap(it -> it.reasons().stream()).toList(),
-                Stream.concat(Stream.of(availability), runVerdict.parts().stream()).toList()))
+                Stream.of(tooFew, runVerdict).flatMap(it -> it.reasons().stream()).toList(),
+                Stream.concat(Stream.of(tooFew), runVerdict.parts().stream()).toList()))
         .orElse(runVerdict);
   }
 
@@ -274,15 +271,7 @@ final class LoadPhase {
    * converted to times in the run.
    */
   private RunInfo withStartTime(RunInfo info, Runner active) {
-    if (request.test().isSimulated()) {
-      return info;
-    }
-    Map<String, String> description = new TreeMap<>(info.cluster());
-    description.put(NodeEventReader.BEGAN, began(active).toString());
-    return info.withCluster(description);
-  }
-
-  private static Instant began(Runner active) {
-    return WallClock.system().now().minusNanos(active.nanos());
+    Instant began = WallClock.system().now().minusNanos(active.nanos());
+    return request.test().isSimulated() ? info : info.with(NodeEventReader.BEGAN, began.toString());
   }
 }

@@ -73,7 +73,7 @@ public final class RunExecution {
             started,
             SoftwareVersions.current(),
             Map.of());
-    folder.write("run.json", info.toJson(folder.path().toString()));
+    info.writeTo(folder);
     try (RunLog log = new RunLog(folder)) {
       log.note(info.repeatCommand(folder.path().toString()));
       try (HistorySink sink = new HistorySink(folder)) {
@@ -152,7 +152,7 @@ public final class RunExecution {
       RunInfo full =
           info.withCluster(secrets.mask(cluster.description()))
               .ofStore(request.system().storeName());
-      folder.write("run.json", full.toJson(folder.path().toString()));
+      full.writeTo(folder);
       LoadPhase.Result ended = load.run(cluster, time, full, sink, journal);
       if (request.keepsCluster()) {
         cluster.howToReach().forEach(listener::notice);
@@ -160,7 +160,7 @@ public final class RunExecution {
       cluster.remarks().forEach(listener::notice);
       // If the history could not be written, the disk is full for all other files, too.
       sink.verify();
-      folder.write("run.json", ended.info().toJson(folder.path().toString()));
+      ended.info().writeTo(folder);
       collectLogs(cluster, folder);
       listener.phase(
           request.keepsCluster() ? "leaving the cluster running" : "removing the cluster");

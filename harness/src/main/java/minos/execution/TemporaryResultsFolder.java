@@ -49,7 +49,7 @@ public final class TemporaryResultsFolder implements AutoCloseable {
     RunFolder from = outcome.folder();
     RunFolder to = RunFolder.create(results, info.test().name(), info.started());
     move(from, to);
-    to.write("run.json", info.toJson(to.path().toString()));
+    info.writeTo(to);
     String log = to.log().getFileName().toString();
     to.write(log, to.read(log).replace(from.path().toString(), to.path().toString()));
     Verdict verdict = withoutEarlyEnd(outcome.verdict());

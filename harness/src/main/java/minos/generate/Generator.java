@@ -2,6 +2,7 @@ package minos.generate;
 
 import java.util.List;
 import java.util.Map;
+import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,11 @@ public interface Generator {
       String f, @Nullable Object key, @Nullable Object value, Map<String, Object> extra) {
     public Invocation(String f, @Nullable Object key, @Nullable Object value) {
       this(f, key, value, Map.of());
+    }
+
+    /** Its line in a history. */
+    public Op op(long index, long nanos, int process) {
+      return new Op(index, nanos, process, Op.Type.INVOKE, f, key, value, extra);
     }
   }
 

@@ -143,10 +143,11 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
       if (ofHistory == Validity.INVALID) {
         seen.put(BugDetector.HISTORY, new Detection(ended, "the history violates its model"));
       }
-      if (!result.deaths().isEmpty()) {
+      if (!result.servers().deaths().isEmpty()) {
         seen.put(
             BugDetector.NODE,
-            new Detection(cluster.firstDeath().orElse(ended), result.deaths().getFirst()));
+            new Detection(
+                cluster.firstDeath().orElse(ended), result.servers().deaths().getFirst()));
       }
       requireTime(isOver);
       if (detectors.contains(BugDetector.LIVENESS)) {

@@ -4,6 +4,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes JSON trees. */
@@ -33,5 +36,27 @@ public final class JsonTrees {
   /** The text of a file: indented, with a line end. */
   public static String text(JsonNode node) {
     return node.toPrettyString() + "\n";
+  }
+
+  /** The elements of an array as texts; empty if it is missing. */
+  public static List<String> texts(JsonNode array) {
+    return array.valueStream().map(JsonNode::asText).toList();
+  }
+
+  /** The fields of an object as texts, in their order; empty if it is missing. */
+  public static Map<String, String> textFields(JsonNode object) {
+    Map<String, String> values = new LinkedHashMap<>();
+    object.properties().forEach(entry -> values.put(entry.getKey(), entry.getValue().asText()));
+    return values;
+  }
+
+  /**
+   * @throws IllegalArgumentException if the field is missing or no text
+   */
+  public static String requiredText(JsonNode node, String field) {
+    if (!node.path(field).isTextual()) {
+      throw new IllegalArgumentException("missing text field '" + field + "'");
+    }
+    return node.path(field).textValue();
   }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -111,6 +112,17 @@ final class FaultScriptJson {
       throw new IllegalArgumentException(
           "unknown key '%s'; did you mean '%s'?".formatted(key, meant.get()));
     }
+  }
+
+  /** The keys that have no effect, and that no run has recorded. */
+  static List<String> ignoredKeys(JsonNode array) {
+    return array
+        .valueStream()
+        .flatMap(JsonNode::propertyStream)
+        .map(Map.Entry::getKey)
+        .filter(key -> !KEYS.contains(key) && !RECORDED.contains(key))
+        .distinct()
+        .toList();
   }
 
   private static boolean hitNobody(JsonNode node) {

@@ -56,6 +56,11 @@ public final class FaultsJson {
         });
   }
 
+  /** The keys in a script that Minos does not know. */
+  public static List<String> ignoredKeys(Path file) throws FileAccessException {
+    return read(file, FaultScriptJson::ignoredKeys);
+  }
+
   /**
    * Whether the faults were recorded by a run; these may seem to conflict, since a fault that was
    * healed late is recorded with the later time.
@@ -69,15 +74,10 @@ public final class FaultsJson {
       throws FileAccessException {
     return read(
         file,
-        faults -> {
-          List<JsonNode> applied = new ArrayList<>();
-          for (JsonNode fault : faults) {
-            if (fault.hasNonNull("appliedNanos")) {
-              applied.add(fault);
-            }
-          }
-          return FaultScriptJson.entries(applied, nodes);
-        });
+        faults ->
+            FaultScriptJson.entries(
+                faults.valueStream().filter(fault -> fault.hasNonNull("appliedNanos")).toList(),
+                nodes));
   }
 
   /** Reads all faults of a run, with their evidence; empty if the run was aborted. */
@@ -102,10 +102,10 @@ public final class FaultsJson {
         value(fault, node.path("value")),
         node.path("askedNanos").asLong(),
         nanos(node, "appliedNanos"),
-        texts(node.path("evidence")),
+        JsonTrees.texts(node.path("evidence")),
         nanos(node, "healedNanos"),
-        texts(node.path("healEvidence")),
-        texts(node.path("errors")),
+        JsonTrees.texts(node.path("healEvidence")),
+        JsonTrees.texts(node.path("errors")),
         node.path("operations").asLong(),
         node.path("ok").asLong(),
         node.path("leavesMajority").asBoolean(),
@@ -127,12 +127,6 @@ public final class FaultsJson {
     return node.hasNonNull(field) ? node.path(field).asLong() : null;
   }
 
-  private static List<String> texts(JsonNode array) {
-    List<String> texts = new ArrayList<>();
-    array.forEach(text -> texts.add(text.asText()));
-    return texts;
-  }
-
   private static <T> T read(Path file, Function<JsonNode, T> reader) throws FileAccessException {
     try {
       JsonNode root = StoredJsonFormat.FAULTS.read(file.toString(), Files.readString(file));
@@ -150,9 +144,9 @@ public final class FaultsJson {
     node.put("fault", fault.label())
         .put("proven", fault.proven())
         .put("healed", fault.healed())
-        .put("askedNanos", fault.askedNanos());
-    put(node, "appliedNanos", fault.appliedNanos());
-    put(node, "healedNanos", fault.healedNanos());
+        .put("askedNanos", fault.askedNanos())
+        .put("appliedNanos", fault.appliedNanos())
+        .put("healedNanos", fault.healedNanos());
     node.set("value", JsonTrees.tree(fault.storedValue()));
     node.put("operations", fault.operations())
         .put("ok", fault.ok())
@@ -167,13 +161,5 @@ public final class FaultsJson {
     node.put("effective", fault.effective()).put("observed", fault.observed());
     fault.exposure().missed().ifPresent(why -> node.put("missed", why));
     fault.exposure().unobserved().ifPresent(why -> node.put("unobserved", why));
-  }
-
-  private static void put(ObjectNode node, String field, @Nullable Long nanos) {
-    if (nanos == null) {
-      node.putNull(field);
-    } else {
-      node.put(field, nanos.longValue());
-    }
   }
 }

@@ -1,37 +1,22 @@
 package minos.results;
 
+import static minos.json.JsonTrees.requiredText;
+import static minos.json.JsonTrees.textFields;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import minos.check.Limits;
-import minos.check.anomaly.Isolation;
-import minos.cluster.Deployment;
 import minos.cluster.KnownBug;
-import minos.cluster.Latency;
-import minos.cluster.Mishap;
-import minos.cluster.World;
-import minos.fault.schedule.FaultScript;
-import minos.fault.schedule.FaultTiming;
-import minos.fault.schedule.SchedulePattern;
 import minos.json.JsonTrees;
-import minos.run.ClientPlan;
-import minos.run.FaultPlan;
-import minos.run.PartSeeds;
 import minos.run.Test;
-import minos.run.WorkloadSettings;
 import minos.schema.StoredJsonFormat;
 import minos.schema.UnreadableJsonException;
-import minos.time.Durations;
 
 /**
  * The content of {@code run.json}: everything that is needed to repeat a run and to check it again.
@@ -49,25 +34,11 @@ public record RunInfo(
     SoftwareVersions versions,
     Map<String, String> cluster,
     Optional<KnownBug> knownBug) {
-  private static final String SCRIPT = "script";
-  private static final String SCHEDULE = "faultSchedule";
-  private static final String INTERVAL = "faultInterval";
-  private static final String RECOVERY = "recovery";
   private static final String FAIL_FAST = "failFast";
-  private static final String OPS = "ops";
   private static final String MESSAGES = "messages between nodes";
   private static final String FLAW_DEVIATIONS = "times the flaw was reached";
   private static final String SHRUNK = "shrunk";
   private static final String STORE_NAME = "store name";
-  private static final String SETTINGS = "settings";
-  private static final String PART_SEEDS = "partSeeds";
-  private static final String SWARM = "swarm";
-  private static final String FIRST_NODE = "firstNode";
-  private static final String PROGRAM = "program";
-  private static final String LATENCY = "latency";
-  private static final String MISHAPS = "mishaps";
-  private static final String SCRIPT_SOURCE = "scriptSource";
-  private static final String ISOLATION = "isolation";
   private static final String CHECK_MILLIS = "checkMillis";
   private static final String CHECK_BYTES = "checkBytes";
   private static final String KNOWN_BUG = "knownBug";
@@ -89,6 +60,13 @@ public record RunInfo(
     return new RunInfo(test, failFast, limits, started, versions, description, knownBug);
   }
 
+  /** A copy with one more entry in the description of the cluster. */
+  public RunInfo with(String name, String value) {
+    Map<String, String> description = new TreeMap<>(cluster);
+    description.put(name, value);
+    return withCluster(description);
+  }
+
   public RunInfo withKnownBug(KnownBug found) {
     return new RunInfo(test, failFast, limits, started, versions, cluster, Optional.of(found));
   }
@@ -102,12 +80,7 @@ public record RunInfo(
     boolean isFileName =
         test.deployment().program().stream()
             .anyMatch(word -> word.substring(word.lastIndexOf('/') + 1).startsWith(name + "."));
-    if (isFileName || name.equals(test.deployment().system())) {
-      return this;
-    }
-    Map<String, String> description = new TreeMap<>(cluster);
-    description.put(STORE_NAME, name);
-    return withCluster(description);
+    return isFileName || name.equals(test.deployment().system()) ? this : with(STORE_NAME, name);
   }
 
   /** The name of the user's store, from its description; empty if there is none. */
@@ -131,12 +104,7 @@ public record RunInfo(
   }
 
   private RunInfo withNumber(String name, OptionalLong number) {
-    if (number.isEmpty()) {
-      return this;
-    }
-    Map<String, String> description = new TreeMap<>(cluster);
-    description.put(name, Long.toString(number.getAsLong()));
-    return withCluster(description);
+    return number.isEmpty() ? this : with(name, Long.toString(number.getAsLong()));
   }
 
   /**
@@ -145,9 +113,7 @@ public record RunInfo(
    * @param how sentences that name the original run, and how often this one failed when repeated
    */
   public RunInfo shrunk(String how) {
-    Map<String, String> description = new TreeMap<>(cluster);
-    description.put(SHRUNK, how);
-    return withCluster(description);
+    return with(SHRUNK, how);
   }
 
   /** How this run was shrunk from another one, in words; empty if it was not. */
@@ -191,53 +157,11 @@ public record RunInfo(
         .put("started", started.toString())
         .put("repeat", repeatCommand(folder));
     ObjectNode options = root.putObject("test");
+    TestJson.write(test, options);
     options
-        .put("system", test.deployment().system())
-        .put("workload", test.clients().workload())
-        .put("in", test.deployment().world().label())
-        .put("nodes", test.deployment().nodes())
-        .put(FIRST_NODE, test.deployment().firstNode());
-    test.faults().kinds().forEach(options.putArray("faults")::add);
-    test.faults().script().ifPresent(script -> put(script, options));
-    options.put(SCHEDULE, test.faults().timing().pattern().label());
-    test.faults()
-        .timing()
-        .interval()
-        .ifPresent(each -> options.put(INTERVAL, Durations.label(each)));
-    test.faults()
-        .recovery()
-        .ifPresent(promised -> options.put(RECOVERY, Durations.label(promised)));
-    options
-        .put("time", Durations.label(test.time()))
-        .put("concurrency", test.clients().concurrency())
-        .put("rate", test.clients().rate())
-        .put("keys", test.clients().keys())
-        .put("seed", test.seed());
-    test.partSeeds()
-        .values()
-        .forEach((part, seed) -> options.withObject(PART_SEEDS).put(part.label(), seed));
-    if (!test.clients().isolation().equals(Isolation.STRICT_SERIALIZABLE)) {
-      options.put(ISOLATION, test.clients().isolation().name());
-    }
-    if (!test.clients().settings().values().isEmpty()) {
-      test.clients().settings().values().forEach(options.putObject(SETTINGS)::put);
-    }
-    test.deployment().flaws().forEach(options.putArray("flaws")::add);
-    options
-        .put("image", test.deployment().image())
-        .put(SWARM, test.deployment().swarm())
         .put(FAIL_FAST, failFast)
         .put(CHECK_MILLIS, limits.time().toMillis())
         .put(CHECK_BYTES, limits.memoryBytes());
-    test.deployment().program().forEach(options.putArray(PROGRAM)::add);
-    test.deployment()
-        .latency()
-        .ifPresent(latency -> {
-          options.put(LATENCY, latency.label());
-          ArrayNode mishaps = options.putArray(MISHAPS);
-          latency.mishaps().forEach(mishap -> mishaps.add(mishap.label()));
-        });
-    test.clients().ops().ifPresent(ops -> OpScriptJson.write(ops, options.putObject(OPS)));
     root.putObject("versions")
         .put("minos", versions.minos())
         .put("java", versions.java())
@@ -260,16 +184,18 @@ public record RunInfo(
           StoredJsonFormat.RUN.read(folder.runJson().toString(), folder.read("run.json"));
       JsonNode versions = root.path("versions");
       return new RunInfo(
-          test(root.path("test")),
+          TestJson.read(root.path("test")),
           root.path("test").path(FAIL_FAST).asBoolean(),
           limits(root.path("test")),
-          Instant.parse(text(root, "started")),
+          Instant.parse(requiredText(root, "started")),
           new SoftwareVersions(
-              text(versions, "minos"), text(versions, "java"), text(versions, "os")),
-          strings(root.path("cluster")),
+              requiredText(versions, "minos"),
+              requiredText(versions, "java"),
+              requiredText(versions, "os")),
+          textFields(root.path("cluster")),
           Optional.of(root.path(KNOWN_BUG))
               .filter(JsonNode::isObject)
-              .map(bug -> new KnownBug(text(bug, VIOLATION), text(bug, REPORT))));
+              .map(bug -> new KnownBug(requiredText(bug, VIOLATION), requiredText(bug, REPORT))));
     } catch (UnreadableJsonException e) {
       throw new FileAccessException(String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
@@ -284,109 +210,7 @@ public record RunInfo(
         options.path(CHECK_BYTES).asLong(Limits.DEFAULT.memoryBytes()));
   }
 
-  private static Test test(JsonNode options) {
-    return new Test(
-        deployment(options),
-        new ClientPlan(
-            text(options, "workload"),
-            options.path("concurrency").asInt(),
-            options.path("rate").asDouble(),
-            options.path("keys").asInt(),
-            Optional.of(options.path(OPS)).filter(JsonNode::isObject).map(OpScriptJson::read),
-            isolation(options.path(ISOLATION).asText()),
-            new WorkloadSettings(strings(options.path(SETTINGS)))),
-        new FaultPlan(
-            list(options.path("faults")),
-            script(options),
-            timing(options),
-            duration(options, RECOVERY)),
-        Durations.parse(text(options, "time")),
-        options.path("seed").asLong(),
-        partSeeds(options.path(PART_SEEDS)));
-  }
-
-  private static PartSeeds partSeeds(JsonNode seeds) {
-    PartSeeds all = PartSeeds.NONE;
-    for (PartSeeds.Part part : PartSeeds.Part.values()) {
-      all = seeds.has(part.label()) ? all.with(part, seeds.path(part.label()).asLong()) : all;
-    }
-    return all;
-  }
-
-  private static Isolation isolation(String name) {
-    return name.isEmpty()
-        ? Isolation.STRICT_SERIALIZABLE
-        : Isolation.named(name)
-            .orElseThrow(() -> new IllegalArgumentException("unknown isolation level " + name));
-  }
-
-  private static Deployment deployment(JsonNode options) {
-    return new Deployment(
-        text(options, "system"),
-        World.valueOf(text(options, "in").toUpperCase(Locale.ROOT)),
-        options.path("nodes").asInt(),
-        list(options.path("flaws")),
-        text(options, "image"),
-        list(options.path(PROGRAM)),
-        Optional.of(options.path(LATENCY).asText())
-            .filter(text -> !text.isEmpty())
-            .map(text ->
-                Latency.parse(text)
-                    .but(list(options.path(MISHAPS)).stream().map(Mishap::parse).toList())),
-        options.path(SWARM).asBoolean(),
-        firstNode(options));
-  }
-
-  /** Reads the number of the first node, which is 1 for older runs that did not record it. */
-  private static int firstNode(JsonNode options) {
-    return options.path(FIRST_NODE).asInt(1);
-  }
-
-  private static void put(FaultScript script, ObjectNode options) {
-    options.put(SCRIPT_SOURCE, script.source());
-    FaultScriptJson.write(script, options.putArray(SCRIPT));
-  }
-
-  private static Optional<FaultScript> script(JsonNode options) {
-    return options.has(SCRIPT)
-        ? Optional.of(
-            FaultScriptJson.read(
-                options.path(SCRIPT),
-                text(options, SCRIPT_SOURCE),
-                Deployment.nodeNames(firstNode(options), options.path("nodes").asInt())))
-        : Optional.empty();
-  }
-
-  private static FaultTiming timing(JsonNode options) {
-    Optional<Duration> interval = duration(options, INTERVAL);
-    return SchedulePattern.byLabel(options.path(SCHEDULE).asText())
-        .map(rhythm -> new FaultTiming(rhythm, interval))
-        .orElse(FaultTiming.DEFAULT);
-  }
-
-  private static Optional<Duration> duration(JsonNode options, String field) {
-    return Optional.of(options.path(field).asText())
-        .filter(text -> !text.isEmpty())
-        .map(Durations::parse);
-  }
-
-  private static String text(JsonNode node, String field) {
-    JsonNode value = node.path(field);
-    if (!value.isTextual()) {
-      throw new IllegalArgumentException("missing text field '" + field + "'");
-    }
-    return value.textValue();
-  }
-
-  private static List<String> list(JsonNode array) {
-    List<String> values = new ArrayList<>();
-    array.forEach(element -> values.add(element.asText()));
-    return List.copyOf(values);
-  }
-
-  private static Map<String, String> strings(JsonNode object) {
-    Map<String, String> values = new LinkedHashMap<>();
-    object.properties().forEach(entry -> values.put(entry.getKey(), entry.getValue().asText()));
-    return values;
+  public void writeTo(RunFolder folder) throws FileAccessException {
+    folder.write("run.json", toJson(folder.path().toString()));
   }
 }

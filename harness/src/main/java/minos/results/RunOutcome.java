@@ -27,7 +27,7 @@ public record RunOutcome(
    */
   public RunOutcome shrunk(String how) throws FileAccessException {
     RunInfo smallest = info.shrunk(how);
-    folder.write("run.json", smallest.toJson(folder.path().toString()));
+    smallest.writeTo(folder);
     return new RunOutcome(folder, smallest, history, verdict, faults, coverage, checkNanos);
   }
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -209,14 +208,11 @@ public final class VerdictJson {
   }
 
   private static Verdict read(JsonNode node) {
-    List<String> reasons = new ArrayList<>();
-    node.path("reasons").forEach(reason -> reasons.add(reason.asText()));
-    List<Verdict> parts = new ArrayList<>();
-    node.path("parts").forEach(part -> parts.add(read(part)));
+
     return new Verdict(
         Validity.valueOf(node.path("verdict").asText().toUpperCase(Locale.ROOT)),
         node.path("checker").asText(),
-        reasons,
-        parts);
+        JsonTrees.texts(node.path("reasons")),
+        node.path("parts").valueStream().map(VerdictJson::read).toList());
   }
 }

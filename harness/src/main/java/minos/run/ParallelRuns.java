@@ -76,7 +76,8 @@ public final class ParallelRuns<J, R> {
     int received = 0;
     int started = 0;
     try {
-      while (jobs.hasNext() || !planned.isEmpty()) {
+      // In this order, since hasNext() of a stream already creates the next job.
+      while (!planned.isEmpty() || jobs.hasNext()) {
         while (planned.size() < ahead && jobs.hasNext()) {
           planned.put(received + planned.size(), jobs.next());
         }

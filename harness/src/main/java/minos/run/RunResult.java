@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.fault.FaultRecord;
-import minos.fault.NamedFaults;
-import minos.fault.schedule.FaultScript;
 import minos.generate.Generator.Invocation;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -14,41 +12,41 @@ import org.jspecify.annotations.Nullable;
 /**
  * The results of a run, without its history.
  *
- * @param counts client operations by f
- * @param errors the first error of each f, if any
- * @param latencies of successful operations, by f, in nanoseconds
- * @param kinds selected faults
- * @param faultScript the requested faults with their times; empty if they were random
- * @param deaths nodes that died without an injected fault; see {@link
- *     minos.cluster.Cluster#deaths()}
- * @param overload see {@link minos.cluster.Cluster#overload()}
+ * @param asked the faults of its plan
  * @param phases in order
- * @param takeoverNanos see {@link minos.cluster.Cluster#takeover()}
  * @param stopped whether the user stopped the run early
- * @param hasLeaders whether the store names its leaders, so that faults must not miss them
  */
 public record RunResult(
-    Map<String, Counts> counts,
-    Map<String, String> errors,
-    Map<String, Histogram> latencies,
-    List<NamedFaults> kinds,
-    Optional<FaultScript> faultScript,
+    Operations operations,
+    RunPlan.Faults asked,
     List<FaultRecord> faults,
-    List<String> deaths,
-    Optional<String> overload,
+    Servers servers,
     List<Span> phases,
     Recovery recovery,
-    long takeoverNanos,
-    boolean stopped,
-    Coverage coverage,
-    boolean hasLeaders) {
+    boolean stopped) {
+
+  /**
+   * @param counts client operations by f
+   * @param errors the first error of each f, if any
+   * @param latencies of successful operations, by f, in nanoseconds
+   */
+  public record Operations(
+      Map<String, Counts> counts,
+      Map<String, String> errors,
+      Map<String, Histogram> latencies,
+      Coverage coverage) {}
+
+  /**
+   * What the {@link minos.cluster.Cluster} says of its servers at the end.
+   *
+   * @param deaths nodes that died without an injected fault
+   * @param haveLeaders whether the store names its leaders, so that faults must not miss them
+   */
+  public record Servers(
+      List<String> deaths, Optional<String> overload, long takeoverNanos, boolean haveLeaders) {}
 
   /** Numbers of operations by outcome. */
   public record Counts(long begun, long ok, long fail, long info) {
-    public long ended() {
-      return ok + fail + info;
-    }
-
     public static Counts total(Collection<Counts> all) {
       return all.stream()
           .reduce(
@@ -100,21 +98,6 @@ public record RunResult(
       Map<String, String> answers,
       boolean extinct,
       Optional<LeaderChange> lastLeaderChange) {
-    /** The recovery of a run whose clients were all served again. */
-    public static Recovery complete(long reads, long nanos, long limitNanos) {
-      return new Recovery(
-          reads,
-          List.of(),
-          Map.of(),
-          nanos,
-          limitNanos,
-          false,
-          Optional.empty(),
-          Map.of(),
-          false,
-          Optional.empty());
-    }
-
     Recovery withUnanswered(Map<String, String> operations) {
       return new Recovery(
           reads,
@@ -139,26 +122,13 @@ public record RunResult(
   public record LeaderChange(long nanos, List<String> leaders) {}
 
   /** A copy with the operations that no server answered after the final reads. */
-  public RunResult withUnanswered(Map<String, String> operations) {
+  public RunResult withUnanswered(Map<String, String> unanswered) {
     return new RunResult(
-        counts,
-        errors,
-        latencies,
-        kinds,
-        faultScript,
-        faults,
-        deaths,
-        overload,
-        phases,
-        recovery.withUnanswered(operations),
-        takeoverNanos,
-        stopped,
-        coverage,
-        hasLeaders);
+        operations, asked, faults, servers, phases, recovery.withUnanswered(unanswered), stopped);
   }
 
   /** The sum of all client operations. */
   public Counts total() {
-    return Counts.total(counts.values());
+    return Counts.total(operations.counts().values());
   }
 }

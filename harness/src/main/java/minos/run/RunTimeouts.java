@@ -32,12 +32,6 @@ public record RunTimeouts(
           Duration.ofSeconds(5),
           false);
 
-  /** Creates limits for a test that does not require the store to recover in time. */
-  public RunTimeouts(
-      Duration op, Duration faultCall, Duration recovery, Duration recoveryWhenStopped) {
-    this(op, faultCall, recovery, recoveryWhenStopped, false);
-  }
-
   /** A copy in which the store must recover within this time. */
   public RunTimeouts promising(Duration promised) {
     return new RunTimeouts(op, faultCall, promised, recoveryWhenStopped, true);

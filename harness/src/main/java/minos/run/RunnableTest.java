@@ -69,7 +69,7 @@ public record RunnableTest(Test test, Workload workload, SystemUnderTest system)
 
   /** What a run does with a cluster that has started. */
   public RunPlan plan(StoreFaults cluster) {
-    return RunPlan.of(test, workload, support(cluster.lacks())).adaptedTo(system, test);
+    return RunPlan.of(test, workload, support(cluster.lacks()), system);
   }
 
   public Checker checker() {

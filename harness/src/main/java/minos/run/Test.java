@@ -26,11 +26,6 @@ public record Test(
     this(deployment, clients, faults, time, seed, PartSeeds.NONE);
   }
 
-  /** A copy in which clients replay these operations. */
-  public Test with(OpScript script) {
-    return new Test(deployment, clients.doing(script), faults, time, seed, partSeeds);
-  }
-
   public Test withSeed(long other) {
     return new Test(deployment, clients, faults, time, other, partSeeds);
   }

@@ -134,14 +134,14 @@ public final class DescribedStoreSystem implements SystemUnderTest {
                 .formatted(
                     String.join(", ", served),
                     store.get().file(),
-                    store.get().operations().stream()
+                    store.get().clients().operations().stream()
                         .map(StoreOperation::word)
                         .collect(Collectors.joining(", "))));
   }
 
   /** The workloads that the store supports. */
   public List<String> workloads() {
-    return store.map(StoreDescription::workloads).orElse(List.of());
+    return store.map(it -> it.clients().workloads()).orElse(List.of());
   }
 
   @Override
@@ -151,7 +151,7 @@ public final class DescribedStoreSystem implements SystemUnderTest {
 
   @Override
   public boolean pipelinesRequests() {
-    return store.filter(StoreDescription::pipelinesRequests).isPresent();
+    return store.filter(it -> it.clients().pipelineRequests()).isPresent();
   }
 
   @Override
@@ -172,7 +172,7 @@ public final class DescribedStoreSystem implements SystemUnderTest {
   /** The number of nodes, if a compose file defines them by its services. */
   @Override
   public OptionalInt definedNodes() {
-    int services = store.map(it -> it.services().size()).orElse(0);
+    int services = store.map(it -> it.compose().services().size()).orElse(0);
     return services == 0 ? OptionalInt.empty() : OptionalInt.of(services);
   }
 
@@ -195,7 +195,8 @@ public final class DescribedStoreSystem implements SystemUnderTest {
   public boolean tellsWhoLeads() {
     return store
         .map(it ->
-            it.leads().isPresent() || it.logFormat().filter(ServerLogFormat::hasRoles).isPresent())
+            it.leader().request().isPresent()
+                || it.leader().logFormat().filter(ServerLogFormat::hasRoles).isPresent())
         .orElse(true);
   }
 
@@ -213,7 +214,7 @@ public final class DescribedStoreSystem implements SystemUnderTest {
 
   @Override
   public Optional<ServerLogFormat> logFormat() {
-    return store.flatMap(StoreDescription::logFormat);
+    return store.flatMap(it -> it.leader().logFormat());
   }
 
   @Override
@@ -280,7 +281,7 @@ public final class DescribedStoreSystem implements SystemUnderTest {
     StoreDescription described =
         store.orElseThrow(
             () -> new ClusterFailed("--system exec needs a store description; add --program FILE"));
-    return start(described, described.client().isPresent(), setup, time, servers -> {});
+    return start(described, described.clients().program().isPresent(), setup, time, servers -> {});
   }
 
   /**
@@ -294,8 +295,8 @@ public final class DescribedStoreSystem implements SystemUnderTest {
       Time time,
       Consumer<List<ServerLocation>> reached)
       throws ClusterFailed {
-    if (store.driver().isPresent()) {
-      store.driver().get().requireAvailable();
+    if (store.clients().driver().isPresent()) {
+      store.clients().driver().get().requireAvailable();
     }
     StoreWorld world = StoreWorld.of(setup.deployment().world());
     Optional<ClientPrograms> programs =

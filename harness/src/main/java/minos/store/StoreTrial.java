@@ -86,7 +86,7 @@ public final class StoreTrial {
 
   /** The workloads that the store supports. */
   public List<String> workloads() {
-    return store.workloads();
+    return store.clients().workloads();
   }
 
   /**
@@ -120,9 +120,10 @@ public final class StoreTrial {
     if (nodes < 1) {
       throw new IllegalArgumentException("--nodes " + nodes + ": must be at least 1");
     }
-    if (!store.services().isEmpty() && nodes > store.services().size()) {
+    if (!store.compose().services().isEmpty() && nodes > store.compose().services().size()) {
       throw new IllegalArgumentException(
-          "--nodes %d: %s defines only %d".formatted(nodes, store.file(), store.services().size()));
+          "--nodes %d: %s defines only %d"
+              .formatted(nodes, store.file(), store.compose().services().size()));
     }
   }
 
@@ -164,7 +165,8 @@ public final class StoreTrial {
             addresses(server));
       }
       boolean asExpected = true;
-      for (StoreTrialStep step : StoreTrialStep.of(store.workloads(), store.operations())) {
+      for (StoreTrialStep step :
+          StoreTrialStep.of(store.clients().workloads(), store.clients().operations())) {
         Step tried = attempt(client, step);
         listener.tried(tried);
         asExpected &= tried.objection().isEmpty();

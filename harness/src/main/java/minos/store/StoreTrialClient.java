@@ -53,11 +53,11 @@ interface StoreTrialClient extends AutoCloseable {
   void close();
 
   static StoreTrialClient of(StoreDescription store, ServerLocation server) throws ClusterFailed {
-    if (store.driver().isPresent()) {
-      return new ByDriver(store, store.driver().get(), server);
+    if (store.clients().driver().isPresent()) {
+      return new ByDriver(store, store.clients().driver().get(), server);
     }
-    return store.client().isPresent()
-        ? new ByProgram(store.client().get(), server)
+    return store.clients().program().isPresent()
+        ? new ByProgram(store.clients().program().get(), server)
         : new ByRequest(store, server);
   }
 
@@ -77,7 +77,8 @@ interface StoreTrialClient extends AutoCloseable {
 
     @Override
     public Exchange ask(Op op) {
-      RequestDescription call = Objects.requireNonNull(store.calls().get(StoreOperation.of(op)));
+      RequestDescription call =
+          Objects.requireNonNull(store.clients().calls().get(StoreOperation.of(op)));
       Map<String, String> values = DescribedStoreClient.values(server, call.request(), op);
       RequestResult result = sender.askWhole(call, values, PATIENCE);
       return new Exchange(

@@ -82,12 +82,8 @@ public record YamlFields(
 
   /** The value of a key, or its list of values, as texts; empty if the key is missing. */
   public List<String> texts(String key) throws MalformedYamlException {
-    Optional<YamlNode> node = node(key);
-    if (node.isEmpty()) {
-      return List.of();
-    }
     List<String> texts = new ArrayList<>();
-    for (YamlNode each : elements(node.get())) {
+    for (YamlNode each : elements(key)) {
       if (!(each instanceof YamlNode.Scalar scalar) || scalar.text().isEmpty()) {
         throw new MalformedYamlException(
             file,
@@ -96,7 +92,7 @@ public record YamlFields(
       }
       texts.add(scalar.text());
     }
-    if (texts.isEmpty()) {
+    if (texts.isEmpty() && node(key).isPresent()) {
       throw error(key, "is an empty list; remove it, or add a value");
     }
     return texts;
@@ -104,22 +100,32 @@ public record YamlFields(
 
   /** The mapping under a key, or its list of mappings; empty if the key is missing. */
   public List<YamlFields> parts(String key) throws MalformedYamlException {
-    Optional<YamlNode> node = node(key);
     List<YamlFields> parts = new ArrayList<>();
-    if (node.isPresent()) {
-      for (YamlNode each : elements(node.get())) {
-        parts.add(of(file, each, "'" + key + "'", unknown));
-      }
+    for (YamlNode each : elements(key)) {
+      parts.add(part(key, each));
     }
     return parts;
   }
 
-  public MalformedYamlException error(String key, String what) {
-    return new MalformedYamlException(file, line(key), "'" + key + "' " + what);
+  /** A mapping that stands somewhere below a key. */
+  public YamlFields part(String key, YamlNode node) throws MalformedYamlException {
+    return of(file, node, "'" + key + "'", unknown);
   }
 
-  private static List<YamlNode> elements(YamlNode node) {
-    return node instanceof YamlNode.Sequence sequence ? sequence.elements() : List.of(node);
+  /** The elements of the list under a key, or its only value; empty if the key is missing. */
+  public List<YamlNode> elements(String key) {
+    return node(key)
+        .map(node -> node instanceof YamlNode.Sequence list ? list.elements() : List.of(node))
+        .orElse(List.of());
+  }
+
+  /** The file and the line of a key, for messages. */
+  public String place(String key) {
+    return file + ":" + line(key);
+  }
+
+  public MalformedYamlException error(String key, String what) {
+    return new MalformedYamlException(file, line(key), "'" + key + "' " + what);
   }
 
   private static String describe(YamlNode node) {

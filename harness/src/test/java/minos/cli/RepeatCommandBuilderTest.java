@@ -20,6 +20,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import minos.cli.options.OptionConverters;
 import minos.cli.run.RunCommand;
+import minos.cli.suite.CaseParser;
 import minos.cluster.Cluster;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
@@ -148,7 +149,7 @@ class RepeatCommandBuilderTest {
             Map.of());
     RunFolder run = RunFolder.create(folder, "run", info.started());
 
-    run.write("run.json", info.toJson(run.path().toString()));
+    info.writeTo(run);
 
     assertEquals(info, RunInfo.read(run));
   }
@@ -164,7 +165,10 @@ class RepeatCommandBuilderTest {
             suite.append("    %s: '%s'\n".formatted(name, value.replace("'", "''"))));
 
     List<SuiteCase> cases =
-        new SuiteParser(Map.of(), (word, known) -> "unknown " + word, file -> "")
+        new SuiteParser(
+                new SuiteParser.Options(CaseParser.optionNames(), Map.of()),
+                (word, known) -> "unknown " + word,
+                file -> "")
             .read("s.yaml", suite.toString())
             .scenarios();
 

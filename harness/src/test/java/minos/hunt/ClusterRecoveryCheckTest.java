@@ -16,11 +16,14 @@ import minos.cluster.Client;
 import minos.cluster.Cluster;
 import minos.cluster.Network;
 import minos.cluster.Node;
+import minos.fault.schedule.FaultSchedule;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
+import minos.generate.Seed;
 import minos.history.Op;
 import minos.run.Coverage;
+import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.run.Workload;
 import org.junit.jupiter.api.DisplayName;
@@ -81,19 +84,22 @@ class ClusterRecoveryCheckTest {
   private static Optional<String> judged(Workload workload, Cluster cluster) {
     RunResult calm =
         new RunResult(
-            Map.of(),
-            Map.of(),
-            Map.of(),
+            new RunResult.Operations(Map.of(), Map.of(), Map.of(), Coverage.NONE),
+            new RunPlan.Faults(List.of(), FaultSchedule.NONE, Optional.empty(), new Seed(0), false),
             List.of(),
-            Optional.empty(),
+            new RunResult.Servers(List.of(), Optional.empty(), 1, false),
             List.of(),
-            List.of(),
-            Optional.empty(),
-            List.of(),
-            RunResult.Recovery.complete(1, 1, 1),
-            1,
-            false,
-            Coverage.NONE,
+            new RunResult.Recovery(
+                1,
+                List.of(),
+                Map.of(),
+                1L,
+                1,
+                false,
+                Optional.empty(),
+                Map.of(),
+                false,
+                Optional.empty()),
             false);
     return new ClusterRecoveryCheck(cluster, workload, OPTIONS).violation(calm);
   }

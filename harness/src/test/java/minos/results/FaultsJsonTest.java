@@ -85,6 +85,19 @@ class FaultsJsonTest {
     assertDoesNotThrow(() -> FaultsJson.read(recorded, NODES));
   }
 
+  @Test
+  void names_the_keys_that_have_no_effect() throws Exception {
+    Path file =
+        written(
+            """
+            {"schemaVersion":1,"faults":[
+              {"fault":"kill-n1","askedNanos":1,"proven":true,"comment":"x"},
+              {"fault":"kill-n2","askedNanos":2,"lasts":"2s","comment":"y"}]}
+            """);
+
+    assertEquals(List.of("comment", "lasts"), FaultsJson.ignoredKeys(file));
+  }
+
   @ParameterizedTest(name = "{1}")
   @CsvSource(
       delimiter = '|',

@@ -140,7 +140,14 @@ class RunInfoTest {
                 new Op(0, 7, 6, Op.Type.INVOKE, "cas", 1L, List.of(1L, 2L), Map.of("a", "b")),
                 new Op(1, 7, 6, Op.Type.INVOKE, "read", null, null, Map.of())),
             List.of(new Op(2, 0, 0, Op.Type.INVOKE, "read", "x", null, Map.of())));
-    minos.run.Test test = test("partition-halves", Optional.empty()).with(script);
+    minos.run.Test usual = test("partition-halves", Optional.empty());
+    minos.run.Test test =
+        new minos.run.Test(
+            usual.deployment(),
+            usual.clients().doing(script),
+            usual.faults(),
+            usual.time(),
+            usual.seed());
     RunInfo info =
         new RunInfo(test, false, INFO.limits(), INFO.started(), INFO.versions(), INFO.cluster());
     RunFolder folder = RunFolder.create(results, "t", info.started());

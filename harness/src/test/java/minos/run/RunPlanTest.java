@@ -14,6 +14,7 @@ import minos.check.Checker;
 import minos.check.Verdict;
 import minos.cluster.Deployment;
 import minos.cluster.World;
+import minos.cluster.capability.ClientRouting;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.FaultTiming;
@@ -39,8 +40,10 @@ class RunPlanTest {
 
   @Test
   void paces_the_load_where_a_rate_is_asked_for() {
-    Next.Invoke paced = assertInstanceOf(Next.Invoke.class, plan(100, 1).load().next(START));
-    Next.Invoke free = assertInstanceOf(Next.Invoke.class, plan(0, 1).load().next(START));
+    Next.Invoke paced =
+        assertInstanceOf(Next.Invoke.class, plan(100, 1).operations().load().next(START));
+    Next.Invoke free =
+        assertInstanceOf(Next.Invoke.class, plan(0, 1).operations().load().next(START));
 
     assertInstanceOf(Next.Wait.class, paced.rest().next(START));
     assertInstanceOf(Next.Invoke.class, free.rest().next(START));
@@ -51,9 +54,10 @@ class RunPlanTest {
     RunPlan plan = plan(100, 1);
 
     assertEquals(
-        List.of("partition", "kill"), plan.kinds().stream().map(NamedFaults::name).toList());
+        List.of("partition", "kill"),
+        plan.faults().kinds().stream().map(NamedFaults::name).toList());
     assertEquals(Duration.ofSeconds(20), plan.time());
-    assertEquals(4, plan.concurrency());
+    assertEquals(4, plan.clients().concurrency());
   }
 
   @Test
@@ -62,7 +66,7 @@ class RunPlanTest {
 
     assertThrows(
         IllegalArgumentException.class,
-        () -> RunPlan.of(small.test(), new Reads(), FaultSupport.all(1)));
+        () -> RunPlan.of(small.test(), new Reads(), FaultSupport.all(1), new ClientRouting() {}));
   }
 
   @Test
@@ -95,7 +99,7 @@ class RunPlanTest {
   }
 
   private static RunPlan plan(minos.run.Test test) {
-    return RunPlan.of(test, new Reads(), FaultSupport.all(5));
+    return RunPlan.of(test, new Reads(), FaultSupport.all(5), new ClientRouting() {});
   }
 
   private static List<Op> history(RunPlan plan) {
@@ -106,7 +110,8 @@ class RunPlanTest {
   }
 
   private static RunPlan plan(double rate, long seed) {
-    return RunPlan.of(new Asked(5, rate, seed).test(), new Reads(), FaultSupport.all(5));
+    return RunPlan.of(
+        new Asked(5, rate, seed).test(), new Reads(), FaultSupport.all(5), new ClientRouting() {});
   }
 
   /** What sets the tests of this class apart. */

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import minos.cluster.Node.State;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
+import minos.fault.inject.Nemesis;
 import minos.fault.schedule.FaultScript;
 import minos.time.Attempt;
 import minos.time.Time;
@@ -108,7 +109,8 @@ class ScriptedFaultTimesTest {
     public <T> void offload(Callable<T> work, Consumer<Attempt<T>> done) {
       boolean byNemesis =
           StackWalker.getInstance()
-              .walk(frames -> frames.anyMatch(it -> it.getClassName().endsWith("fault.Nemesis")));
+              .walk(frames ->
+                  frames.anyMatch(it -> it.getClassName().equals(Nemesis.class.getName())));
       Integer taken = byNemesis ? seconds.poll() : null;
       Timer unused =
           time.after(taken == null ? 0 : taken * SECOND, () -> done.accept(Attempt.at(work)));

@@ -63,23 +63,22 @@ public final class SimulatedMapRun {
             .map(interval -> SequentialSchedule.Pace.every(interval, length))
             .orElseGet(() -> SequentialSchedule.Pace.within(length, kinds.size()));
     return new RunPlan(
-        Generators.stagger(root.child("rate"), Math.round(1e9 / rate), load),
-        Optional.empty(),
-        finalReads,
-        nextAttempt,
-        faultScript.map(FaultScript::kinds).orElse(kinds),
-        faultScript
-            .map(FaultScript::schedule)
-            .orElseGet(() -> SequentialSchedule.of(kinds, pace, root.child("faults"))),
-        faultScript,
-        concurrency,
-        1,
-        surge,
+        new RunPlan.Operations(
+            Generators.stagger(root.child("rate"), Math.round(1e9 / rate), load),
+            Optional.empty(),
+            finalReads,
+            nextAttempt),
+        new RunPlan.Clients(concurrency, 1, surge, routesClients),
+        new RunPlan.Faults(
+            faultScript.map(FaultScript::kinds).orElse(kinds),
+            faultScript
+                .map(FaultScript::schedule)
+                .orElseGet(() -> SequentialSchedule.of(kinds, pace, root.child("faults"))),
+            faultScript,
+            root.child("nemesis"),
+            true),
         length,
-        root.child("nemesis"),
-        limits,
-        routesClients,
-        true);
+        limits);
   }
 
   public RunResult run() {

@@ -80,7 +80,7 @@ class ShrinkerTest {
                 && it.faults().stream()
                     .anyMatch(entry ->
                         entry.fault() instanceof Fault.Resolved(Fault as, FaultValue value)
-                            && value.equals(Map.of("n3", List.of("n1", "n2"))));
+                            && value.stored().equals(Map.of("n3", List.of("n1", "n2"))));
 
     RunSchedule least =
         shrink(it -> it.equals(WHOLE) || hitsOneOfThree.test(it) || (it.nodes() == 5 && cuts(it)));

@@ -209,7 +209,8 @@ class BrokenExchangeTest {
       ServerLocation server =
           new ServerLocation(
               "n1", 1, "127.0.0.1", Path.of("data"), Map.of("client", port), Map.of());
-      driver = store.driver().map(it -> it.connect(List.of(server), store.isolation(), time));
+      driver =
+          store.clients().driver().map(it -> it.connect(List.of(server), store.isolation(), time));
       client =
           driver
               .map(it -> it.open(0))

@@ -55,7 +55,7 @@ class DescribedStoreSystemTest {
     ProgramRun run = run(STORE, 1, "kill-one");
 
     assertEquals(Validity.VALID, run.verdict().validity(), run.verdict()::toString);
-    assertEquals(List.of(), run.result().deaths());
+    assertEquals(List.of(), run.result().servers().deaths());
   }
 
   /** A busy machine performs few operations in the two seconds of a run, so it may need another. */
@@ -84,7 +84,8 @@ class DescribedStoreSystemTest {
     ProgramRun run = run(file, 1, "none");
 
     assertEquals(Validity.VALID, run.verdict().validity(), run.verdict()::toString);
-    RunResult.Counts writes = Objects.requireNonNull(run.result().counts().get("write"));
+    RunResult.Counts writes =
+        Objects.requireNonNull(run.result().operations().counts().get("write"));
     assertTrue(writes.ok() > 0, run.result()::toString);
   }
 
@@ -102,7 +103,7 @@ class DescribedStoreSystemTest {
 
     ProgramRun run = run(file, 2, "none");
 
-    RunResult.Counts reads = Objects.requireNonNull(run.result().counts().get("read"));
+    RunResult.Counts reads = Objects.requireNonNull(run.result().operations().counts().get("read"));
     assertTrue(reads.ok() > 0, run.result()::toString);
   }
 

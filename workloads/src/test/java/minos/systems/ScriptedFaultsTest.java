@@ -148,7 +148,7 @@ class ScriptedFaultsTest {
         system.start(
             new RunnableTest(test, new RegisterWorkload(), system).setup("scripted", false, false),
             time)) {
-      RunPlan plan = RunPlan.of(test, new RegisterWorkload(), FaultSupport.all(5));
+      RunPlan plan = RunPlan.of(test, new RegisterWorkload(), FaultSupport.all(5), new RaftKv());
       Runner runner = new Runner(plan, cluster, time, history::add, status -> {});
       script.stream()
           .flatMap(entry -> Stream.of(entry.begin(), entry.end().orElseThrow()))

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import minos.cluster.Deployment;
 import minos.cluster.World;
+import minos.cluster.capability.ClientRouting;
 import minos.fault.FaultSupport;
 import minos.fault.schedule.FaultTiming;
 import minos.generate.Generator;
@@ -64,7 +65,10 @@ class FinalReadsOfEventualWorkloadsTest {
             new FaultPlan(List.of(), Optional.empty(), FaultTiming.DEFAULT),
             Duration.ofSeconds(1),
             1);
-    Generator reads = RunPlan.of(test, workload, FaultSupport.all(3)).finalReads();
+    Generator reads =
+        RunPlan.of(test, workload, FaultSupport.all(3), new ClientRouting() {})
+            .operations()
+            .finalReads();
     return assertInstanceOf(Next.Wait.class, reads.next(new Generator.Context(0, 0))).untilNanos();
   }
 }

@@ -20,6 +20,7 @@ import minos.cluster.Cluster;
 import minos.cluster.Deployment;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
+import minos.cluster.capability.ClientRouting;
 import minos.fault.Fault;
 import minos.fault.FaultSupport;
 import minos.fault.schedule.FaultScript;
@@ -167,7 +168,7 @@ class WorkloadsTest {
     try (Cluster cluster = new RaftKv().start(setup, time)) {
       RunResult result =
           new Runner(
-                  RunPlan.of(test, workload, FaultSupport.all(5)),
+                  RunPlan.of(test, workload, FaultSupport.all(5), new ClientRouting() {}),
                   cluster,
                   time,
                   history::add,

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import minos.cli.Console;
 import minos.cli.ExitCode;
@@ -111,13 +112,10 @@ public final class HarnessBenchCommand implements Callable<Integer> {
                       : new Invocation("read", key, null);
                 }));
     return new RunPlan(
-        load,
-        Generators.nothing(),
-        List.of(),
-        FaultSchedule.NONE,
-        CONCURRENCY,
+        new RunPlan.Operations(load, Optional.empty(), Generators.nothing(), read -> read),
+        new RunPlan.Clients(CONCURRENCY, 1, 1, false),
+        new RunPlan.Faults(List.of(), FaultSchedule.NONE, Optional.empty(), new Seed(SEED), true),
         Duration.ofDays(1),
-        new Seed(SEED),
         RunTimeouts.DEFAULT);
   }
 

@@ -89,12 +89,22 @@ public final class FaultOptions {
       return Optional.empty();
     }
     int first = tested.firstNode();
-    List<String> names = Deployment.nodeNames(first, nodes + 1 - first); // see NodeNumbering
+    List<String> names = Deployment.nodeNames(first, nodes + 1 - first); // see FirstNodeNumber
     try {
       return Optional.of(FaultsJson.read(faultScript, names));
     } catch (FileAccessException e) {
       throw new BadArguments("--fault-script: " + e.getMessage());
     }
+  }
+
+  /** A warning about keys in the fault script that have no effect. */
+  public Optional<String> ignoredKeys() throws FileAccessException {
+    List<String> keys = faultScript == null ? List.of() : FaultsJson.ignoredKeys(faultScript);
+    return keys.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "warning: %s: ignoring the unknown keys %s"
+                .formatted(faultScript, String.join(", ", keys)));
   }
 
   private List<String> names(

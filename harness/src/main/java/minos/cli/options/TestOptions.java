@@ -93,7 +93,7 @@ public final class TestOptions {
               + ", or 1 if the servers have no peers).")
   private @Nullable Integer nodes;
 
-  @Mixin private FaultOptions faults = new FaultOptions();
+  @Mixin public FaultOptions faults = new FaultOptions();
 
   @Option(
       names = "--time",
@@ -363,8 +363,11 @@ public final class TestOptions {
 
   /** Selects the simulation, for commands that run tests only there. */
   public void simulate() throws BadArguments {
-    BadArguments.unless(
-        world == null || isSimulated(), "this benchmark runs in the simulation only; drop --in");
+    if (world != null && !world.hasVirtualTime()) {
+      throw new BadArguments(
+          "--in %s: this benchmark runs in the simulation only; drop --in"
+              .formatted(world.label()));
+    }
     world = World.SIM;
   }
 

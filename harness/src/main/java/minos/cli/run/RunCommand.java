@@ -135,6 +135,7 @@ public final class RunCommand implements Callable<Integer> {
               + " them");
     }
     warnAboutNodes(system, options.nodes(system));
+    options.faults.ignoredKeys().ifPresent(console::complain);
     WorldChoice choice = chosenWorld(system);
     try (Knossos knossos = secondOpinion.start()) {
       reports.replaceOldReports();

@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParameterException;
 
 /** Parses the options of cases as {@code minos run} would. */
-final class CaseParser {
+public final class CaseParser {
   private final InstalledExtensions catalogue;
   private final Map<Map<String, String>, RunnableCase> parsed = new HashMap<>();
   private final Map<List<String>, SystemUnderTest> systems = new HashMap<>();
@@ -53,6 +53,15 @@ final class CaseParser {
 
   CaseParser(InstalledExtensions catalogue) {
     this.catalogue = catalogue;
+  }
+
+  /** The options that a suite can set; its clusters are never kept. */
+  public static List<String> optionNames() {
+    return new CommandLine(new CaseArguments())
+        .getCommandSpec().options().stream()
+            .map(option -> option.longestName().substring("--".length()))
+            .filter(name -> !name.equals("keep"))
+            .toList();
   }
 
   /**

@@ -45,7 +45,7 @@ final class SuiteLoader {
     SuiteSource source = SuiteSource.find(named);
     SuiteParser reader =
         new SuiteParser(
-            usual(),
+            new SuiteParser.Options(CaseParser.optionNames(), usual()),
             (word, known) -> ClosestMatch.unknownMessage("key", word, known),
             source.neighbours());
     try {

@@ -8,29 +8,19 @@ import minos.fault.Fault;
  */
 public interface ActiveFaultJournal extends AutoCloseable {
   /** A journal that records nothing, for runs whose cluster ends with this process. */
-  ActiveFaultJournal NONE =
-      new ActiveFaultJournal() {
-        @Override
-        public void breaking(Fault fault, long nanos) {}
-
-        @Override
-        public void healed(Fault.Family family, long nanos) {}
-
-        @Override
-        public void close() {}
-      };
+  ActiveFaultJournal NONE = new ActiveFaultJournal() {};
 
   /**
    * Records that a fault is about to be injected. The record is on disk when this returns.
    *
    * @param nanos since the run began
    */
-  void breaking(Fault fault, long nanos);
+  default void breaking(Fault fault, long nanos) {}
 
   /** Records that all faults of a family are proven to be healed. */
-  void healed(Fault.Family family, long nanos);
+  default void healed(Fault.Family family, long nanos) {}
 
   /** Records that the cluster is removed, or is left as it is. */
   @Override
-  void close();
+  default void close() {}
 }

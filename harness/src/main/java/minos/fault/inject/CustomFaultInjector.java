@@ -47,7 +47,7 @@ final class CustomFaultInjector implements TargetedFaultInjector {
         try {
           evidence.addAll(faults().inject(type.label(), node).observations());
         } catch (FaultNotInjected e) {
-          errors.addAll(FaultOutcome.failed(e).errors());
+          errors.add(FaultOutcome.error(e));
         }
       }
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import minos.cluster.Client.Completion;
 import minos.fault.FaultExposure;
@@ -38,8 +39,18 @@ record FaultOutcome(
   }
 
   static FaultOutcome failed(Exception cause) {
-    String message = cause.getMessage();
-    return new FaultOutcome(null, List.of(), List.of(message == null ? cause.toString() : message));
+    return failed(null, cause);
+  }
+
+  /**
+   * @param value what was tried
+   */
+  static FaultOutcome failed(@Nullable FaultValue value, Exception cause) {
+    return new FaultOutcome(value, List.of(), List.of(error(cause)));
+  }
+
+  static String error(Exception cause) {
+    return Objects.requireNonNullElse(cause.getMessage(), cause.toString());
   }
 
   /**

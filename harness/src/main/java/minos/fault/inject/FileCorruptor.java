@@ -70,14 +70,14 @@ public final class FileCorruptor {
         how instanceof NodeChange.Corruption(FileCorruption kind, long seed)
             ? exactly(node, files, kind, new Seed(seed))
             : how;
-    String seen =
-        switch (exactly) {
-          case NodeChange.FlippedBit(String name, long offset, int bit) ->
-              flip(node, files, name, Math.clamp(offset, 0, Integer.MAX_VALUE), 1 << bit);
-          case NodeChange.CutFile(String name, long size) ->
-              cut(node, files, name, Math.clamp(size, 0, Integer.MAX_VALUE));
-          default -> throw exactly.refusal();
-        };
+    String seen;
+    if (exactly instanceof NodeChange.FlippedBit(String name, long offset, int bit)) {
+      seen = flip(node, files, name, Math.clamp(offset, 0, Integer.MAX_VALUE), 1 << bit);
+    } else if (exactly instanceof NodeChange.CutFile(String name, long size)) {
+      seen = cut(node, files, name, Math.clamp(size, 0, Integer.MAX_VALUE));
+    } else {
+      throw exactly.refusal();
+    }
     boolean answers = runs(node);
     return new SingleNodeFaultInjector.Injected(
         exactly,

@@ -63,8 +63,7 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
       evidence.add(voters.get() + " according to the leader");
       return new FaultOutcome(new FaultValue.Changes(value), evidence, List.of());
     } catch (FaultNotInjected e) {
-      return new FaultOutcome(
-          new FaultValue.Changes(value), List.of(), FaultOutcome.failed(e).errors());
+      return FaultOutcome.failed(new FaultValue.Changes(value), e);
     }
   }
 

@@ -65,7 +65,7 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
         } catch (FaultNotApplicableException e) {
           spared.add("not applicable: " + e.getMessage());
         } catch (FaultNotInjected | IllegalArgumentException e) {
-          errors.addAll(FaultOutcome.failed(e).errors());
+          errors.add(FaultOutcome.error(e));
         }
       }
     }
@@ -118,7 +118,7 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
           affected.remove(node.name());
           delayed.remove(node.name());
         } catch (FaultNotInjected e) {
-          errors.addAll(FaultOutcome.failed(e).errors());
+          errors.add(FaultOutcome.error(e));
         }
       }
     }

@@ -23,7 +23,7 @@ final class NodeProcessController {
         evidence.add(node.name() + ": " + state);
       }
     } catch (FaultNotInjected e) {
-      errors.addAll(FaultOutcome.failed(e).errors());
+      errors.add(FaultOutcome.error(e));
     }
   }
 
@@ -32,7 +32,7 @@ final class NodeProcessController {
     try {
       evidence.add(node.name() + ": " + node.state());
     } catch (FaultNotInjected e) {
-      errors.addAll(FaultOutcome.failed(e).errors());
+      errors.add(FaultOutcome.error(e));
     }
   }
 
@@ -47,7 +47,7 @@ final class NodeProcessController {
         errors.add(node.name() + " is " + state + ", not " + wanted);
       }
     } catch (FaultNotInjected e) {
-      errors.addAll(FaultOutcome.failed(e).errors());
+      errors.add(FaultOutcome.error(e));
     }
   }
 

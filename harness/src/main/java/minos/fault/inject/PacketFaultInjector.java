@@ -52,10 +52,7 @@ record PacketFaultInjector(Cluster cluster) implements TargetedFaultInjector {
       List<String> observed = cluster.network().disturb(all).observations();
       return new FaultOutcome(new FaultValue.Amounts(disturbance.amounts()), observed, List.of());
     } catch (FaultNotInjected e) {
-      return new FaultOutcome(
-          new FaultValue.Amounts(disturbance.amounts()),
-          List.of(),
-          FaultOutcome.failed(e).errors());
+      return FaultOutcome.failed(new FaultValue.Amounts(disturbance.amounts()), e);
     }
   }
 }

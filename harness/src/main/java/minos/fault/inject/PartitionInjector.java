@@ -69,8 +69,7 @@ record PartitionInjector(Cluster cluster) implements TargetedFaultInjector {
               List.of("no effect of the partition was observed"))
           : new FaultOutcome(new FaultValue.CutLinks(grudge), evidence.observations(), List.of());
     } catch (FaultNotInjected e) {
-      return new FaultOutcome(
-          new FaultValue.CutLinks(grudge), List.of(), FaultOutcome.failed(e).errors());
+      return FaultOutcome.failed(new FaultValue.CutLinks(grudge), e);
     }
   }
 }

@@ -15,16 +15,15 @@ import minos.fault.NodeChange;
 public final class ResourceLimitInjector implements SingleNodeFaultInjector {
   @Override
   public Injected inject(Node node, NodeChange how) throws FaultNotInjected {
-    Evidence evidence =
-        switch (how) {
-          case NodeChange.CpuLimit(BigDecimal share) ->
-              node.resources().limitCpu(share.doubleValue());
-          case NodeChange.MemoryLimit(long bytes) -> {
-            node.mayEnd(true); // the kernel kills a process that needs more
-            yield node.resources().limitMemory(bytes);
-          }
-          default -> throw how.refusal();
-        };
+    Evidence evidence;
+    if (how instanceof NodeChange.CpuLimit(BigDecimal share)) {
+      evidence = node.resources().limitCpu(share.doubleValue());
+    } else if (how instanceof NodeChange.MemoryLimit(long bytes)) {
+      node.mayEnd(true); // the kernel kills a process that needs more
+      evidence = node.resources().limitMemory(bytes);
+    } else {
+      throw how.refusal();
+    }
     return new Injected(how, SingleNodeFaultInjector.named(node, evidence));
   }
 

@@ -72,7 +72,7 @@ final class UpgradeInjector implements TargetedFaultInjector {
           evidence.add(restart(node, version));
         } catch (FaultNotInjected e) {
           return new FaultOutcome(
-              new FaultValue.Changes(done), evidence, FaultOutcome.failed(e).errors());
+              new FaultValue.Changes(done), evidence, List.of(FaultOutcome.error(e)));
         }
       }
     }
@@ -118,7 +118,7 @@ final class UpgradeInjector implements TargetedFaultInjector {
           evidence.add(heal(node, before, active));
           former.remove(node.name());
         } catch (FaultNotInjected e) {
-          errors.addAll(FaultOutcome.failed(e).errors());
+          errors.add(FaultOutcome.error(e));
         }
       }
     }

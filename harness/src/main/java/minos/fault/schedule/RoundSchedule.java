@@ -1,5 +1,6 @@
 package minos.fault.schedule;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 import minos.fault.schedule.FaultSchedule.Next;
@@ -39,7 +40,14 @@ record RoundSchedule(
    * @param steps in the order of their times, which are relative to the begin of the round
    * @param nanos how long it takes
    */
-  record Round(List<Step> steps, long nanos) {}
+  record Round(List<Step> steps, long nanos) {
+    /** These steps by their times, and then a pause. Steps of the same time keep their order. */
+    static Round withPause(List<Step> steps, Pace pace, Seed seed) {
+      List<Step> sorted = steps.stream().sorted(Comparator.comparingLong(Step::nanos)).toList();
+      long quiet = seed.child("quiet").between(pace.quietMin(), pace.quietMax());
+      return new Round(sorted, sorted.getLast().nanos() + quiet);
+    }
+  }
 
   static FaultSchedule of(Draw draw, Pace pace, Seed seed) {
     return of(draw, pace, seed, 0);

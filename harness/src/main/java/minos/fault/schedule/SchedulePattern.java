@@ -225,9 +225,7 @@ public enum SchedulePattern {
       steps.add(new Step(i * apart, new FaultAction.Inject(fault)));
       steps.add(new Step(lasts + i * apart, new FaultAction.Heal(fault.family())));
     }
-    steps.sort(Comparator.comparingLong(Step::nanos));
-    long quiet = seed.child("quiet").between(pace.quietMin(), pace.quietMax());
-    return new Round(steps, steps.getLast().nanos() + quiet);
+    return Round.withPause(steps, pace, seed);
   }
 
   private static Round burst(List<NamedFaults> kinds, Pace pace, Seed seed) {
@@ -276,9 +274,7 @@ public enum SchedulePattern {
       steps.add(new Step(end, new FaultAction.Heal(fault.family())));
       draw = draw.next();
     }
-    steps.sort(Comparator.comparingLong(Step::nanos));
-    long quiet = seed.child("quiet").between(pace.quietMin(), pace.quietMax());
-    return new Round(steps, steps.getLast().nanos() + quiet);
+    return Round.withPause(steps, pace, seed);
   }
 
   private static List<String> sameAgain(List<String> nodes, Seed seed) {

@@ -1,7 +1,6 @@
 package minos.fault.schedule;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 import minos.fault.BuiltInFaultType;
@@ -30,8 +29,7 @@ final class StaggeredKills {
         seed.child("together").flip()
             ? together(victims, first, pace, seed)
             : inTurn(victims, first, pace, seed);
-    long quiet = seed.child("quiet").between(pace.quietMin(), pace.quietMax());
-    return new Round(steps, steps.getLast().nanos() + quiet);
+    return Round.withPause(steps, pace, seed);
   }
 
   private static List<Step> together(List<String> victims, long first, Pace pace, Seed seed) {
@@ -44,7 +42,7 @@ final class StaggeredKills {
       steps.add(new Step(restart, restart(first + i)));
       draw = draw.next();
     }
-    steps.sort(Comparator.comparingLong(Step::nanos));
+
     return steps;
   }
 

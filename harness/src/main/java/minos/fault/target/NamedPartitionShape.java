@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -144,8 +145,8 @@ public enum NamedPartitionShape implements PartitionShape {
       List<String> disconnected = new ArrayList<>(draw.shuffle(nodes));
       disconnected.removeAll(heard.getOrDefault(leastConnected, Set.of()));
       String other = leastConnected(heard, nodes, disconnected);
-      heard.computeIfPresent(leastConnected, (node, all) -> plus(all, other));
-      heard.computeIfPresent(other, (node, all) -> plus(all, leastConnected));
+      Objects.requireNonNull(heard.get(leastConnected)).add(other);
+      Objects.requireNonNull(heard.get(other)).add(leastConnected);
       draw = draw.next();
     }
   }
@@ -160,11 +161,6 @@ public enum NamedPartitionShape implements PartitionShape {
 
   private static int size(Map<String, Set<String>> heard, String node) {
     return heard.getOrDefault(node, Set.of()).size();
-  }
-
-  private static Set<String> plus(Set<String> all, String one) {
-    all.add(one);
-    return all;
   }
 
   private static Map<String, Set<String>> everyoneBut(

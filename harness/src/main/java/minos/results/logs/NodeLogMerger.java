@@ -94,22 +94,11 @@ public final class NodeLogMerger {
       boolean simulated = info.test().isSimulated();
       for (String node : info.test().nodeNames()) {
         for (Path file : logs(folder.nodes().resolve(node))) {
-          List<Line> lines = new ArrayList<>();
           try {
-            new Log(
-                    node,
-                    simulated,
-                    began.get(),
-                    clocks,
-                    LogArrivalTimes.of(file),
-                    wanted,
-                    isWhole,
-                    lines)
-                .read(file);
+            logs.add(new Log(node, simulated, began.get(), clocks, wanted, isWhole).read(file));
           } catch (IOException e) {
             throw FileAccessException.reading(file, e);
           }
-          logs.add(lines);
         }
       }
     }
@@ -137,42 +126,39 @@ public final class NodeLogMerger {
     private final boolean simulated;
     private final Instant began;
     private final ClockOffsetCorrection clocks;
-    private final LogArrivalTimes arrivals;
+
     private final Predicate<Line> wanted;
     private final boolean isWhole;
-    private final List<Line> found;
+    private final List<Line> found = new ArrayList<>();
 
     /** The time of the last line, in nanoseconds since the run began. */
     private long last = Long.MIN_VALUE / 2;
 
     private OptionalLong lastArrival = OptionalLong.empty();
-    private int kept;
 
     Log(
         String node,
         boolean simulated,
         Instant began,
         ClockOffsetCorrection clocks,
-        LogArrivalTimes arrivals,
         Predicate<Line> wanted,
-        boolean isWhole,
-        List<Line> found) {
+        boolean isWhole) {
       this.node = node;
       this.simulated = simulated;
       this.began = began;
       this.clocks = clocks;
-      this.arrivals = arrivals;
+
       this.wanted = wanted;
       this.isWhole = isWhole;
-      this.found = found;
     }
 
-    void read(Path file) throws IOException {
+    List<Line> read(Path file) throws IOException {
+      LogArrivalTimes arrivals = LogArrivalTimes.of(file);
       try (LogLineReader in = new LogLineReader(file)) {
         for (String line = in.next(); line != null; line = in.next()) {
           Optional<LogTimestamp> written =
               simulated ? LogTimestamp.ofSimulation(line) : LogTimestamp.of(line, began);
-          OptionalLong arrival = arrival(in.position());
+          OptionalLong arrival = arrival(arrivals.microsAt(in.position()));
           if (written.isPresent() && isRight(written.get(), arrival)) {
             last = clocks.corrected(node, written.get().nanos(), last);
             add(isWhole ? line : written.get().text());
@@ -184,10 +170,10 @@ public final class NodeLogMerger {
           lastArrival = arrival;
         }
       }
+      return found;
     }
 
-    private OptionalLong arrival(long position) {
-      OptionalLong micros = arrivals.microsAt(position);
+    private OptionalLong arrival(OptionalLong micros) {
       return micros.isEmpty()
           ? micros
           : OptionalLong.of(
@@ -213,9 +199,8 @@ public final class NodeLogMerger {
       String shown =
           !isWhole && text.length() > LENGTH_MAX ? text.substring(0, LENGTH_MAX) + "…" : text;
       Line line = new Line(last, node, shown);
-      if ((isWhole || kept < KEPT_MAX) && wanted.test(line)) {
+      if ((isWhole || found.size() < KEPT_MAX) && wanted.test(line)) {
         found.add(line);
-        kept++;
       }
     }
   }

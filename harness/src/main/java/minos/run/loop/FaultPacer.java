@@ -59,7 +59,7 @@ final class FaultPacer {
     this.observer = observer;
     this.leaders = leaders;
     this.injectWaitNanos = 2 * cluster.takeover().toNanos();
-    this.schedule = plan.faults();
+    this.schedule = plan.faults().schedule();
   }
 
   /** What to do now. The same is returned again until it is {@linkplain #take taken}. */
@@ -103,13 +103,13 @@ final class FaultPacer {
   boolean hasFaultsToCome(long plannedNanos) {
     return schedule.hasFaultsToCome()
         || mustRepeat()
-        || (plan.faultScript().isEmpty() && hasLateFault(plannedNanos + delayNanos));
+        || (plan.faults().script().isEmpty() && hasLateFault(plannedNanos + delayNanos));
   }
 
   /** Whether the only fault of a kind took so long to inject that the load would end with it. */
   private boolean hasLateFault(long endNanos) {
     List<FaultRecord> all = nemesis.records();
-    return plan.kinds().stream()
+    return plan.faults().kinds().stream()
         .map(kind -> all.stream().filter(fault -> kind.covers(fault.fault())).toList())
         .filter(ofKind -> ofKind.size() == 1 && !ofKind.getFirst().healed())
         .map(ofKind -> Objects.requireNonNullElse(ofKind.getFirst().appliedNanos(), Long.MAX_VALUE))
@@ -128,7 +128,8 @@ final class FaultPacer {
   }
 
   private Next.Begin aimed(Next.Begin begin) {
-    return !plan.tellsWhoLeads() && begin.action() instanceof FaultAction.Inject(Fault fault)
+    return !plan.faults().canAimAtLeader()
+            && begin.action() instanceof FaultAction.Inject(Fault fault)
         ? new Next.Begin(
             new FaultAction.Inject(fault.withoutLeader()),
             begin.awaited(),
@@ -171,7 +172,7 @@ final class FaultPacer {
     return all.subList(round.get().faults(), all.size()).stream()
         .filter(fault -> fault.exposure().missedLeader())
         .flatMap(fault ->
-            plan.kinds().stream()
+            plan.faults().kinds().stream()
                 .filter(kind -> kind.isAimedByLeader() && kind.covers(fault.fault())))
         .anyMatch(kind ->
             all.stream().noneMatch(fault -> kind.covers(fault.fault()) && fault.effective()));

@@ -124,8 +124,8 @@ final class FinalReadRunner {
   }
 
   private Invocation nextAttempt(Invocation failed) {
-    Invocation next = plan.nextAttempt().apply(failed);
-    return plan.routesClients()
+    Invocation next = plan.operations().nextAttempt().apply(failed);
+    return plan.clients().areRouted()
             && recorder.nanos() - begin < SAME_NODE_NANOS
             && failed.extra().get(Client.CONTINUE_AT) instanceof String node
             && recorder.successes().containsKey(node)

@@ -17,7 +17,6 @@ import minos.generate.Generator;
 import minos.generate.Generator.Context;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generator.Next;
-import minos.history.Op;
 import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.time.Time;
@@ -56,7 +55,7 @@ public record FinalRequestCheck(
   public RunResult complete(RunResult result, Generator unused) {
     RunResult.Recovery recovery = result.recovery();
     boolean isServed = recovery.reads() > 0 && recovery.missing().isEmpty();
-    if (!isServed || plan.script().isPresent()) {
+    if (!isServed || plan.operations().script().isPresent()) {
       return result;
     }
     Map<String, String> unanswered = new TreeMap<>();
@@ -75,12 +74,12 @@ public record FinalRequestCheck(
   /** Returns requests of each operation that succeeded during the run and is not a final read. */
   private Map<String, List<Invocation>> requests(RunResult result, Generator unused) {
     Set<String> read = new HashSet<>();
-    forEach(plan.finalReads(), (f, request) -> read.add(f));
+    forEach(plan.operations().finalReads(), (f, request) -> read.add(f));
     Map<String, List<Invocation>> requests = new TreeMap<>();
     forEach(
         unused,
         (f, request) -> {
-          RunResult.Counts counts = result.counts().get(f);
+          RunResult.Counts counts = result.operations().counts().get(f);
           if (counts != null && counts.ok() > 0 && !read.contains(f)) {
             requests.computeIfAbsent(f, any -> new ArrayList<>()).add(request);
           }
@@ -141,19 +140,9 @@ public record FinalRequestCheck(
   }
 
   private Optional<Completion> send(Invocation request, long index, int process) {
-    Op op =
-        new Op(
-            index,
-            0,
-            process,
-            Op.Type.INVOKE,
-            request.f(),
-            request.key(),
-            request.value(),
-            request.extra());
     Completion[] ended = new Completion[1];
     try (Client client = cluster.open(process)) {
-      client.invoke(op, completion -> ended[0] = completion);
+      client.invoke(request.op(index, 0, process), completion -> ended[0] = completion);
       boolean unused =
           time.await(plan.limits().op(), () -> ended[0] != null || isStopped.getAsBoolean());
     }

@@ -71,16 +71,7 @@ final class HistoryRecorder implements Nemesis.Witness {
     observer.invoked(node);
     total.begun++;
     tally(invocation.f()).begun++;
-    return record(
-        new Op(
-            index,
-            nanos(),
-            process,
-            Op.Type.INVOKE,
-            invocation.f(),
-            invocation.key(),
-            invocation.value(),
-            invocation.extra()));
+    return record(invocation.op(index, nanos(), process));
   }
 
   void completed(Op invocation, Completion completion, String node) {

@@ -9,7 +9,6 @@ import minos.generate.Generator;
 import minos.generate.Generator.Context;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generator.Next;
-import minos.history.Op;
 import minos.run.NodeSwitches;
 import minos.run.RunPlan;
 import minos.time.Time;
@@ -25,15 +24,15 @@ final class PreparedClients {
 
   static List<Client> open(ClientConnections connections, RunPlan plan, Time time) {
     List<Client> clients = new ArrayList<>();
-    for (int process = 0; process < plan.concurrency(); process++) {
+    for (int process = 0; process < plan.clients().concurrency(); process++) {
       clients.add(connections.open(process, process));
     }
-    Optional<Invocation> read = first(plan.finalReads());
+    Optional<Invocation> read = first(plan.operations().finalReads());
     int[] waiting = {0};
     if (read.isPresent()) {
       for (int process = 0; process < clients.size(); process++) {
         waiting[0]++;
-        clients.get(process).prepare(op(process, read.get()), () -> waiting[0]--);
+        clients.get(process).prepare(read.get().op(0, 0, process), () -> waiting[0]--);
       }
     }
     if (waiting[0] > 0) {
@@ -53,9 +52,5 @@ final class PreparedClients {
               : Optional.empty();
       case Next.Done done -> Optional.empty();
     };
-  }
-
-  private static Op op(int process, Invocation read) {
-    return new Op(0, 0, process, Op.Type.INVOKE, read.f(), read.key(), read.value(), read.extra());
   }
 }

@@ -82,23 +82,26 @@ public final class Runner {
     this.time = time;
     this.cluster = cluster;
     this.listener = listener;
-    ClientConnections connections = new ClientConnections(cluster, plan.pipeline());
+    ClientConnections connections = new ClientConnections(cluster, plan.clients().pipeline());
     List<Client> clients = PreparedClients.open(connections, plan, time);
     this.nodes = cluster.nodes().stream().map(Node::name).toList();
     this.recorder = new HistoryRecorder(time, sink, new FaultObserver(cluster));
     Optional<ClientRouter> router =
-        plan.routesClients() ? Optional.of(new ClientRouter(nodes, time::nanos)) : Optional.empty();
-    this.nemesis = new Nemesis(cluster, time, recorder, journal, plan.seed());
+        plan.clients().areRouted()
+            ? Optional.of(new ClientRouter(nodes, time::nanos))
+            : Optional.empty();
+    this.nemesis = new Nemesis(cluster, time, recorder, journal, plan.faults().seed());
     this.processes =
         new LogicalProcesses(connections, clients, router, time, recorder, plan.limits().op());
     this.load =
-        plan.script()
+        plan.operations()
+            .script()
             .<OperationStarter>map(
                 script -> new ScriptedOperationStarter(script.load(), processes, time, recorder))
             .orElseGet(this::generatedLoad);
     this.clocks = new ClockOffsetRecorder(cluster, time, nemesis, recorder);
     this.leaders = new LeaderRecorder(cluster, time, recorder);
-    LoadSurges surges = new LoadSurges(load, plan.surge(), time);
+    LoadSurges surges = new LoadSurges(load, plan.clients().surge(), time);
     FaultPacer pacer = new FaultPacer(plan, cluster, nemesis, recorder.observer(), leaders);
     Runnable visitAll = () -> router.ifPresent(ClientRouter::visitAll);
     this.faults =
@@ -107,8 +110,9 @@ public final class Runner {
 
   private OperationStarter generatedLoad() {
     GeneratedOperationStarter generated =
-        new GeneratedOperationStarter(plan.load(), processes, time, recorder, (asked, said) -> {});
-    return plan.routesClients()
+        new GeneratedOperationStarter(
+            plan.operations().load(), processes, time, recorder, (asked, said) -> {});
+    return plan.clients().areRouted()
         ? generated.replacing(next -> recorder.observer().guard().instead(next, recorder.nanos()))
         : generated;
   }
@@ -194,7 +198,7 @@ public final class Runner {
   }
 
   private boolean isLoadOver() {
-    boolean scripted = plan.script().isPresent() || plan.faultScript().isPresent();
+    boolean scripted = plan.operations().script().isPresent() || plan.faults().script().isPresent();
     boolean faultsToCome = scripted && !faults.isOver();
     long planned = plan.time().toNanos();
     long beyond = recorder.nanos() - planned;
@@ -204,8 +208,9 @@ public final class Runner {
 
   private void beginFinalReads() {
     long limit = plan.limits().recovery(cluster.takeover()).toNanos();
-    Generator last = plan.routesClients() ? NodeSwitches.atEachNode(nodes, lastReads) : lastReads;
-    Generator all = Generators.sequence(plan.finalReads(), last);
+    Generator last =
+        plan.clients().areRouted() ? NodeSwitches.atEachNode(nodes, lastReads) : lastReads;
+    Generator all = Generators.sequence(plan.operations().finalReads(), last);
     FinalReadRunner reads = new FinalReadRunner(all, plan, processes, time, recorder, limit);
     finalReads = Optional.of(reads);
     reads.start();
@@ -252,23 +257,23 @@ public final class Runner {
   }
 
   private RunResult result() {
+    Coverage coverage =
+        Coverage.of(nodes, recorder.successes(), leaders.changes(), plan.clients().areRouted());
     return new RunResult(
-        recorder.countsByF(),
-        recorder.errorsByF(),
-        recorder.latenciesByF(),
-        plan.kinds(),
-        plan.faultScript(),
-        plan.script().isPresent()
+        new RunResult.Operations(
+            recorder.countsByF(), recorder.errorsByF(), recorder.latenciesByF(), coverage),
+        plan.faults(),
+        plan.operations().script().isPresent()
             ? nemesis.records()
             : recorder.observer().judged(nemesis.records()),
-        cluster.deaths(),
-        cluster.overload(),
+        new RunResult.Servers(
+            cluster.deaths(),
+            cluster.overload(),
+            cluster.takeover().toNanos(),
+            leaders.areExpected()),
         List.copyOf(phases),
         recovery(finalReads.orElseThrow()),
-        cluster.takeover().toNanos(),
-        stopAsked,
-        Coverage.of(nodes, recorder.successes(), leaders.changes(), plan.routesClients()),
-        leaders.areExpected());
+        stopAsked);
   }
 
   private RunResult.Recovery recovery(FinalReadRunner reads) {

@@ -1,10 +1,10 @@
 package minos.run.trust;
 
 import static java.util.stream.Collectors.joining;
+import static minos.run.trust.RunTrustCheck.seconds;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import minos.check.StoreFailure;
 import minos.check.Validity;
 import minos.check.Verdict;
@@ -20,7 +20,6 @@ public final class ClientRecoveryCheck {
   /** The state of a server that has ended, among {@link RunResult.Recovery#answers}. */
   public static final String NOT_RUNNING = "not running";
 
-  private static final double NANOS_PER_SECOND = 1e9;
   private static final int NAMED_MAX = 5;
 
   private final RunResult result;
@@ -48,7 +47,7 @@ public final class ClientRecoveryCheck {
     if (!isFaultOfStore()) {
       return new Verdict(Validity.UNKNOWN, NAME, reasons, List.of());
     }
-    boolean isBroken = recovery.promised() && result.overload().isEmpty();
+    boolean isBroken = recovery.promised() && result.servers().overload().isEmpty();
     if (!isBroken && haveAllCrashed()) {
       // Reports then say that a server failed, which is the cause.
       return new Verdict(Validity.UNKNOWN, NAME, reasons, List.of());
@@ -73,7 +72,7 @@ public final class ClientRecoveryCheck {
 
   /** Whether servers failed by themselves, and none is left that could serve clients. */
   private boolean haveAllCrashed() {
-    return !result.deaths().isEmpty()
+    return !result.servers().deaths().isEmpty()
         && !recovery.answers().isEmpty()
         && recovery.answers().values().stream().allMatch(NOT_RUNNING::equals);
   }
@@ -137,9 +136,5 @@ public final class ClientRecoveryCheck {
 
   private static String described(Invocation read) {
     return read.key() == null ? read.f() : read.f() + " of " + read.key();
-  }
-
-  private static String seconds(long nanos) {
-    return String.format(Locale.ROOT, "%.1f s", nanos / NANOS_PER_SECOND);
   }
 }

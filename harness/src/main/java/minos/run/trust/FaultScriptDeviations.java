@@ -1,12 +1,12 @@
 package minos.run.trust;
 
 import static java.util.stream.Collectors.joining;
+import static minos.run.trust.RunTrustCheck.seconds;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import minos.fault.BuiltInFaultType;
@@ -18,7 +18,7 @@ import minos.time.Durations;
 
 /** Compares the faults of a run with its script, and describes each deviation in one sentence. */
 final class FaultScriptDeviations {
-  private static final double NANOS_PER_SECOND = 1e9;
+
   private static final int NAMED_MAX = 20;
 
   private FaultScriptDeviations() {}
@@ -121,9 +121,5 @@ final class FaultScriptDeviations {
 
   private static String named(FaultScript.Entry asked) {
     return asked.fault().label() + " at " + seconds(asked.begin());
-  }
-
-  private static String seconds(long nanos) {
-    return String.format(Locale.ROOT, "%.1f s", nanos / NANOS_PER_SECOND);
   }
 }

@@ -19,13 +19,14 @@ record FaultTrustCheck(RunResult result) {
   List<String> doubts() {
     Stream<String> absent =
         result
-            .faultScript()
+            .asked()
+            .script()
             .map(script -> FaultScriptDeviations.of(script, result).stream())
             .orElseGet(this::absent);
     return Stream.of(
             result.faults().stream().flatMap(FaultTrustCheck::unproven),
             absent,
-            result.kinds().stream().flatMap(kind -> untested(kind).stream()))
+            result.asked().kinds().stream().flatMap(kind -> untested(kind).stream()))
         .flatMap(doubts -> doubts)
         .distinct()
         .toList();
@@ -33,7 +34,7 @@ record FaultTrustCheck(RunResult result) {
 
   /** Whether a kind of fault was never effective, which a busy machine does not explain. */
   boolean hasMissed() {
-    return result.kinds().stream()
+    return result.asked().kinds().stream()
         .filter(kind -> !complete(kind).isEmpty())
         .anyMatch(
             kind -> complete(kind).stream().allMatch(fault -> whyMissed(kind, fault).isPresent()));
@@ -54,7 +55,7 @@ record FaultTrustCheck(RunResult result) {
 
   /** Describes each selected kind of fault that was never injected. */
   private Stream<String> absent() {
-    return result.kinds().stream()
+    return result.asked().kinds().stream()
         .filter(kind -> of(kind).stream().allMatch(FaultRecord::hitNobody))
         .map(kind ->
             "Fault %s was requested but %s: %s."
@@ -91,7 +92,8 @@ record FaultTrustCheck(RunResult result) {
    */
   private Optional<String> whyMissed(NamedFaults kind, FaultRecord fault) {
     boolean isExcused =
-        fault.exposure().missedLeader() && !(kind.isAimedByLeader() && result.hasLeaders());
+        fault.exposure().missedLeader()
+            && !(kind.isAimedByLeader() && result.servers().haveLeaders());
     return isExcused ? Optional.empty() : fault.exposure().missed();
   }
 

@@ -45,13 +45,13 @@ public final class RunTrustCheck {
             .toList();
     boolean isExplained =
         result.stopped()
-            || !result.deaths().isEmpty()
+            || !result.servers().deaths().isEmpty()
             || faults.hasMissed()
             || neverSucceeded(result).findAny().isPresent();
     return new Verdict(
         parts.stream().map(Verdict::validity).reduce(Validity.VALID, Validity::and),
         "run",
-        reasons.isEmpty() || isExplained ? reasons : withLoad(reasons, result.overload()),
+        reasons.isEmpty() || isExplained ? reasons : withLoad(reasons, result.servers().overload()),
         parts);
   }
 
@@ -84,7 +84,7 @@ public final class RunTrustCheck {
 
   private static Verdict nodes(RunResult result) {
     List<String> deaths =
-        result.deaths().stream()
+        result.servers().deaths().stream()
             .map(death ->
                 "Node failed without an injected fault: "
                     + death
@@ -97,7 +97,7 @@ public final class RunTrustCheck {
 
   private static List<String> progress(RunResult result) {
     List<String> reasons =
-        new SuccessRate(result.counts(), result.errors())
+        new SuccessRate(result.operations().counts(), result.operations().errors())
             .tooFew(result.recovery().reads(), " under load")
             .map(List::of)
             .orElseGet(() -> Stream.concat(neverSucceeded(result), stalls(result)).toList());
@@ -111,7 +111,8 @@ public final class RunTrustCheck {
   }
 
   private static Stream<String> neverSucceeded(RunResult result) {
-    return new SuccessRate(result.counts(), result.errors()).neverSucceeded();
+    return new SuccessRate(result.operations().counts(), result.operations().errors())
+        .neverSucceeded();
   }
 
   /**
@@ -122,7 +123,7 @@ public final class RunTrustCheck {
     return result.faults().stream()
         .filter(fault ->
             fault.leavesMajority() && fault.ok() == 0 && fault.operations() >= OPERATIONS_MIN)
-        .filter(fault -> fault.inForceNanos() >= result.takeoverNanos())
+        .filter(fault -> fault.inForceNanos() >= result.servers().takeoverNanos())
         .filter(fault ->
             result.faults().stream().noneMatch(it -> !it.equals(fault) && it.overlaps(fault)))
         .map(fault ->

@@ -88,16 +88,19 @@ public final class DescribedStoreAdapter implements StoreAdapter {
                     store, calls, sites, started.inside(), sender, probe::serves));
     this.leaders = leaderQuestion().map(question -> new LeaderWatch(setup.nodes(), question, time));
     this.clients =
-        programs.map(it -> new ClientProgramPool(store.client().orElseThrow(), sites, it, time));
+        programs.map(
+            it -> new ClientProgramPool(store.clients().program().orElseThrow(), sites, it, time));
   }
 
   private Optional<LeaderWatch.Question> leaderQuestion() {
     return store
-        .leads()
+        .leader()
+        .request()
         .<LeaderWatch.Question>map(
             call -> node -> probe.term(call, LocalServerShell.server(sites, node)))
         .or(() ->
             store
+                .leader()
                 .logFormat()
                 .filter(ServerLogFormat::hasRoles)
                 .map(format -> new LoggedLeadership(format, servers.nodes())));
@@ -108,7 +111,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   public boolean isReady() {
     late.removeIf(probe::hasStarted);
     return late.isEmpty()
-        && (store.leads().isEmpty()
+        && (store.leader().request().isEmpty()
             || !StoreWorld.of(setup.deployment().world()).waitsForLeader()
             || !primaries().isEmpty());
   }
@@ -164,17 +167,20 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   @Override
   public List<String> remarks() {
-    return store.otherServices().isEmpty()
+    return store.compose().others().isEmpty()
         ? List.of()
         : List.of(
             "%s: these services were not started, so the store was tested without them: %s; 'nodes' selects services"
                 .formatted(
-                    store.services().getFirst().file(), String.join(", ", store.otherServices())));
+                    store.compose().services().getFirst().file(),
+                    String.join(", ", store.compose().others())));
   }
 
   @Override
   public Client open(int process) {
-    driver = driver.or(() -> store.driver().map(it -> it.connect(sites, store.isolation(), time)));
+    driver =
+        driver.or(
+            () -> store.clients().driver().map(it -> it.connect(sites, store.isolation(), time)));
     return driver
         .map(it -> it.open(process))
         .or(() -> clients.map(pool -> new ExternalProgramClient(pool, process)))
@@ -200,7 +206,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   @Override
   public Duration takeover() {
-    return store.takeover();
+    return store.leader().takeover();
   }
 
   @Override
@@ -220,7 +226,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   @Override
   public boolean answersWhoLeads() {
-    return store.leads().isPresent();
+    return store.leader().request().isPresent();
   }
 
   @Override

@@ -55,9 +55,9 @@ record ServerProbe(StoreDescription store, StoreWorld.Started started, RequestSe
 
   private boolean isHealthy(ServerLocation server) {
     List<String> check =
-        store.services().isEmpty()
+        store.compose().services().isEmpty()
             ? List.of()
-            : store.services().get(server.number() - 1).healthCheck();
+            : store.compose().services().get(server.number() - 1).healthCheck();
     return check.isEmpty()
         || host(server)
             .map(host ->
@@ -104,7 +104,9 @@ record ServerProbe(StoreDescription store, StoreWorld.Started started, RequestSe
   /** Sends a request that changes nothing, so that the server does some work. */
   void sendAnyRequest(ServerLocation server) {
     Optional<RequestDescription> call =
-        store.ready().or(() -> Optional.ofNullable(store.calls().get(StoreOperation.READ)));
+        store
+            .ready()
+            .or(() -> Optional.ofNullable(store.clients().calls().get(StoreOperation.READ)));
     call.ifPresent(it -> {
       Map<String, String> values = values(it.request(), server);
       values.put("key", "0");

@@ -68,7 +68,8 @@ public final class DescribedStoreClient implements Client {
 
   private void ask(Op op, int attempt, Consumer<Completion> done) {
     ServerLocation site = sites.get(current);
-    RequestDescription call = Objects.requireNonNull(store.calls().get(StoreOperation.of(op)));
+    RequestDescription call =
+        Objects.requireNonNull(store.clients().calls().get(StoreOperation.of(op)));
     Map<String, String> places = values(site, call.request(), op);
     time.offload(
         () -> asker.askWhole(call, places, call.changes() ? PATIENCE : READ_PATIENCE),

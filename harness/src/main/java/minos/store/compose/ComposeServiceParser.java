@@ -127,12 +127,14 @@ final class ComposeServiceParser {
 
   private Map<String, String> environment() throws MalformedYamlException {
     Map<String, String> variables = new LinkedHashMap<>();
-    for (YamlNode each : elements("env_file")) {
+    for (YamlNode each : service.elements("env_file")) {
       boolean isDetailed = each instanceof YamlNode.Mapping;
-      YamlFields details = isDetailed ? fields(each, "env_file") : service;
+      YamlFields details = isDetailed ? service.part("env_file", each) : service;
       String file = isDetailed ? details.required("path", "store.env") : text(each);
       Path path = folder.resolve(file);
-      if (isDetailed && details.text("required").orElse("").equals("false") && !exists(path)) {
+      if (isDetailed
+          && details.text("required").orElse("").equals("false")
+          && !Files.exists(path)) {
         continue;
       }
       try {
@@ -167,9 +169,9 @@ final class ComposeServiceParser {
 
   private List<ComposeService.Mount> mounts() throws MalformedYamlException {
     List<ComposeService.Mount> mounts = new ArrayList<>();
-    for (YamlNode each : elements("volumes")) {
+    for (YamlNode each : service.elements("volumes")) {
       if (each instanceof YamlNode.Mapping) {
-        YamlFields mount = fields(each, "volumes");
+        YamlFields mount = service.part("volumes", each);
         boolean isFolder = mount.text("type").orElse("volume").equals("bind");
         mounts.add(
             new ComposeService.Mount(
@@ -201,10 +203,10 @@ final class ComposeServiceParser {
   private List<Integer> ports() throws MalformedYamlException {
     Set<Integer> ports = new LinkedHashSet<>();
     for (String key : List.of("ports", "expose")) {
-      for (YamlNode each : elements(key)) {
+      for (YamlNode each : service.elements(key)) {
         String text =
             each instanceof YamlNode.Mapping
-                ? fields(each, key).required("target", "6379")
+                ? service.part(key, each).required("target", "6379")
                 : text(each);
         String inside = text.substring(text.lastIndexOf(':') + 1).replaceFirst("[-/].*$", "");
         if (!inside.matches("\\d{1,5}")) {
@@ -250,22 +252,7 @@ final class ComposeServiceParser {
     return List.copyOf(names);
   }
 
-  private List<YamlNode> elements(String key) {
-    return service
-        .node(key)
-        .map(node -> node instanceof YamlNode.Sequence list ? list.elements() : List.of(node))
-        .orElse(List.of());
-  }
-
-  private YamlFields fields(YamlNode node, String key) throws MalformedYamlException {
-    return YamlFields.of(service.file(), node, "'" + key + "'", service.unknown());
-  }
-
   private static String text(YamlNode node) {
     return node instanceof YamlNode.Scalar scalar ? scalar.text() : "";
-  }
-
-  private static boolean exists(Path path) {
-    return Files.exists(path);
   }
 }

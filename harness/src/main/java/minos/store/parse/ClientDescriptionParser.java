@@ -43,7 +43,7 @@ record ClientDescriptionParser(YamlFields root, Placeholders places) {
     }
     return Optional.of(
         new ClientProgramDescription(
-            place(),
+            root.place(CLIENT),
             folder,
             Placeholders.words(root, CLIENT, command.get(), places.ofServer()),
             operations));
@@ -71,7 +71,7 @@ record ClientDescriptionParser(YamlFields root, Placeholders places) {
     Set<StoreOperation> chosen = operations();
     BuiltInClientDescription driver =
         new BuiltInClientDescription(
-            place(),
+            root.place(CLIENT),
             protocol,
             address,
             Placeholders.withEnvironment(part, USER, part.text(USER).orElse("")),
@@ -88,10 +88,6 @@ record ClientDescriptionParser(YamlFields root, Placeholders places) {
 
   private static String words(Set<StoreOperation> operations) {
     return String.join(", ", operations.stream().map(StoreOperation::word).toList());
-  }
-
-  private String place() {
-    return root.file() + ":" + root.line(CLIENT);
   }
 
   private Set<StoreOperation> operations() throws MalformedYamlException {

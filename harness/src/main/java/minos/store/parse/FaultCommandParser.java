@@ -36,7 +36,7 @@ final class FaultCommandParser {
     if (node.isEmpty()) {
       return faults;
     }
-    YamlFields part = YamlFields.of(root.file(), node.get(), "'faults'", root.unknown());
+    YamlFields part = root.part(KEY, node.get());
     for (String name : part.mapping().keys().keySet()) {
       Optional<String> invalid = CustomFaultType.whyInvalid(name);
       if (invalid.isPresent()) {
@@ -52,8 +52,7 @@ final class FaultCommandParser {
       TextTemplate command = Placeholders.template(part, name, places).orElseThrow();
       return new FaultCommand(command, Optional.empty(), Optional.empty(), false);
     }
-    YamlFields keys =
-        YamlFields.of(part.file(), part.node(name).orElseThrow(), "'" + name + "'", part.unknown());
+    YamlFields keys = part.part(name, part.node(name).orElseThrow());
     keys.requireKnownKeys(List.of(COMMAND, "proof", "heal", "crashes"));
     String unused = keys.required(COMMAND, "./ctl " + name + " {id}");
     return new FaultCommand(

@@ -34,15 +34,8 @@ public final class MembershipRequestsParser {
     }
     YamlFields part = root.parts(KEY).getFirst();
     part.requireKnownKeys(List.of("add", "remove", "list"));
-    Optional<RequestDescription> add =
-        RequestDescriptionParser.change(
-            part, "add", places, List.of(MembershipRequests.MEMBER, MembershipRequests.MEMBER_ID));
-    Optional<RequestDescription> remove =
-        RequestDescriptionParser.change(
-            part,
-            "remove",
-            places,
-            List.of(MembershipRequests.MEMBER, MembershipRequests.MEMBER_ID));
+    Optional<RequestDescription> add = RequestDescriptionParser.change(part, "add", places);
+    Optional<RequestDescription> remove = RequestDescriptionParser.change(part, "remove", places);
     if (add.isEmpty() || remove.isEmpty()) {
       throw root.error(KEY, "needs 'add' and 'remove', each with 'http:' or 'command:' below it");
     }

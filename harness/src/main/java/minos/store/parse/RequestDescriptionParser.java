@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import minos.store.description.MembershipRequests;
 import minos.store.request.AnswerPattern;
 import minos.store.request.Placeholders;
 import minos.store.request.RequestDescription;
@@ -53,16 +54,11 @@ final class RequestDescriptionParser {
     return call(root, key, places.ofServer(), false, true);
   }
 
-  /**
-   * Parses a request that changes the cluster; empty if the file has none.
-   *
-   * @param more placeholders in addition to those of a server
-   */
-  static Optional<RequestDescription> change(
-      YamlFields part, String key, Placeholders places, List<String> more)
+  /** Parses a request that changes the members; empty if the file has none. */
+  static Optional<RequestDescription> change(YamlFields part, String key, Placeholders places)
       throws MalformedYamlException {
     List<String> known = places.ofServer();
-    known.addAll(more);
+    known.addAll(List.of(MembershipRequests.MEMBER, MembershipRequests.MEMBER_ID));
     return call(part, key, known, true, false);
   }
 
@@ -73,7 +69,7 @@ final class RequestDescriptionParser {
     if (node.isEmpty()) {
       return Optional.empty();
     }
-    YamlFields part = YamlFields.of(root.file(), node.get(), "'" + key + "'", root.unknown());
+    YamlFields part = root.part(key, node.get());
     part.requireKnownKeys(
         List.of("http", "headers", "body", "command", "ok", "fail", "absent", "value"));
     return Optional.of(
@@ -132,22 +128,14 @@ final class RequestDescriptionParser {
   private static List<AnswerPattern> conditions(YamlFields part, String key)
       throws MalformedYamlException {
     List<AnswerPattern> conditions = new ArrayList<>();
-    Optional<YamlNode> node = part.node(key);
-    if (node.isEmpty()) {
-      return conditions;
-    }
-    List<YamlNode> all =
-        node.get() instanceof YamlNode.Sequence sequence
-            ? sequence.elements()
-            : List.of(node.get());
-    for (YamlNode each : all) {
+    for (YamlNode each : part.elements(key)) {
       if (each instanceof YamlNode.Scalar scalar) {
         conditions.add(
             new AnswerPattern(
                 Optional.of(status(part, key, scalar.text())), Optional.empty(), Optional.empty()));
         continue;
       }
-      YamlFields fields = YamlFields.of(part.file(), each, "'" + key + "'", part.unknown());
+      YamlFields fields = part.part(key, each);
       fields.requireKnownKeys(List.of("status", "has", "lacks"));
       Optional<String> status = fields.text("status");
       conditions.add(

@@ -69,21 +69,13 @@ final class ServerDescriptionParser {
         logs(),
         data(),
         startLimit(),
-        restarts());
+        isAlways(root, "restart", "never"));
   }
 
   /** Parses ports: a name, {@code {peer: optional}} or {@code {client: 6379}}. */
   private static List<ServerPort> ports(YamlFields root) throws MalformedYamlException {
     List<ServerPort> ports = new ArrayList<>();
-    Optional<YamlNode> node = root.node("ports");
-    if (node.isEmpty()) {
-      return ports;
-    }
-    List<YamlNode> elements =
-        node.get() instanceof YamlNode.Sequence sequence
-            ? sequence.elements()
-            : List.of(node.get());
-    for (YamlNode each : elements) {
+    for (YamlNode each : root.elements("ports")) {
       if (each instanceof YamlNode.Mapping mapping) {
         for (Map.Entry<String, YamlNode.Entry> port : mapping.keys().entrySet()) {
           ports.add(port(root, port.getKey(), port.getValue().value()));
@@ -156,11 +148,11 @@ final class ServerDescriptionParser {
     }
   }
 
-  private boolean restarts() throws MalformedYamlException {
-    String restart = root.text("restart").orElse("never");
-    if (!List.of("always", "never").contains(restart)) {
-      throw root.error("restart", "is '" + restart + "'; use 'always' or 'never'");
+  static boolean isAlways(YamlFields part, String key, String usual) throws MalformedYamlException {
+    String text = part.text(key).orElse(usual);
+    if (!List.of("always", "never").contains(text)) {
+      throw part.error(key, "is '" + text + "'; use 'always' or 'never'");
     }
-    return restart.equals("always");
+    return text.equals("always");
   }
 }

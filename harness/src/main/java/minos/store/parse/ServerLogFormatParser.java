@@ -30,7 +30,7 @@ final class ServerLogFormatParser {
     YamlFields part = root.parts(KEY).getFirst();
     part.requireKnownKeys(List.of(LINE, JSON, LEADER));
     List<Pattern> lines = new ArrayList<>();
-    for (String text : part.node(LINE).isPresent() ? part.texts(LINE) : List.<String>of()) {
+    for (String text : part.texts(LINE)) {
       Pattern line = pattern(part, LINE, text);
       if (!ServerLogFormat.NAMES.containsAll(line.namedGroups().keySet())
           || line.namedGroups().isEmpty()) {
@@ -42,7 +42,7 @@ final class ServerLogFormatParser {
       lines.add(line);
     }
     Map<String, String> fields = new HashMap<>();
-    for (YamlFields json : part.node(JSON).isPresent() ? part.parts(JSON) : List.<YamlFields>of()) {
+    for (YamlFields json : part.parts(JSON)) {
       json.requireKnownKeys(ServerLogFormat.NAMES);
       for (String name : ServerLogFormat.NAMES) {
         json.text(name).ifPresent(field -> fields.put(name, field));

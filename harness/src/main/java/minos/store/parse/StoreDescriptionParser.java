@@ -17,6 +17,7 @@ import minos.store.compose.ComposeService;
 import minos.store.description.BuiltInClientDescription;
 import minos.store.description.ClientProgramDescription;
 import minos.store.description.Promises;
+import minos.store.description.StoreClients;
 import minos.store.description.StoreDescription;
 import minos.store.request.Placeholders;
 import minos.store.request.RequestDescription;
@@ -110,18 +111,17 @@ public final class StoreDescriptionParser {
         text,
         name(),
         new StoreVersionParser(root, name(), folder, services).versions(),
-        services,
-        ComposeSelectionParser.others(root, folder, services),
-        calls,
-        client,
-        driver,
+        new StoreDescription.Compose(
+            services, ComposeSelectionParser.others(root, folder, services)),
+        new StoreClients(calls, client, driver),
         ready(),
-        RequestDescriptionParser.question(root, "leads", places),
+        new StoreDescription.Leader(
+            RequestDescriptionParser.question(root, "leads", places),
+            ServerLogFormatParser.format(root),
+            ServerDescriptionParser.duration(root, "takeover", TAKEOVER)),
         MembershipRequestsParser.members(root, places),
         Promises.parse(root),
         new FaultCommandParser(root, places).faults(),
-        ServerDescriptionParser.duration(root, "takeover", TAKEOVER),
-        ServerLogFormatParser.format(root),
         SecretFinder.in(text, root.mapping(), services));
   }
 

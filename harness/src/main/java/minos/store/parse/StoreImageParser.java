@@ -42,14 +42,10 @@ final class StoreImageParser {
     return Optional.of(
         Files.isRegularFile(context.resolve(ImageBuild.DOCKERFILE))
             ? built(root, "image", store, context)
-            : new StoreImage(image.get(), Optional.empty(), place(root, "image")));
+            : new StoreImage(image.get(), Optional.empty(), root.place("image")));
   }
 
   private static StoreImage built(YamlFields root, String key, String store, Path context) {
-    return StoreImage.built(store, new ImageBuild(context), place(root, key));
-  }
-
-  private static String place(YamlFields root, String key) {
-    return root.file() + ":" + root.line(key);
+    return StoreImage.built(store, new ImageBuild(context), root.place(key));
   }
 }

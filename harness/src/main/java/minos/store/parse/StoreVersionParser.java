@@ -52,16 +52,14 @@ final class StoreVersionParser {
     if (node.isEmpty()) {
       return new StoreVersions(List.of(version("", root, store)), List.of(""), false);
     }
-    YamlFields part = YamlFields.of(root.file(), node.get(), "'versions'", root.unknown());
+    YamlFields part = root.part("versions", node.get());
     List<StoreVersion> versions = new ArrayList<>();
     for (Map.Entry<String, YamlNode.Entry> each : part.mapping().keys().entrySet()) {
       String name = each.getKey();
       if (!NAME.matcher(name).matches()) {
         throw part.error(name, "is not a name of letters, digits, dots, - and _");
       }
-      YamlFields own =
-          YamlFields.of(
-              root.file(), keys(each.getValue().value()), "'" + name + "'", root.unknown());
+      YamlFields own = root.part(name, keys(each.getValue().value()));
       own.requireKnownKeys(OWN_KEYS);
       String image = hasImage(own) ? store + "-" + name : store;
       versions.add(version(name, combined(own), image));
@@ -69,7 +67,8 @@ final class StoreVersionParser {
     if (versions.size() < 2) {
       throw root.error("versions", "needs at least two versions, the oldest first");
     }
-    return new StoreVersions(versions, atStart(versions), canDowngrade());
+    return new StoreVersions(
+        versions, atStart(versions), ServerDescriptionParser.isAlways(root, "downgrade", "always"));
   }
 
   private StoreVersion version(String name, YamlFields keys, String image)
@@ -136,13 +135,5 @@ final class StoreVersionParser {
       }
     }
     return known.subList(0, 1);
-  }
-
-  private boolean canDowngrade() throws MalformedYamlException {
-    String downgrade = root.text("downgrade").orElse("always");
-    if (!List.of("always", "never").contains(downgrade)) {
-      throw root.error("downgrade", "is '" + downgrade + "'; use 'always' or 'never'");
-    }
-    return downgrade.equals("always");
   }
 }

@@ -115,15 +115,15 @@ public final class ContainerWorld implements StoreWorld {
     StoreDescription store = layout.store();
     ToolsImage.ensure(engine, line -> LOG.info("{}", line));
     Set<String> ignored = new TreeSet<>();
-    store.services().forEach(service -> ignored.addAll(service.ignored()));
+    store.compose().services().forEach(service -> ignored.addAll(service.ignored()));
     if (!ignored.isEmpty()) {
-      String file = store.services().getFirst().file();
+      String file = store.compose().services().getFirst().file();
       layout.setup().progress().at(file + ": starting without " + String.join(", ", ignored), "");
     }
     VersionImages images =
         VersionImages.ensure(layout.versions(), engine, layout.setup().progress());
     if (store.server().command().isEmpty()
-        && store.services().isEmpty()
+        && store.compose().services().isEmpty()
         && !images.of(store.versions().initial(1)).startsServer()) {
       throw new ClusterFailed(
           store.placeOfServer() + ": the image starts no server; add 'command'");

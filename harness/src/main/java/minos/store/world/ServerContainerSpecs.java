@@ -111,9 +111,9 @@ record ServerContainerSpecs(StoreDescription store, Setup setup) {
 
   /** The service of the compose file that a node runs; empty if there is no such file. */
   Optional<ComposeService> service(String node) {
-    return store.services().isEmpty()
+    return store.compose().services().isEmpty()
         ? Optional.empty()
-        : Optional.of(store.services().get(setup.nodes().indexOf(node)));
+        : Optional.of(store.compose().services().get(setup.nodes().indexOf(node)));
   }
 
   /** The folders that disk faults strike; the first one is {@code {data}}. */
@@ -157,7 +157,7 @@ record ServerContainerSpecs(StoreDescription store, Setup setup) {
    * description names.
    */
   private int samePort(int port, ComposeService service) {
-    int place = store.services().getFirst().ports().indexOf(port);
+    int place = store.compose().services().getFirst().ports().indexOf(port);
     return place >= 0 && place < service.ports().size() ? service.ports().get(place) : port;
   }
 

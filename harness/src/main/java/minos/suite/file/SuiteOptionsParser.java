@@ -3,13 +3,12 @@ package minos.suite.file;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import minos.suite.CaseMatrix;
 import minos.suite.SuiteCase;
 import minos.yaml.MalformedYamlException;
@@ -18,9 +17,10 @@ import minos.yaml.YamlFields;
 /**
  * Parses the options of cases in a suite: those of {@code minos run} without their dashes.
  *
+ * @param names of all options, in the order in which cases show them
  * @param usual the default values
  */
-record SuiteOptionsParser(Map<String, List<String>> usual) {
+record SuiteOptionsParser(List<String> names, Map<String, List<String>> usual) {
   private static final String FAULTS = "faults";
   private static final String SCRIPT = "fault-script";
   private static final String EXPECT = "expect";
@@ -29,46 +29,49 @@ record SuiteOptionsParser(Map<String, List<String>> usual) {
   private static final String EXCLUDE = "exclude";
   private static final String INCLUDE = "include";
 
-  private static final Set<String> NAMES =
-      new LinkedHashSet<>(
-          List.of(
-              SuiteCase.SYSTEM,
-              SuiteCase.WORKLOAD,
-              SuiteCase.WORLD,
-              FAULTS,
-              SCRIPT,
-              "fault-schedule",
-              "fault-interval",
-              "recovery",
-              "nodes",
-              SuiteCase.TIME,
-              "concurrency",
-              "rate",
-              "keys",
-              "set",
-              "checks",
-              "flaw",
-              "image",
-              "swarm",
-              "program",
-              "latency",
-              "check-budget",
-              "check-memory",
-              SuiteCase.SEED,
-              "part-seed"));
+  /** The options that come first, in this order, which the names of cases depend on. */
+  private static final List<String> FIRST =
+      List.of(
+          SuiteCase.SYSTEM,
+          SuiteCase.WORKLOAD,
+          SuiteCase.WORLD,
+          FAULTS,
+          SCRIPT,
+          "fault-schedule",
+          "fault-interval",
+          "recovery",
+          "nodes",
+          SuiteCase.TIME,
+          "concurrency",
+          "rate",
+          "keys",
+          "set",
+          "checks",
+          "flaw",
+          "image",
+          "swarm",
+          "program",
+          "latency",
+          "check-budget",
+          "check-memory",
+          SuiteCase.SEED,
+          "part-seed");
 
   private static final Pattern RANGE = Pattern.compile("(\\d{1,18})\\.\\.(\\d{1,18})");
   private static final long SEEDS_MAX = 100_000;
 
-  static SuiteOptionsParser of(YamlFields root, Map<String, String> usual)
+  static SuiteOptionsParser of(YamlFields root, SuiteParser.Options options)
       throws MalformedYamlException {
+    List<String> names =
+        Stream.concat(FIRST.stream(), options.names().stream()).distinct().toList();
     Map<String, List<String>> values = new LinkedHashMap<>();
-    usual.forEach((option, value) -> values.put(option, List.of(value)));
+    SuiteOptionsParser parser = new SuiteOptionsParser(names, values);
+    options.usual().forEach((option, value) -> values.put(option, List.of(value)));
     for (YamlFields defaults : root.parts("defaults")) {
-      defaults.requireKnownKeys(NAMES);
-      values.putAll(given(defaults));
+      defaults.requireKnownKeys(names);
+      values.putAll(parser.given(defaults));
     }
-    return new SuiteOptionsParser(values);
+    return parser;
   }
 
   /** Parses a scenario into one case for each of its seeds. */
@@ -103,12 +106,12 @@ record SuiteOptionsParser(Map<String, List<String>> usual) {
     CaseMatrix plain = blockOf(part, values);
     List<Map<String, List<String>>> excludes = new ArrayList<>();
     for (YamlFields exclude : part.parts(EXCLUDE)) {
-      exclude.requireKnownKeys(NAMES);
+      exclude.requireKnownKeys(names);
       excludes.add(parseExclusion(exclude, values));
     }
     List<Map<String, List<String>>> includes = new ArrayList<>();
     for (YamlFields include : part.parts(INCLUDE)) {
-      include.requireKnownKeys(NAMES);
+      include.requireKnownKeys(names);
       Map<String, List<String>> more = firstValues(values);
       more.putAll(given(include));
       includes.add(ordered(more));
@@ -121,7 +124,7 @@ record SuiteOptionsParser(Map<String, List<String>> usual) {
    * Parses an exclusion; rejects values that the matrix does not have, since it would exclude
    * nothing.
    */
-  private static Map<String, List<String>> parseExclusion(
+  private Map<String, List<String>> parseExclusion(
       YamlFields exclude, Map<String, List<String>> values) throws MalformedYamlException {
     Map<String, List<String>> given = given(exclude);
     for (Map.Entry<String, List<String>> option : given.entrySet()) {
@@ -160,17 +163,17 @@ record SuiteOptionsParser(Map<String, List<String>> usual) {
     return firsts;
   }
 
-  private static Map<String, List<String>> ordered(Map<String, List<String>> values) {
-    List<String> order = List.copyOf(NAMES);
-    Map<String, List<String>> ordered = new TreeMap<>(Comparator.comparingInt(order::indexOf));
+  private Map<String, List<String>> ordered(Map<String, List<String>> values) {
+
+    Map<String, List<String>> ordered = new TreeMap<>(Comparator.comparingInt(names::indexOf));
     ordered.putAll(values);
     return new LinkedHashMap<>(ordered);
   }
 
-  private static Map<String, List<String>> given(YamlFields part) throws MalformedYamlException {
+  private Map<String, List<String>> given(YamlFields part) throws MalformedYamlException {
     Map<String, List<String>> given = new LinkedHashMap<>();
     for (String option : part.mapping().keys().keySet()) {
-      if (!NAMES.contains(option)) {
+      if (!names.contains(option)) {
         continue;
       }
       List<String> texts = part.texts(option);
@@ -235,8 +238,8 @@ record SuiteOptionsParser(Map<String, List<String>> usual) {
     return Integer.parseInt(text);
   }
 
-  private static List<String> with(List<String> more) {
-    List<String> known = new ArrayList<>(NAMES);
+  private List<String> with(List<String> more) {
+    List<String> known = new ArrayList<>(names);
     known.addAll(more);
     return known;
   }

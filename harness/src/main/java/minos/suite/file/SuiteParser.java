@@ -38,9 +38,16 @@ public final class SuiteParser {
   private static final int CASES_MAX = 100_000;
   private static final int RETRIES_MAX = 10;
 
-  private final Map<String, String> usual;
+  private final Options options;
   private final BiFunction<String, Collection<String>, String> unknown;
   private final FileReader neighbours;
+
+  /**
+   * The options that cases can have, without their dashes.
+   *
+   * @param usual default values
+   */
+  public record Options(List<String> names, Map<String, String> usual) {}
 
   /** Reads a file that a suite includes. */
   public interface FileReader {
@@ -59,14 +66,13 @@ public final class SuiteParser {
       List<SuiteCase> scenarios, List<CaseMatrix> blocks, List<Quarantine> quarantine) {}
 
   /**
-   * @param usual the default value of each option
    * @param unknown makes the message for an unknown word from the word and the known ones
    */
   public SuiteParser(
-      Map<String, String> usual,
+      Options options,
       BiFunction<String, Collection<String>, String> unknown,
       FileReader neighbours) {
-    this.usual = usual;
+    this.options = options;
     this.unknown = unknown;
     this.neighbours = neighbours;
   }
@@ -135,14 +141,14 @@ public final class SuiteParser {
   }
 
   private Content content(YamlFields root, String suite) throws MalformedYamlException {
-    SuiteOptionsParser options = SuiteOptionsParser.of(root, usual);
+    SuiteOptionsParser parser = SuiteOptionsParser.of(root, options);
     List<SuiteCase> scenarios = new ArrayList<>();
     for (YamlFields part : root.parts("scenarios")) {
-      scenarios.addAll(options.scenario(part, suite));
+      scenarios.addAll(parser.scenario(part, suite));
     }
     List<CaseMatrix> blocks = new ArrayList<>();
     for (YamlFields part : root.parts("matrix")) {
-      CaseMatrix block = options.block(part);
+      CaseMatrix block = parser.block(part);
       if (CaseMatrix.size(block.options()) > CASES_MAX) {
         throw new MalformedYamlException(
             root.file(),

@@ -74,11 +74,11 @@ class ClientRouterTest {
 
     assertTrue(result.total().ok() > 0.8 * result.total().begun(), result.total()::toString);
     assertTrue(
-        Objects.requireNonNull(result.coverage().nodes().get("n5")).changes() > 20,
-        result.coverage()::toString);
+        Objects.requireNonNull(result.operations().coverage().nodes().get("n5")).changes() > 20,
+        result.operations().coverage()::toString);
     assertEquals(
         List.of("n1, n2 and n4 never answered a read or a change."),
-        result.coverage().advice(result.faults()));
+        result.operations().coverage().advice(result.faults()));
   }
 
   @Test

@@ -168,7 +168,7 @@ class RunnerTest {
     Op lost = runs.clientOps(Op.Type.INFO).getFirst();
     assertEquals("no answer within 5000 ms", lost.extra().get("error"));
     assertEquals(0, result.total().ok());
-    assertEquals(result.total().begun(), result.total().ended());
+    assertEquals(result.total().begun(), result.total().fail() + result.total().info());
   }
 
   @Test
@@ -298,7 +298,7 @@ class RunnerTest {
 
     RunResult result = runs.run();
 
-    assertEquals(new RunResult.Counts(1, 0, 0, 1), result.counts().get("write"));
+    assertEquals(new RunResult.Counts(1, 0, 0, 1), result.operations().counts().get("write"));
     assertEquals(
         "the client threw java.lang.IllegalStateException: the client is broken",
         runs.clientOps(Op.Type.INFO).getFirst().extra().get("error"));
@@ -336,7 +336,7 @@ class RunnerTest {
   void measures_the_latency_of_what_was_ok() {
     RunResult result = runs.run();
 
-    long worst = Objects.requireNonNull(result.latencies().get("read")).getMaxValue();
+    long worst = Objects.requireNonNull(result.operations().latencies().get("read")).getMaxValue();
     assertTrue(worst > 1_000_000 && worst <= 2_010_000, () -> "worst read took " + worst + " ns");
   }
 

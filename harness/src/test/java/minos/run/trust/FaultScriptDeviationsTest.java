@@ -14,7 +14,6 @@ import minos.fault.FaultRecord;
 import minos.fault.StoredFaults;
 import minos.fault.schedule.FaultScript;
 import minos.generate.Generators;
-import minos.run.Coverage;
 import minos.run.RunResult;
 import minos.run.SimulatedMapRun;
 import minos.run.loop.Runner;
@@ -78,7 +77,7 @@ class FaultScriptDeviationsTest {
         List.of(
             "Fault kill-n2 at 4.0 s should have ended at 5.0 s but began only at 5.2 s: earlier"
                 + " faults took too long."),
-        FaultScriptDeviations.of(result.faultScript().orElseThrow(), with(result, faults)));
+        FaultScriptDeviations.of(result.asked().script().orElseThrow(), with(result, faults)));
   }
 
   @Test
@@ -168,19 +167,12 @@ class FaultScriptDeviationsTest {
 
   private static RunResult with(RunResult result, List<FaultRecord> faults) {
     return new RunResult(
-        result.counts(),
-        result.errors(),
-        result.latencies(),
-        result.kinds(),
-        result.faultScript(),
+        result.operations(),
+        result.asked(),
         faults,
-        result.deaths(),
-        result.overload(),
+        result.servers(),
         result.phases(),
         result.recovery(),
-        result.takeoverNanos(),
-        result.stopped(),
-        Coverage.NONE,
-        false);
+        result.stopped());
   }
 }

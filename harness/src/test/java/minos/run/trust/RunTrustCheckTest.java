@@ -255,20 +255,13 @@ class RunTrustCheckTest {
   private static List<String> reasons(RunResult result, FaultRecord... only) {
     RunResult other =
         new RunResult(
-            result.counts(),
-            result.errors(),
-            result.latencies(),
-            result.kinds(),
-            result.faultScript(),
+            result.operations(),
+            result.asked(),
             List.of(only),
-            result.deaths(),
-            result.overload(),
+            result.servers(),
             result.phases(),
             result.recovery(),
-            result.takeoverNanos(),
-            result.stopped(),
-            result.coverage(),
-            result.hasLeaders());
+            result.stopped());
     return RunTrustCheck.of(other).reasons();
   }
 

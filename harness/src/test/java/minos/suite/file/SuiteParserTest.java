@@ -176,7 +176,9 @@ class SuiteParserTest {
 
   private static Suite read(String text) throws MalformedYamlException {
     return new SuiteParser(
-            USUAL, (word, known) -> "unknown " + word + " of " + known, SuiteParserTest::neighbour)
+            new SuiteParser.Options(List.of(), USUAL),
+            (word, known) -> "unknown " + word + " of " + known,
+            SuiteParserTest::neighbour)
         .read("x/nightly.yaml", text);
   }
 

@@ -76,7 +76,8 @@ class ExternalProgramClientTest {
     ProgramRun run = run(QUEUE.replace("TAKE", "queue.pop(0)"), "enqueue, dequeue", "queue");
 
     assertEquals(Validity.VALID, run.verdict().validity(), run.verdict()::toString);
-    RunResult.Counts dequeues = Objects.requireNonNull(run.result().counts().get("dequeue"));
+    RunResult.Counts dequeues =
+        Objects.requireNonNull(run.result().operations().counts().get("dequeue"));
     assertTrue(dequeues.ok() > 0, run.result()::toString);
   }
 

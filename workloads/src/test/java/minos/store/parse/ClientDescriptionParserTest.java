@@ -30,11 +30,11 @@ class ClientDescriptionParserTest {
   void serves_the_workloads_of_its_client() throws Exception {
     StoreDescription store = read("client: {redis: '{address}:{client}'}");
 
-    assertEquals(StoreProtocol.REDIS, store.driver().orElseThrow().protocol());
-    assertTrue(store.client().isEmpty());
+    assertEquals(StoreProtocol.REDIS, store.clients().driver().orElseThrow().protocol());
+    assertTrue(store.clients().program().isEmpty());
     assertTrue(
-        store.workloads().containsAll(List.of("register", "queue", "txn-list-append")),
-        store.workloads()::toString);
+        store.clients().workloads().containsAll(List.of("register", "queue", "txn-list-append")),
+        store.clients().workloads()::toString);
   }
 
   @Test
@@ -42,7 +42,7 @@ class ClientDescriptionParserTest {
     StoreDescription store =
         read("client: {redis: '{address}:{client}'}\noperations: [read, write, add]");
 
-    assertEquals(List.of("counter", "read-write", "set"), store.workloads());
+    assertEquals(List.of("counter", "read-write", "set"), store.clients().workloads());
   }
 
   @Test
@@ -50,19 +50,22 @@ class ClientDescriptionParserTest {
     StoreDescription store =
         read("client: {etcd: 'http://{address}:{client}'}\noperations: [read, add]");
 
-    assertEquals(List.of("set"), store.workloads());
+    assertEquals(List.of("set"), store.clients().workloads());
   }
 
   @Test
   void pipelines_requests_only_for_Redis() throws Exception {
-    assertTrue(read("client: {redis: '{address}:{client}'}").pipelinesRequests());
-    assertFalse(read("client: {etcd: 'http://{address}:{client}'}").pipelinesRequests());
+    assertTrue(read("client: {redis: '{address}:{client}'}").clients().pipelineRequests());
+    assertFalse(read("client: {etcd: 'http://{address}:{client}'}").clients().pipelineRequests());
   }
 
   @Test
   void asks_for_the_JDBC_driver_before_anything_is_started() throws Exception {
     BuiltInClientDescription driver =
-        read("client: {jdbc: 'jdbc:unheard-of://{address}:{client}'}").driver().orElseThrow();
+        read("client: {jdbc: 'jdbc:unheard-of://{address}:{client}'}")
+            .clients()
+            .driver()
+            .orElseThrow();
 
     ClusterFailed failure = assertThrows(ClusterFailed.class, driver::requireAvailable);
 

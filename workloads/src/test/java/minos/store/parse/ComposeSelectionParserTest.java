@@ -46,7 +46,8 @@ class ComposeSelectionParserTest {
     StoreDescription store = read("compose: c.yml");
 
     assertEquals(
-        List.of("db1", "db2"), store.services().stream().map(ComposeService::name).toList());
+        List.of("db1", "db2"),
+        store.compose().services().stream().map(ComposeService::name).toList());
     assertEquals("a", store.image().orElseThrow().name());
     assertEquals(7000, store.server().ports().getFirst().number().orElseThrow());
   }

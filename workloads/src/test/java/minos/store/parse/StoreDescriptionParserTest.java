@@ -115,7 +115,7 @@ class StoreDescriptionParserTest {
         store.server().ports());
     assertEquals(
         List.of("queue", "txn-list-append", "txn-rw-register"),
-        StoreOperation.workloads(store.operations()));
+        StoreOperation.workloads(store.clients().operations()));
   }
 
   /** A slash stands for a new line. */

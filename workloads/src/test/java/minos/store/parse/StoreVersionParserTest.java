@@ -125,7 +125,7 @@ class StoreVersionParserTest {
     assertTrue(upgrade.proven() && upgrade.healed(), upgrade::toString);
     assertEquals(Map.of("n1", "old to new"), upgrade.value());
     assertTrue(upgrade.evidence().getFirst().contains("store-1.1.py "), upgrade::toString);
-    assertEquals(List.of(), run.result().deaths());
+    assertEquals(List.of(), run.result().servers().deaths());
     assertEquals(Validity.VALID, run.verdict().validity(), run.verdict()::toString);
   }
 

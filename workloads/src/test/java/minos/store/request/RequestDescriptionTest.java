@@ -116,7 +116,7 @@ class RequestDescriptionTest {
       StoreDescription description, String operation, RequestResult said) {
     RequestDescription call =
         Objects.requireNonNull(
-            description.calls().get(StoreOperation.named(operation).orElseThrow()));
+            description.clients().calls().get(StoreOperation.named(operation).orElseThrow()));
     Object value = operation.equals("cas") ? List.of(1L, 2L) : null;
     return call.completion(
         new Op(0, 0, 0, Op.Type.INVOKE, operation, 1L, value, Map.of()), said, "n1");

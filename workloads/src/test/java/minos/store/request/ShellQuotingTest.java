@@ -56,7 +56,7 @@ class ShellQuotingTest {
         store.server().command().stream().map(word -> word.fill(values)).toList());
     assertEquals(
         "a b",
-        Objects.requireNonNull(store.calls().get(StoreOperation.READ))
+        Objects.requireNonNull(store.clients().calls().get(StoreOperation.READ))
             .request()
             .texts()
             .getLast()

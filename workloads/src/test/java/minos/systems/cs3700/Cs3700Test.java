@@ -54,7 +54,7 @@ class Cs3700Test {
     Seen seen = run("first", "packets-loss-all,pause-one");
 
     assertEquals(Validity.VALID, seen.history().validity(), seen.history()::toString);
-    assertEquals(List.of(), seen.result().deaths());
+    assertEquals(List.of(), seen.result().servers().deaths());
     assertTrue(seen.result().faults().stream().allMatch(fault -> fault.proven()));
   }
 
@@ -94,7 +94,8 @@ class Cs3700Test {
   void that_talks_nonsense_is_no_pass_and_is_told_so(String manner, String says) throws Exception {
     RunResult result = run(manner, "none").result();
 
-    assertTrue(result.deaths().stream().anyMatch(it -> it.startsWith(says)), result::toString);
+    assertTrue(
+        result.servers().deaths().stream().anyMatch(it -> it.startsWith(says)), result::toString);
     assertEquals(Validity.UNKNOWN, RunTrustCheck.of(result).validity());
   }
 
@@ -137,7 +138,7 @@ class Cs3700Test {
     try (Cluster cluster = SYSTEM.start(setup, time)) {
       RunResult result =
           new Runner(
-                  RunPlan.of(test, workload, FaultSupport.of(SYSTEM, test.deployment())),
+                  RunPlan.of(test, workload, FaultSupport.of(SYSTEM, test.deployment()), SYSTEM),
                   cluster,
                   time,
                   history::add,

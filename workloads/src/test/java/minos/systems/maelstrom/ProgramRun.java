@@ -69,7 +69,7 @@ public record ProgramRun(Verdict verdict, RunResult result) {
         1,
         "none",
         1,
-        new RunTimeouts(patience, patience, patience, patience));
+        new RunTimeouts(patience, patience, patience, patience, false));
   }
 
   private static ProgramRun of(
@@ -97,9 +97,7 @@ public record ProgramRun(Verdict verdict, RunResult result) {
     Setup setup = new RunnableTest(test, workload, system).setup("test", false, false);
     RunPlan plan =
         hurried(
-            RunPlan.of(test, workload, FaultSupport.of(system, test.deployment()))
-                .adaptedTo(system, test),
-            limits);
+            RunPlan.of(test, workload, FaultSupport.of(system, test.deployment()), system), limits);
     RealTime time = new RealTime();
     List<Op> history = new ArrayList<>();
     try (Cluster cluster = system.start(setup, time)) {
@@ -114,22 +112,14 @@ public record ProgramRun(Verdict verdict, RunResult result) {
 
   /** With final reads that come sooner than in real runs. */
   private static RunPlan hurried(RunPlan plan, RunTimeouts limits) {
+    RunPlan.Operations usual = plan.operations();
+    Generator reads = Generators.delay(QUIET_NANOS, withoutWaiting(usual.finalReads()));
     return new RunPlan(
-        plan.load(),
-        plan.script(),
-        Generators.delay(QUIET_NANOS, withoutWaiting(plan.finalReads())),
-        plan.nextAttempt(),
-        plan.kinds(),
+        new RunPlan.Operations(usual.load(), usual.script(), reads, usual.nextAttempt()),
+        plan.clients(),
         plan.faults(),
-        plan.faultScript(),
-        plan.concurrency(),
-        plan.pipeline(),
-        plan.surge(),
         plan.time(),
-        plan.seed(),
-        limits,
-        plan.routesClients(),
-        plan.tellsWhoLeads());
+        limits);
   }
 
   private static Generator withoutWaiting(Generator generator) {
