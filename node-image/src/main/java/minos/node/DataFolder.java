@@ -33,76 +33,66 @@ record DataFolder(
     EventRecorder recorder,
     Consumer<String> notice) {
 
-  Disk disk() throws IOException {
+  /** What a server finds in its folder when it starts. */
+  record Contents(long incarnation, ServerStorage memory, StateMachine machine) {}
+
+  /**
+   * @param opened closes the files if the start fails
+   */
+  Contents open(RaftRules rules, OpenedResources opened) throws IOException {
     try {
-      FolderDisk folder = new FolderDisk(options.storage().data());
-      DataFormatCheck.requireSupported(folder);
-      Disk disk =
-          switch (options.storage().disk()) {
-            case REAL -> folder;
-            case VOLATILE -> new VolatileDisk(folder);
-            case TORN -> VolatileDisk.tearing(folder, new SplittableRandom(System.nanoTime()));
-          };
-      return new MeasuredDisk(
-          under.apply(disk),
-          System::nanoTime,
-          recorder.meters().appends::record,
-          recorder.meters().fsyncs::record);
+      Disk disk = disk();
+      long incarnation = IdentityFile.of(disk, new SecureRandom().nextLong());
+      ServerStorage memory = opened.add(memory(disk, rules));
+      return new Contents(
+          incarnation, memory, QueuedSnapshotOperations.machineOf(memory.snapshots(), rules));
     } catch (IOException e) {
-      throw unusable(e);
+      throw new IOException("--data " + options.storage().data() + ": " + describe(e), e);
     }
   }
 
-  long incarnation(Disk disk) throws IOException {
-    try {
-      return IdentityFile.of(disk, new SecureRandom().nextLong());
-    } catch (IOException e) {
-      throw unusable(e);
-    }
+  private Disk disk() throws IOException {
+    FolderDisk folder = new FolderDisk(options.storage().data());
+    DataFormatCheck.requireSupported(folder);
+    Disk disk =
+        switch (options.storage().disk()) {
+          case REAL -> folder;
+          case VOLATILE -> new VolatileDisk(folder);
+          case TORN -> VolatileDisk.tearing(folder, new SplittableRandom(System.nanoTime()));
+        };
+    return new MeasuredDisk(
+        under.apply(disk),
+        System::nanoTime,
+        recorder.meters().appends::record,
+        recorder.meters().fsyncs::record);
   }
 
-  private IOException unusable(IOException e) {
-    return new IOException("--data " + options.storage().data() + ": " + describe(e), e);
-  }
-
-  ServerStorage memory(Disk disk, RaftRules rules) throws IOException {
-    try {
-      DurableLog.Settings settings =
-          new DurableLog.Settings(
-              options.id(),
-              System.nanoTime(),
-              options.storage().segmentBytes(),
-              options.joins() || options.servers().size() > 1,
-              rules);
-      ServerStorage memory = ServerStorage.open(disk, settings, notice);
-      RecoveredState durable = memory.durable();
+  private ServerStorage memory(Disk disk, RaftRules rules) throws IOException {
+    DurableLog.Settings settings =
+        new DurableLog.Settings(
+            options.id(),
+            System.nanoTime(),
+            options.storage().segmentBytes(),
+            options.joins() || options.servers().size() > 1,
+            rules);
+    ServerStorage memory = ServerStorage.open(disk, settings, notice);
+    RecoveredState durable = memory.durable();
+    notice.accept(
+        "recovered from "
+            + options.storage().data()
+            + ": term "
+            + durable.ballot().term()
+            + durable.snapshot().map(mark -> ", snapshot up to " + mark.index()).orElse("")
+            + ", "
+            + durable.log().size()
+            + " log entries");
+    if (durable.isEmpty() && !options.joins() && options.servers().size() > 1) {
       notice.accept(
-          "recovered from "
-              + options.storage().data()
-              + ": term "
-              + durable.ballot().term()
-              + durable.snapshot().map(mark -> ", snapshot up to " + mark.index()).orElse("")
-              + ", "
-              + durable.log().size()
-              + " log entries");
-      if (durable.isEmpty() && !options.joins() && options.servers().size() > 1) {
-        notice.accept(
-            "new cluster: starts once all of"
-                + options.servers().keySet().stream().map(id -> " " + id).collect(joining())
-                + " are running");
-      }
-      return memory;
-    } catch (IOException e) {
-      throw unusable(e);
+          "new cluster: starts once all of"
+              + options.servers().keySet().stream().map(id -> " " + id).collect(joining())
+              + " are running");
     }
-  }
-
-  StateMachine machine(ServerStorage memory, RaftRules rules) throws IOException {
-    try {
-      return QueuedSnapshotOperations.machineOf(memory.snapshots(), rules);
-    } catch (IOException e) {
-      throw unusable(e);
-    }
+    return memory;
   }
 
   private static String describe(IOException e) {

@@ -11,16 +11,15 @@ import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import minos.kv.StateMachine;
 import minos.node.admin.AdminEndpoint;
 import minos.node.config.ServerOptions;
 import minos.node.disk.Disk;
-import minos.node.disk.ServerStorage;
 import minos.node.events.NodeEvent.Kind;
 import minos.node.net.ConnectionAcceptor;
 import minos.node.net.FlushBatcher;
 import minos.node.net.HostPort;
 import minos.node.net.NetworkIsolationSwitch;
+import minos.node.net.NetworkResources;
 import minos.node.net.PeerLinks;
 import minos.node.net.Reactor;
 import minos.raft.RaftConfig;
@@ -40,11 +39,8 @@ public final class KvServer implements AutoCloseable {
 
   private final ServerOptions options;
   private final Consumer<String> log;
-  private final NetworkIsolationSwitch isolation = new NetworkIsolationSwitch();
-  private final FlushBatcher flushes = new FlushBatcher();
   private final Reactor reactor;
   private final PeerLinks peers;
-  private final TrafficCounters traffic = new TrafficCounters();
   private final EventRecorder recorder;
   private volatile boolean shuttingDown;
   private final ReplicaLoop loop;
@@ -111,29 +107,29 @@ public final class KvServer implements AutoCloseable {
                 : under,
             recorder,
             log);
-    Disk disk = data.disk();
-    long incarnation = data.incarnation(disk);
-    ServerStorage memory = opened.add(data.memory(disk, rules));
-    StateMachine machine = data.machine(memory, rules);
+    DataFolder.Contents stored = data.open(rules, opened);
     this.reactor =
         opened.add(new Reactor(options.id().name(), this::settle, why -> fail(why, fatal)));
+    NetworkResources network =
+        new NetworkResources(
+            new NetworkIsolationSwitch(),
+            credentials,
+            new TrafficCounters(),
+            reactor,
+            new FlushBatcher());
     this.peers =
         new PeerLinks(
-            new Frame.Caller(options.id(), incarnation, options.address().toString()),
+            new Frame.Caller(options.id(), stored.incarnation(), options.address().toString()),
             options.servers(),
-            isolation,
-            credentials,
-            traffic,
-            reactor,
-            flushes,
+            network,
             log);
     this.loop =
         new ReplicaLoop(
             options.id().name(),
-            memory,
-            loop -> replica(memory, incarnation, machine, rules, loop),
+            stored.memory(),
+            loop -> replica(stored, rules, loop),
             () -> timeNanos(rules),
-            flushes,
+            network.flushes(),
             why -> fail(why, fatal));
     this.listener =
         new ConnectionAcceptor(
@@ -143,18 +139,13 @@ public final class KvServer implements AutoCloseable {
             new InboundDispatcher(
                 peers,
                 loop,
-                new ServerAdminRequestHandler(peers, loop, isolation),
+                new ServerAdminRequestHandler(peers, loop, network.isolation()),
                 recorder.meters(),
                 () -> shuttingDown),
-            isolation,
-            credentials,
-            traffic,
-            reactor,
-            flushes,
+            network,
             log);
     ServerMetrics metrics =
-        new ServerMetrics(
-            recorder.meters(), traffic, loop, listener::clients, listener::clientBytes);
+        new ServerMetrics(recorder.meters(), network.traffic(), loop, peers, listener);
     this.report = new StatusReport(options, loop, peers, metrics);
   }
 
@@ -194,17 +185,12 @@ public final class KvServer implements AutoCloseable {
     return rules.timeNanos(System.nanoTime(), wall);
   }
 
-  private Replica replica(
-      ServerStorage memory,
-      long incarnation,
-      StateMachine machine,
-      RaftRules rules,
-      ReplicaLoop loop) {
+  private Replica replica(DataFolder.Contents stored, RaftRules rules, ReplicaLoop loop) {
     long now = timeNanos(rules);
     RaftConfig config =
         new RaftConfig(
                 options.id(),
-                incarnation,
+                stored.incarnation(),
                 options.initial(),
                 options.electionTimeout(),
                 options.heartbeat(),
@@ -215,14 +201,14 @@ public final class KvServer implements AutoCloseable {
     RaftCore core =
         new RaftCore(
             drift.isPresent() ? config.withLeases(drift.getAsDouble()) : config,
-            memory.durable(),
+            stored.memory().durable(),
             rules,
             now);
     peers.membershipChanged(core.status().membership());
     return new Replica(
         core,
-        machine,
-        new RealReplicaEnvironment(loop, peers, recorder, memory.snapshots(), rules));
+        stored.machine(),
+        new RealReplicaEnvironment(loop, peers, recorder, stored.memory().snapshots(), rules));
   }
 
   /** The address of the admin endpoint, if there is one. */

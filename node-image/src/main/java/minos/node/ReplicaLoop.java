@@ -158,11 +158,6 @@ final class ReplicaLoop {
     return inboxBytes.get();
   }
 
-  /** The number of bytes that are not durable yet. */
-  long unwrittenBytes() {
-    return disk.backlogBytes();
-  }
-
   /** Stops the loop after all writes are durable. */
   void close() throws InterruptedException {
     stopping = true;

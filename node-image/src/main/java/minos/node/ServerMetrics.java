@@ -4,46 +4,30 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.IntSupplier;
-import java.util.function.LongSupplier;
 import minos.node.admin.PrometheusText;
 import minos.node.admin.ServerCounters;
+import minos.node.net.ConnectionAcceptor;
 import minos.node.net.OutboundPeerLink;
+import minos.node.net.PeerLinks;
 import minos.raft.NodeId;
 import minos.raft.RaftCore;
 import minos.raft.Role;
 import minos.wire.TrafficCounters;
 
-/**
- * The metrics of a server, for Prometheus.
- *
- * @param clients number of connected clients
- * @param clientBytes memory used by their requests and responses
- */
+/** The metrics of a server, for Prometheus. */
 record ServerMetrics(
     ServerCounters meters,
     TrafficCounters traffic,
     ReplicaLoop loop,
-    IntSupplier clients,
-    LongSupplier clientBytes) {
-  /**
-   * State of the links to other servers.
-   *
-   * @param waiting messages in the queues
-   * @param dropped messages dropped since the start
-   */
-  record Links(int connected, long waiting, long dropped) {
-    static Links of(Collection<OutboundPeerLink> links) {
-      return new Links(
-          (int) links.stream().filter(OutboundPeerLink::isConnected).count(),
-          links.stream().mapToLong(OutboundPeerLink::waiting).sum(),
-          links.stream().mapToLong(OutboundPeerLink::dropped).sum());
-    }
-  }
-
+    PeerLinks peers,
+    ConnectionAcceptor listener) {
   /** Reads the metrics; to be called on the thread of the event loop. */
-  String of(Replica replica, Links links) {
+  String of(Replica replica) {
     RaftCore.Status core = replica.status();
+    Collection<OutboundPeerLink> links = peers.links().values();
+    long connected = links.stream().filter(OutboundPeerLink::isConnected).count();
+    long waiting = links.stream().mapToLong(OutboundPeerLink::waiting).sum();
+    long dropped = links.stream().mapToLong(OutboundPeerLink::dropped).sum();
     PrometheusText metrics =
         new PrometheusText()
             .labelled(
@@ -63,19 +47,18 @@ record ServerMetrics(
                 "questions", "Client requests without a response yet.", replica.pendingRequests())
             .gauge("loop_tasks", "Tasks that wait for the event loop.", loop.waiting())
             .gauge("loop_bytes", "Memory used by these tasks.", loop.waitingBytes())
-            .gauge("disk_bytes", "Bytes that wait to become durable.", loop.unwrittenBytes())
-            .gauge("peers_connected", "Peers that answer pings.", links.connected())
-            .gauge(
-                "peer_frames_waiting", "Messages to peers that wait to be sent.", links.waiting())
+            .gauge("disk_bytes", "Bytes that wait to become durable.", loop.disk().backlogBytes())
+            .gauge("peers_connected", "Peers that answer pings.", connected)
+            .gauge("peer_frames_waiting", "Messages to peers that wait to be sent.", waiting)
             .counter(
                 "peer_frames_dropped_total",
                 "Messages to peers dropped because a queue was full.",
-                links.dropped())
-            .gauge("clients_connected", "Connected clients.", clients.getAsInt())
+                dropped)
+            .gauge("clients_connected", "Connected clients.", listener.clients())
             .gauge(
                 "client_bytes",
                 "Memory used by requests and responses of clients.",
-                clientBytes.getAsLong())
+                listener.clientBytes())
             .counter("sent_bytes_total", "Bytes sent to peers and clients.", traffic.bytesSent())
             .counter(
                 "received_bytes_total",

@@ -35,8 +35,7 @@ record StatusReport(
    * @throws IllegalStateException if the loop does not answer within a second
    */
   String metrics() {
-    return said(
-        replica -> serverMetrics.of(replica, ServerMetrics.Links.of(peers.links().values())));
+    return said(serverMetrics::of);
   }
 
   private String said(Function<Replica, String> query) {

@@ -2,6 +2,7 @@ package minos.wire;
 
 import java.util.List;
 import java.util.Optional;
+import minos.bytes.MalformedBytesException;
 import minos.client.ClientRequest;
 import minos.client.ClientResponse;
 import minos.client.ServerAdminRequest;
@@ -28,6 +29,11 @@ public sealed interface Frame {
 
   /** The maximum length of a frame before the other side has identified itself. */
   int MAX_HELLO_BYTES = 512;
+
+  /** The error that closes a connection on which this frame must not arrive. */
+  default MalformedBytesException unexpected() {
+    return new MalformedBytesException("unexpected frame: " + getClass().getSimpleName());
+  }
 
   /**
    * The first frame on a connection, with which the side that connects identifies itself.

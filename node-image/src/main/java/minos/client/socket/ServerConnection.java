@@ -6,7 +6,6 @@ import java.net.Socket;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import minos.bytes.MalformedBytesException;
 import minos.client.ClientRequest;
 import minos.client.ClientResponse;
 import minos.raft.NodeId;
@@ -122,18 +121,11 @@ final class ServerConnection {
   private void read(FrameStream stream) {
     try {
       while (true) {
-        switch (stream.read(Frame.MAX_BYTES)) {
-          case Frame.Answer(ClientResponse response) -> listener.received(this, response);
-          case Frame.Pong() -> {}
-          case Frame.Ping f -> throw unexpected(f);
-          case Frame.Hello f -> throw unexpected(f);
-          case Frame.Peer f -> throw unexpected(f);
-          case Frame.Ask f -> throw unexpected(f);
-          case Frame.Admin f -> throw unexpected(f);
-          case Frame.AdminAnswer f -> throw unexpected(f);
-          case Frame.Subscribe f -> throw unexpected(f);
-          case Frame.Committed f -> throw unexpected(f);
-          case Frame.SubscriptionEnded f -> throw unexpected(f);
+        Frame frame = stream.read(Frame.MAX_BYTES);
+        if (frame instanceof Frame.Answer(ClientResponse response)) {
+          listener.received(this, response);
+        } else if (!(frame instanceof Frame.Pong)) {
+          throw frame.unexpected();
         }
       }
     } catch (IOException e) {
@@ -142,9 +134,5 @@ final class ServerConnection {
       stream.close();
       thread.interrupt(); // it may be waiting for a frame to write
     }
-  }
-
-  private static MalformedBytesException unexpected(Frame frame) {
-    return new MalformedBytesException("unexpected frame: " + frame.getClass().getSimpleName());
   }
 }

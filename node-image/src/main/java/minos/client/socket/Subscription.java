@@ -154,14 +154,14 @@ public final class Subscription implements AutoCloseable {
           return new End.TooSlow();
         }
         case Frame.Pong() -> {}
-        case Frame.Hello f -> throw unexpected(f);
-        case Frame.Ping f -> throw unexpected(f);
-        case Frame.Peer f -> throw unexpected(f);
-        case Frame.Ask f -> throw unexpected(f);
-        case Frame.Answer f -> throw unexpected(f);
-        case Frame.Admin f -> throw unexpected(f);
-        case Frame.AdminAnswer f -> throw unexpected(f);
-        case Frame.Subscribe f -> throw unexpected(f);
+        case Frame.Hello f -> throw f.unexpected();
+        case Frame.Ping f -> throw f.unexpected();
+        case Frame.Peer f -> throw f.unexpected();
+        case Frame.Ask f -> throw f.unexpected();
+        case Frame.Answer f -> throw f.unexpected();
+        case Frame.Admin f -> throw f.unexpected();
+        case Frame.AdminAnswer f -> throw f.unexpected();
+        case Frame.Subscribe f -> throw f.unexpected();
       }
     }
   }
@@ -189,9 +189,5 @@ public final class Subscription implements AutoCloseable {
     } catch (IOException | InterruptedException e) {
       // The reading thread reports the reason.
     }
-  }
-
-  private static MalformedBytesException unexpected(Frame frame) {
-    return new MalformedBytesException("unexpected frame: " + frame.getClass().getSimpleName());
   }
 }

@@ -62,7 +62,7 @@ final class ConfigFile {
       throw new IllegalArgumentException(
           file + ":" + value.line() + ": unknown key \"" + key + "\"; known are " + keys);
     }
-    set(option, text(file, key, value), file + ":" + value.line() + ": \"" + key + "\"");
+    set(option, text(file, key, value), at(file, key, value));
   }
 
   /**
@@ -78,6 +78,11 @@ final class ConfigFile {
     notes.add(line);
   }
 
+  /** Names a key in a message: file, line and key. */
+  static String at(Path file, Object key, Located value) {
+    return file + ":" + value.line() + ": \"" + key + "\"";
+  }
+
   private static String text(Path file, String key, Located value) {
     return switch (value.value()) {
       case String text -> text;
@@ -85,12 +90,8 @@ final class ConfigFile {
       case Map<?, ?> members when key.equals("peers") -> peers(file, members);
       default ->
           throw new IllegalArgumentException(
-              file
-                  + ":"
-                  + value.line()
-                  + ": \""
-                  + key
-                  + "\": expected "
+              at(file, key, value)
+                  + ": expected "
                   + (key.equals("peers")
                       ? "{\"NAME\": \"HOST:PORT\", ...}"
                       : "a string or number"));
@@ -102,7 +103,7 @@ final class ConfigFile {
     members.forEach((name, address) -> {
       if (!(((Located) address).value() instanceof String text)) {
         throw new IllegalArgumentException(
-            file + ":" + ((Located) address).line() + ": \"" + name + "\": expected \"HOST:PORT\"");
+            at(file, name, (Located) address) + ": expected \"HOST:PORT\"");
       }
       peers.add(name + "=" + text);
     });

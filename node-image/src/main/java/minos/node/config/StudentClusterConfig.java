@@ -126,6 +126,6 @@ final class StudentClusterConfig {
   }
 
   private String at(String key) {
-    return file + ":" + located(key).line() + ": \"" + key + "\"";
+    return ConfigFile.at(file, key, located(key));
   }
 }

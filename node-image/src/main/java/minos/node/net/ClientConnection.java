@@ -38,19 +38,19 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
    */
   ClientConnection(
       FrameStream stream,
-      Reactor reactor,
+      NetworkResources network,
       ConnectedClients clients,
       InboundHandler inbound,
-      FlushBatcher flushes,
       Consumer<String> log)
       throws IOException {
     this.clients = clients;
     this.inbound = inbound;
-    this.flushes = flushes;
+    this.flushes = network.flushes();
     this.log = log;
     this.feed = new SubscriptionSender(inbound, this::send, System::nanoTime);
     stream.readInto(this);
-    this.transport = reactor.transport(stream, answers, Frame.MAX_ASK_BYTES, SILENCE_MILLIS, this);
+    this.transport =
+        network.reactor().transport(stream, answers, Frame.MAX_ASK_BYTES, SILENCE_MILLIS, this);
   }
 
   void start() {
@@ -77,16 +77,16 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
           inbound.request(request, response -> send(new Frame.AdminAnswer(response)));
       case Frame.Subscribe f -> {
         if (!feed.subscribe(f.from())) {
-          throw InboundPeerConnection.unexpected(f);
+          throw f.unexpected();
         }
       }
-      case Frame.Hello f -> throw InboundPeerConnection.unexpected(f);
-      case Frame.Pong f -> throw InboundPeerConnection.unexpected(f);
-      case Frame.Peer f -> throw InboundPeerConnection.unexpected(f);
-      case Frame.Answer f -> throw InboundPeerConnection.unexpected(f);
-      case Frame.AdminAnswer f -> throw InboundPeerConnection.unexpected(f);
-      case Frame.Committed f -> throw InboundPeerConnection.unexpected(f);
-      case Frame.SubscriptionEnded f -> throw InboundPeerConnection.unexpected(f);
+      case Frame.Hello f -> throw f.unexpected();
+      case Frame.Pong f -> throw f.unexpected();
+      case Frame.Peer f -> throw f.unexpected();
+      case Frame.Answer f -> throw f.unexpected();
+      case Frame.AdminAnswer f -> throw f.unexpected();
+      case Frame.Committed f -> throw f.unexpected();
+      case Frame.SubscriptionEnded f -> throw f.unexpected();
     }
   }
 

@@ -4,16 +4,15 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import minos.bytes.MalformedBytesException;
 import minos.raft.NodeId;
-import minos.secure.Credentials;
 import minos.secure.UntrustedPeerException;
 import minos.wire.Frame;
 import minos.wire.FrameStream;
-import minos.wire.TrafficCounters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,11 +37,7 @@ public final class ConnectionAcceptor {
   private final NodeId self;
   private final ServerSocket socket;
   private final InboundHandler inbound;
-  private final NetworkIsolationSwitch isolation;
-  private final Credentials credentials;
-  private final TrafficCounters traffic;
-  private final Reactor reactor;
-  private final FlushBatcher flushes;
+  private final NetworkResources network;
   private final Consumer<String> log;
   private final Thread thread;
   private final UnidentifiedConnections unidentified;
@@ -60,20 +55,12 @@ public final class ConnectionAcceptor {
       ServerSocket socket,
       int maxClients,
       InboundHandler inbound,
-      NetworkIsolationSwitch isolation,
-      Credentials credentials,
-      TrafficCounters traffic,
-      Reactor reactor,
-      FlushBatcher flushes,
+      NetworkResources network,
       Consumer<String> log) {
     this.self = self;
     this.socket = socket;
     this.inbound = inbound;
-    this.isolation = isolation;
-    this.credentials = credentials;
-    this.traffic = traffic;
-    this.reactor = reactor;
-    this.flushes = flushes;
+    this.network = network;
     this.log = new RateLimitedLogger(log);
     this.unidentified = new UnidentifiedConnections(self.name());
     this.clients = new ConnectedClients(maxClients, ConnectedClients.MAX_BYTES);
@@ -174,18 +161,18 @@ public final class ConnectionAcceptor {
     unidentified.arrived(accepted);
     try {
       accepted.setSoTimeout(HELLO_MILLIS);
-      Socket trusted = credentials.toClient(accepted);
-      stream = new FrameStream(trusted, accepted, BUFFER_BYTES, traffic);
+      Socket trusted = network.credentials().toClient(accepted);
+      stream = new FrameStream(trusted, accepted, BUFFER_BYTES, network.traffic());
       hello = hello(stream);
-      credentials.admit(trusted, hello.server().map(caller -> caller.id().name()), hello.token());
+      Optional<String> server = hello.server().map(caller -> caller.id().name());
+      network.credentials().admit(trusted, server, hello.token());
     } finally {
       unidentified.identified(accepted);
     }
     if (hello.server().isPresent()) {
       servePeer(hello.server().get(), stream);
     } else {
-      new ClientConnection(
-              stream, reactor, clients, inbound, flushes, why -> complain(accepted, why))
+      new ClientConnection(stream, network, clients, inbound, why -> complain(accepted, why))
           .start();
     }
   }
@@ -215,7 +202,7 @@ public final class ConnectionAcceptor {
   private void servePeer(Frame.Caller caller, FrameStream stream) throws IOException {
     inbound.peerConnected(caller);
     InboundPeerConnection newest =
-        new InboundPeerConnection(caller, stream, reactor, inbound, isolation, log, this::left);
+        new InboundPeerConnection(caller, stream, network, inbound, log, this::left);
     InboundPeerConnection older = peers.put(caller.id(), newest);
     if (older != null) {
       older.close();

@@ -24,18 +24,18 @@ final class InboundPeerConnection implements Transport.Receiver {
   InboundPeerConnection(
       Frame.Caller peer,
       FrameStream stream,
-      Reactor reactor,
+      NetworkResources network,
       InboundHandler inbound,
-      NetworkIsolationSwitch isolation,
       Consumer<String> log,
       Consumer<InboundPeerConnection> left)
       throws IOException {
     this.peer = peer;
     this.inbound = inbound;
-    this.isolation = isolation;
+    this.isolation = network.isolation();
     this.log = log;
     this.left = left;
-    this.transport = reactor.transport(stream, pongs, Frame.MAX_BYTES, SILENCE_MILLIS, this);
+    this.transport =
+        network.reactor().transport(stream, pongs, Frame.MAX_BYTES, SILENCE_MILLIS, this);
   }
 
   NodeId peer() {
@@ -51,21 +51,13 @@ final class InboundPeerConnection implements Transport.Receiver {
     if (isolation.isDetached()) {
       throw new IOException("detached");
     }
-    switch (next) {
-      case Frame.Peer frame -> inbound.received(peer, frame);
-      case Frame.Ping() -> {
-        pongs.addNewest(new Frame.Pong());
-        transport.flush();
-      }
-      case Frame.Hello f -> throw unexpected(f);
-      case Frame.Pong f -> throw unexpected(f);
-      case Frame.Ask f -> throw unexpected(f);
-      case Frame.Answer f -> throw unexpected(f);
-      case Frame.Admin f -> throw unexpected(f);
-      case Frame.AdminAnswer f -> throw unexpected(f);
-      case Frame.Subscribe f -> throw unexpected(f);
-      case Frame.Committed f -> throw unexpected(f);
-      case Frame.SubscriptionEnded f -> throw unexpected(f);
+    if (next instanceof Frame.Peer frame) {
+      inbound.received(peer, frame);
+    } else if (next instanceof Frame.Ping) {
+      pongs.addNewest(new Frame.Pong());
+      transport.flush();
+    } else {
+      throw next.unexpected();
     }
   }
 
@@ -79,9 +71,5 @@ final class InboundPeerConnection implements Transport.Receiver {
 
   void close() {
     transport.close();
-  }
-
-  static MalformedBytesException unexpected(Frame frame) {
-    return new MalformedBytesException("unexpected frame: " + frame.getClass().getSimpleName());
   }
 }

@@ -14,11 +14,9 @@ import java.util.function.Supplier;
 import minos.bytes.MalformedBytesException;
 import minos.raft.Message;
 import minos.raft.NodeId;
-import minos.secure.Credentials;
 import minos.wire.Frame;
 import minos.wire.FrameStream;
 import minos.wire.Outbox;
-import minos.wire.TrafficCounters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,11 +42,7 @@ public final class OutboundPeerLink {
   private final Frame.Caller self;
   private final NodeId peer;
   private final Supplier<HostPort> address;
-  private final NetworkIsolationSwitch isolation;
-  private final Credentials credentials;
-  private final TrafficCounters traffic;
-  private final Reactor reactor;
-  private final FlushBatcher flushes;
+  private final NetworkResources network;
   private final Consumer<String> log;
   private final Outbox outbox = new Outbox(1024, 32L << 20);
   private final Thread thread;
@@ -64,20 +58,12 @@ public final class OutboundPeerLink {
       Frame.Caller self,
       NodeId peer,
       Supplier<HostPort> address,
-      NetworkIsolationSwitch isolation,
-      Credentials credentials,
-      TrafficCounters traffic,
-      Reactor reactor,
-      FlushBatcher flushes,
+      NetworkResources network,
       Consumer<String> log) {
     this.self = self;
     this.peer = peer;
     this.address = address;
-    this.isolation = isolation;
-    this.credentials = credentials;
-    this.traffic = traffic;
-    this.reactor = reactor;
-    this.flushes = flushes;
+    this.network = network;
     this.log = log;
     this.thread = Thread.ofPlatform().daemon().name(self.id() + "-to-" + peer).unstarted(this::run);
   }
@@ -89,9 +75,9 @@ public final class OutboundPeerLink {
   /** Sends a message without blocking. */
   public void send(Message message) {
     Connection now = connection;
-    if (!isolation.isDetached() && now != null) {
+    if (!network.isolation().isDetached() && now != null) {
       outbox.addNewest(new Frame.Peer(message));
-      flushes.frameAdded(now.transport);
+      network.flushes().frameAdded(now.transport);
     }
   }
 
@@ -125,7 +111,7 @@ public final class OutboundPeerLink {
   private void run() {
     try {
       while (!closed) {
-        String why = isolation.isDetached() ? "detached" : connectAndSend();
+        String why = network.isolation().isDetached() ? "detached" : connectAndSend();
         if (!closed) {
           reportLost(why);
           outbox.clear();
@@ -147,9 +133,10 @@ public final class OutboundPeerLink {
       socket.setSoLinger(true, 0); // discard unsent data of a dead connection
       socket.connect(address.get().resolve(), CONNECT_MILLIS);
       socket.setSoTimeout(SILENCE_MILLIS);
-      Socket trusted = credentials.toServer(socket, Optional.of(peer.name()));
-      FrameStream stream = new FrameStream(trusted, socket, BUFFER_BYTES, traffic);
-      stream.write(new Frame.Hello(Optional.of(self), Optional.of(peer), credentials.token()));
+      Socket trusted = network.credentials().toServer(socket, Optional.of(peer.name()));
+      FrameStream stream = new FrameStream(trusted, socket, BUFFER_BYTES, network.traffic());
+      stream.write(
+          new Frame.Hello(Optional.of(self), Optional.of(peer), network.credentials().token()));
       stream.flush();
       Connection now = new Connection(stream);
       connection = now;
@@ -172,13 +159,13 @@ public final class OutboundPeerLink {
 
     Connection(FrameStream stream) throws IOException {
       this.transport =
-          reactor.transport(stream, outbox, Frame.MAX_HELLO_BYTES, SILENCE_MILLIS, this);
+          network.reactor().transport(stream, outbox, Frame.MAX_HELLO_BYTES, SILENCE_MILLIS, this);
     }
 
     /** Sends pings until the connection fails, and returns the reason. */
     String ping() throws InterruptedException {
       transport.start();
-      while (!closed && !isolation.isDetached()) {
+      while (!closed && !network.isolation().isDetached()) {
         outbox.addNewest(new Frame.Ping());
         transport.flush();
         try {

@@ -13,9 +13,7 @@ import minos.raft.Member;
 import minos.raft.Membership;
 import minos.raft.Message;
 import minos.raft.NodeId;
-import minos.secure.Credentials;
 import minos.wire.Frame;
-import minos.wire.TrafficCounters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,11 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class PeerLinks {
   private final Frame.Caller self;
   private final Map<NodeId, HostPort> configured;
-  private final NetworkIsolationSwitch isolation;
-  private final Credentials credentials;
-  private final TrafficCounters traffic;
-  private final Reactor reactor;
-  private final FlushBatcher flushes;
+  private final NetworkResources network;
   private final Consumer<String> log;
   private final Map<NodeId, HostPort> members = new ConcurrentHashMap<>();
   private final Map<NodeId, HostPort> callers = new ConcurrentHashMap<>();
@@ -47,19 +41,11 @@ public final class PeerLinks {
   public PeerLinks(
       Frame.Caller self,
       Map<NodeId, HostPort> configured,
-      NetworkIsolationSwitch isolation,
-      Credentials credentials,
-      TrafficCounters traffic,
-      Reactor reactor,
-      FlushBatcher flushes,
+      NetworkResources network,
       Consumer<String> log) {
     this.self = self;
     this.configured = Map.copyOf(configured);
-    this.isolation = isolation;
-    this.credentials = credentials;
-    this.traffic = traffic;
-    this.reactor = reactor;
-    this.flushes = flushes;
+    this.network = network;
     this.log = log;
   }
 
@@ -139,16 +125,7 @@ public final class PeerLinks {
       return null;
     }
     OutboundPeerLink link =
-        new OutboundPeerLink(
-            self,
-            peer,
-            () -> addressOf(peer).orElseThrow(),
-            isolation,
-            credentials,
-            traffic,
-            reactor,
-            flushes,
-            log);
+        new OutboundPeerLink(self, peer, () -> addressOf(peer).orElseThrow(), network, log);
     links.put(peer, link);
     link.start();
     return link;

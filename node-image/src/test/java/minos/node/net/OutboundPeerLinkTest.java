@@ -63,11 +63,8 @@ class OutboundPeerLinkTest {
             SELF,
             N2,
             () -> new HostPort("127.0.0.1", peer.getLocalPort()),
-            isolation,
-            Credentials.NONE,
-            new TrafficCounters(),
-            reactor,
-            new FlushBatcher(),
+            new NetworkResources(
+                isolation, Credentials.NONE, new TrafficCounters(), reactor, new FlushBatcher()),
             log::add);
     reactor.start();
     link.start();
