@@ -4,7 +4,9 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -89,6 +91,21 @@ public final class Decoder {
 
   public Optional<String> optionalText() throws MalformedBytesException {
     return flag() ? Optional.of(text()) : Optional.empty();
+  }
+
+  /** Reads one element of a list. */
+  public interface ElementReader<T> {
+    T read(Decoder from) throws MalformedBytesException;
+  }
+
+  /** Reads a count, and then that many elements. */
+  public <T> List<T> list(ElementReader<T> element) throws MalformedBytesException {
+    int count = count();
+    List<T> elements = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      elements.add(element.read(this));
+    }
+    return elements;
   }
 
   public boolean isAtEnd() {

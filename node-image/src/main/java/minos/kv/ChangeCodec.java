@@ -1,6 +1,5 @@
 package minos.kv;
 
-import java.util.ArrayList;
 import java.util.List;
 import minos.bytes.Decoder;
 import minos.bytes.Encoder;
@@ -82,18 +81,9 @@ final class ChangeCodec {
       case QUEUE_POP -> new StoredQueue.Pop(from.varint());
       case LOCK_ACQUIRE -> new StoredLock.Acquire(from.text(), from.text());
       case LOCK_RELEASE -> new StoredLock.Release(from.text(), from.text());
-      case TRANSACTION -> transaction(from);
+      case TRANSACTION -> new ListTransaction(from.list(ChangeCodec::step));
       default -> throw from.malformed("unknown kind of change: " + tag);
     };
-  }
-
-  private static ListTransaction transaction(Decoder from) throws MalformedBytesException {
-    int count = from.count();
-    List<ListTransaction.Step> steps = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      steps.add(step(from));
-    }
-    return new ListTransaction(steps);
   }
 
   private static ListTransaction.Step step(Decoder from) throws MalformedBytesException {

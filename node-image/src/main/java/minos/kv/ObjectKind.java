@@ -1,7 +1,8 @@
 package minos.kv;
 
 import java.util.List;
-import java.util.Optional;
+import minos.bytes.Decoder;
+import minos.bytes.MalformedBytesException;
 
 /** The kind of a stored object, which its first change determines. */
 public enum ObjectKind {
@@ -25,12 +26,13 @@ public enum ObjectKind {
     return code;
   }
 
-  static Optional<ObjectKind> of(int code) {
+  static ObjectKind decode(Decoder from) throws MalformedBytesException {
+    int code = from.octet();
     for (ObjectKind kind : ALL) {
       if (kind.code == code) {
-        return Optional.of(kind);
+        return kind;
       }
     }
-    return Optional.empty();
+    throw from.malformed("unknown kind of object: " + code);
   }
 }

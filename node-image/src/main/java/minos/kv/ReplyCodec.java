@@ -1,6 +1,5 @@
 package minos.kv;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -68,7 +67,7 @@ public final class ReplyCodec {
     return switch (tag) {
       case SESSION_OPENED -> new Reply.SessionOpened(from.varint());
       case NO_SESSION -> new Reply.NoSession();
-      case WRONG_KIND -> new Reply.WrongKind(from.text(), kind(from));
+      case WRONG_KIND -> new Reply.WrongKind(from.text(), ObjectKind.decode(from));
       case NO_QUEUE -> new Reply.NoQueue(from.varint());
       case DONE -> new Reply.Done();
       case SWAPPED -> new Reply.Swapped(from.flag());
@@ -76,37 +75,14 @@ public final class ReplyCodec {
       case AMOUNT -> new Reply.Amount(from.varint());
       case CHANGED -> new Reply.Changed(from.flag());
       case FOUND -> new Reply.Found(from.flag());
-      case VALUES -> new Reply.Values(texts(from));
+      case VALUES -> new Reply.Values(from.list(Decoder::text));
       case QUEUE_ID ->
           new Reply.QueueId(from.flag() ? OptionalLong.of(from.varint()) : OptionalLong.empty());
       case ACQUIRED -> new Reply.Acquired(from.varint());
       case HELD -> new Reply.Held(from.text());
       case HOLDER -> new Reply.Holder(from.optionalText(), from.varint());
-      case READS -> reads(from);
+      case READS -> new Reply.Reads(from.list(each -> each.list(Decoder::text)));
       default -> throw from.malformed("unknown kind of reply: " + tag);
     };
-  }
-
-  private static ObjectKind kind(Decoder from) throws MalformedBytesException {
-    int code = from.octet();
-    return ObjectKind.of(code).orElseThrow(() -> from.malformed("unknown kind of object: " + code));
-  }
-
-  private static List<String> texts(Decoder from) throws MalformedBytesException {
-    int count = from.count();
-    List<String> texts = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      texts.add(from.text());
-    }
-    return texts;
-  }
-
-  private static Reply reads(Decoder from) throws MalformedBytesException {
-    int count = from.count();
-    List<List<String>> lists = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      lists.add(texts(from));
-    }
-    return new Reply.Reads(lists);
   }
 }

@@ -104,10 +104,7 @@ public final class SnapshotDecoder {
   }
 
   private static StoredObject object(String name, Decoder from) throws MalformedBytesException {
-    int code = from.octet();
-    ObjectKind kind =
-        ObjectKind.of(code).orElseThrow(() -> from.malformed("unknown kind of object: " + code));
-    return switch (kind) {
+    return switch (ObjectKind.decode(from)) {
       case REGISTER -> StoredRegister.decode(from);
       case COUNTER -> StoredCounter.decode(from);
       case SET -> withRun(new StoredSet(), from);

@@ -49,7 +49,7 @@ final class ClusterAdminCodec {
     };
   }
 
-  private static void addresses(Map<NodeId, String> addresses, Encoder to) {
+  static void addresses(Map<NodeId, String> addresses, Encoder to) {
     to.varint(addresses.size());
     addresses.forEach((id, address) -> to.text(id.name()).text(address));
   }
@@ -64,12 +64,11 @@ final class ClusterAdminCodec {
   }
 
   private static SortedSet<NodeId> names(Decoder from) throws MalformedBytesException {
-    int count = from.count();
-    SortedSet<NodeId> names = new TreeSet<>();
-    for (int i = 0; i < count; i++) {
-      names.add(new NodeId(from.text()));
-    }
-    return names;
+    return new TreeSet<>(from.list(ClusterAdminCodec::name));
+  }
+
+  static NodeId name(Decoder from) throws MalformedBytesException {
+    return new NodeId(from.text());
   }
 
   static void encode(ClusterView view, Encoder to) {

@@ -45,7 +45,7 @@ public final class FrameAssembler {
   public void take(ByteBuffer bytes, Sink sink) throws IOException {
     while (bytes.hasRemaining()) {
       if (size == 0 && bytes.remaining() >= Integer.BYTES) {
-        int length = checked(bytes.getInt(bytes.position()));
+        int length = checked(bytes.getInt(bytes.position()), maxBytes);
         if (length <= bytes.remaining() - Integer.BYTES) {
           byte[] whole = new byte[length];
           bytes.getInt();
@@ -58,7 +58,7 @@ public final class FrameAssembler {
     }
   }
 
-  private int checked(int length) throws MalformedBytesException {
+  static int checked(int length, int maxBytes) throws MalformedBytesException {
     if (length <= 0 || length > maxBytes) {
       throw new MalformedBytesException(
           "invalid frame length " + length + "; allowed are 1 to " + maxBytes + " bytes");
@@ -72,7 +72,7 @@ public final class FrameAssembler {
     if (size < Integer.BYTES) {
       return;
     }
-    int length = checked(ByteBuffer.wrap(begun).getInt());
+    int length = checked(ByteBuffer.wrap(begun).getInt(), maxBytes);
     if (length > FREE_BYTES && held == 0) {
       budget.reserve(length);
       held = length;

@@ -64,7 +64,7 @@ public final class FrameCodec {
           ServerAdminCodec.encode(answer.response(), to.octet(ADMIN_ANSWER));
       case Frame.Subscribe(long from) -> to.octet(SUBSCRIBE).varint(from);
       case Frame.Committed(List<Entry> entries) ->
-          ServerAdminCodec.entries(entries, to.octet(COMMITTED));
+          MessageCodec.entries(entries, to.octet(COMMITTED));
       case Frame.SubscriptionEnded(SubscriptionEnd why) ->
           ServerAdminCodec.encode(why, to.octet(SUBSCRIPTION_ENDED));
     }
@@ -87,7 +87,7 @@ public final class FrameCodec {
           case ADMIN -> new Frame.Admin(ServerAdminCodec.request(from));
           case ADMIN_ANSWER -> new Frame.AdminAnswer(ServerAdminCodec.response(from));
           case SUBSCRIBE -> new Frame.Subscribe(from.varint());
-          case COMMITTED -> new Frame.Committed(ServerAdminCodec.entries(from));
+          case COMMITTED -> new Frame.Committed(MessageCodec.entries(from));
           case SUBSCRIPTION_ENDED -> new Frame.SubscriptionEnded(ServerAdminCodec.end(from));
           default -> throw from.malformed("unknown kind of frame: " + tag);
         };

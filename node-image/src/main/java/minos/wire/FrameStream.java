@@ -84,11 +84,7 @@ public final class FrameStream {
    * @throws IOException if the connection ended or was silent for too long
    */
   public Frame read(int maxBytes) throws IOException {
-    int length = in.readInt();
-    if (length <= 0 || length > maxBytes) {
-      throw new MalformedBytesException(
-          "invalid frame length " + length + "; allowed are 1 to " + maxBytes + " bytes");
-    }
+    int length = FrameAssembler.checked(in.readInt(), maxBytes);
     if (length <= bufferBytes || budget.isEmpty()) {
       return decode(length);
     }

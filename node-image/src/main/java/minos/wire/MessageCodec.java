@@ -1,6 +1,6 @@
 package minos.wire;
 
-import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import minos.bytes.Decoder;
 import minos.bytes.Encoder;
@@ -44,8 +44,8 @@ public final class MessageCodec {
           to.octet(VOTE_REPLY).varint(term).flag(granted);
       case Message.AppendRequest append -> {
         id(to.octet(APPEND_REQUEST).varint(append.term()), append.previous());
-        to.varint(append.commitIndex()).varint(append.round()).varint(append.entries().size());
-        append.entries().forEach(entry -> entry(to, entry));
+        to.varint(append.commitIndex()).varint(append.round());
+        entries(append.entries(), to);
       }
       case Message.AppendReply(long term, boolean matched, long index, long round) ->
           to.octet(APPEND_REPLY).varint(term).flag(matched).varint(index).varint(round);
@@ -91,16 +91,29 @@ public final class MessageCodec {
     };
   }
 
+  /** Encodes a message as text, for networks that carry JSON. */
+  public static String toBase64(Message message) {
+    Encoder bytes = new Encoder();
+    encode(message, bytes);
+    return Base64.getEncoder().encodeToString(bytes.toBytes());
+  }
+
+  /**
+   * @throws IllegalArgumentException with one line if the text is no message
+   */
+  public static Message fromBase64(String text) {
+    try {
+      return decode(new Decoder(Base64.getDecoder().decode(text)));
+    } catch (MalformedBytesException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+
   private static Message append(long term, Decoder from) throws MalformedBytesException {
     EntryId previous = id(from);
     long commitIndex = from.varint();
     long round = from.varint();
-    int count = from.count();
-    List<Entry> entries = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      entries.add(entry(from));
-    }
-    return new Message.AppendRequest(term, previous, List.copyOf(entries), commitIndex, round);
+    return new Message.AppendRequest(term, previous, entries(from), commitIndex, round);
   }
 
   private static SnapshotChunk chunk(Decoder from) throws MalformedBytesException {
@@ -109,7 +122,16 @@ public final class MessageCodec {
     return new SnapshotChunk(offset, bytes, from.flag(), (int) from.varint());
   }
 
-  static void entry(Encoder to, Entry entry) {
+  static void entries(List<Entry> entries, Encoder to) {
+    to.varint(entries.size());
+    entries.forEach(entry -> entry(to, entry));
+  }
+
+  static List<Entry> entries(Decoder from) throws MalformedBytesException {
+    return List.copyOf(from.list(MessageCodec::entry));
+  }
+
+  private static void entry(Encoder to, Entry entry) {
     int kind =
         switch (entry.kind()) {
           case NO_OP -> NO_OP;
@@ -119,7 +141,7 @@ public final class MessageCodec {
     id(to.octet(kind), entry.id()).blob(entry.payload().bytes());
   }
 
-  static Entry entry(Decoder from) throws MalformedBytesException {
+  private static Entry entry(Decoder from) throws MalformedBytesException {
     int tag = from.octet();
     Entry.Kind kind =
         switch (tag) {

@@ -1,6 +1,5 @@
 package minos.wire;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -58,7 +57,7 @@ final class ServerAdminCodec {
     switch (response) {
       case ServerAdminResponse.ServerStatus status -> encode(status, to.octet(STATUS));
       case ServerAdminResponse.LogEntries(long commitIndex, List<Entry> entries) ->
-          entries(entries, to.octet(ENTRIES).varint(commitIndex));
+          MessageCodec.entries(entries, to.octet(ENTRIES).varint(commitIndex));
       case ServerAdminResponse.Done() -> to.octet(DONE);
       case ServerAdminResponse.Refused(String why) -> to.octet(REFUSED).text(why);
     }
@@ -68,7 +67,7 @@ final class ServerAdminCodec {
     int tag = from.octet();
     return switch (tag) {
       case STATUS -> status(from);
-      case ENTRIES -> new ServerAdminResponse.LogEntries(from.varint(), entries(from));
+      case ENTRIES -> new ServerAdminResponse.LogEntries(from.varint(), MessageCodec.entries(from));
       case DONE -> new ServerAdminResponse.Done();
       case REFUSED -> new ServerAdminResponse.Refused(from.text());
       default -> throw from.malformed("unknown kind of admin response: " + tag);
@@ -84,9 +83,8 @@ final class ServerAdminCodec {
         .varint(status.commitIndex())
         .varint(status.appliedIndex())
         .varint(status.lastIndex())
-        .flag(status.detached())
-        .varint(status.servers().size());
-    status.servers().forEach((name, address) -> to.text(name.name()).text(address));
+        .flag(status.detached());
+    ClusterAdminCodec.addresses(status.servers(), to);
     to.varint(status.learners().size());
     status.learners().forEach(learner -> to.text(learner.name()));
   }
@@ -106,11 +104,7 @@ final class ServerAdminCodec {
     for (int i = 0; i < count; i++) {
       servers.put(new NodeId(from.text()), from.text());
     }
-    int learning = from.count();
-    Set<NodeId> learners = new LinkedHashSet<>();
-    for (int i = 0; i < learning; i++) {
-      learners.add(new NodeId(from.text()));
-    }
+    Set<NodeId> learners = new LinkedHashSet<>(from.list(ClusterAdminCodec::name));
     return new ServerAdminResponse.ServerStatus(
         self,
         term,
@@ -133,20 +127,6 @@ final class ServerAdminCodec {
       }
     }
     throw from.malformed("unknown role");
-  }
-
-  static void entries(List<Entry> entries, Encoder to) {
-    to.varint(entries.size());
-    entries.forEach(entry -> MessageCodec.entry(to, entry));
-  }
-
-  static List<Entry> entries(Decoder from) throws MalformedBytesException {
-    int count = from.count();
-    List<Entry> entries = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      entries.add(MessageCodec.entry(from));
-    }
-    return List.copyOf(entries);
   }
 
   static void encode(SubscriptionEnd end, Encoder to) {

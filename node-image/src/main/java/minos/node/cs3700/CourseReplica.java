@@ -1,15 +1,11 @@
 package minos.node.cs3700;
 
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
-import minos.bytes.Decoder;
-import minos.bytes.Encoder;
-import minos.bytes.MalformedBytesException;
 import minos.node.json.JsonFields;
 import minos.node.json.JsonFormatter;
 import minos.node.memory.InMemoryServer;
@@ -92,7 +88,10 @@ final class CourseReplica implements InMemoryServer.Callbacks {
         server.step(new Event.Proposed(remember(put), command.encode()));
       }
       case "hello" -> {}
-      default -> server.step(new Event.Received(new NodeId(message.text("src")), decoded(message)));
+      default ->
+          server.step(
+              new Event.Received(
+                  new NodeId(message.text("src")), MessageCodec.fromBase64(message.text(DATA))));
     }
   }
 
@@ -149,10 +148,8 @@ final class CourseReplica implements InMemoryServer.Callbacks {
 
   @Override
   public void send(NodeId to, Message message) {
-    Encoder bytes = new Encoder();
-    MessageCodec.encode(message, bytes);
     Map<String, Object> fields = message(to.name(), message.getClass().getSimpleName());
-    fields.put(DATA, Base64.getEncoder().encodeToString(bytes.toBytes()));
+    fields.put(DATA, MessageCodec.toBase64(message));
     wire.accept(JsonFormatter.of(fields));
   }
 
@@ -163,13 +160,5 @@ final class CourseReplica implements InMemoryServer.Callbacks {
     fields.put("leader", server.status().leader().map(NodeId::name).orElse(NOBODY));
     fields.put("type", type);
     return fields;
-  }
-
-  private static Message decoded(JsonFields message) {
-    try {
-      return MessageCodec.decode(new Decoder(Base64.getDecoder().decode(message.text(DATA))));
-    } catch (MalformedBytesException e) {
-      throw new IllegalArgumentException(e.getMessage(), e);
-    }
   }
 }

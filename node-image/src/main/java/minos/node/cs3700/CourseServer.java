@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import minos.raft.CompactionSettings;
 import minos.raft.NodeId;
 import minos.raft.RaftConfig;
 import minos.raft.RaftRules;
@@ -32,8 +31,6 @@ public final class CourseServer {
    * machine.
    */
   private static final double DRIFT = 0.1;
-
-  private static final CompactionSettings NEVER = new CompactionSettings(Long.MAX_VALUE, 0, 1);
 
   private final InetSocketAddress network;
   private final Consumer<String> log;
@@ -58,15 +55,10 @@ public final class CourseServer {
   static RaftConfig config(CourseOptions options, long seed) {
     List<NodeId> servers = new ArrayList<>(List.of(new NodeId(options.id())));
     options.others().forEach(other -> servers.add(new NodeId(other)));
-    return new RaftConfig(
-            servers.getFirst(),
-            servers,
-            options.server().electionTimeout(),
-            options.server().heartbeat(),
-            BATCH_BYTES,
-            seed)
+    return options
+        .server()
+        .config(servers.getFirst(), servers, BATCH_BYTES, seed)
         .withWindow(BATCH_BYTES)
-        .with(NEVER)
         .withLeases(DRIFT)
         .withFewerMessages();
   }

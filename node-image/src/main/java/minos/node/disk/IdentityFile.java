@@ -3,7 +3,6 @@ package minos.node.disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 import minos.raft.Member;
 
 /**
@@ -60,21 +59,16 @@ public final class IdentityFile {
 
   private static byte[] encode(long incarnation) {
     byte[] bytes = ByteBuffer.allocate(BYTES).putLong(incarnation).array();
-    ByteBuffer.wrap(bytes).putInt(8, checksum(bytes));
+    ByteBuffer.wrap(bytes).putInt(8, VersionedBlock.checksum(bytes, Long.BYTES));
     return bytes;
   }
 
   private static Optional<Long> decode(byte[] bytes) {
     ByteBuffer buffer = ByteBuffer.wrap(bytes);
     long incarnation = buffer.getLong();
-    return buffer.getInt() == checksum(bytes) && incarnation != Member.UNKNOWN
+    return buffer.getInt() == VersionedBlock.checksum(bytes, Long.BYTES)
+            && incarnation != Member.UNKNOWN
         ? Optional.of(incarnation)
         : Optional.empty();
-  }
-
-  private static int checksum(byte[] bytes) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, 0, 8);
-    return (int) crc.getValue();
   }
 }

@@ -2,7 +2,6 @@ package minos.node.disk;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import minos.raft.EntryId;
@@ -45,10 +44,10 @@ record SegmentHeader(
 
   byte[] encode() {
     ByteBuffer buffer = VersionedBlock.begin(BYTES, MAGIC, VERSION);
-    byte[] name = owner.name().getBytes(StandardCharsets.UTF_8);
     buffer.putLong(epoch).putLong(number);
     buffer.put((byte) (startsOver ? 1 : 0)).putLong(base.term()).putLong(base.index());
-    buffer.putLong(batches).putInt(chain).putInt(name.length).put(name);
+    buffer.putLong(batches).putInt(chain);
+    VersionedBlock.putName(buffer, owner.name());
     return VersionedBlock.seal(buffer.putLong(bytes));
   }
 
@@ -72,9 +71,7 @@ record SegmentHeader(
     EntryId base = new EntryId(buffer.getLong(), buffer.getLong());
     long batches = buffer.getLong();
     int chain = buffer.getInt();
-    byte[] name = new byte[buffer.getInt()];
-    buffer.get(name);
-    NodeId owner = new NodeId(new String(name, StandardCharsets.UTF_8));
+    NodeId owner = new NodeId(VersionedBlock.name(buffer));
     return new SegmentHeader(
         epoch, owner, number, startsOver, base, batches, chain, buffer.getLong());
   }

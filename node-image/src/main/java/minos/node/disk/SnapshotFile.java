@@ -53,7 +53,7 @@ public final class SnapshotFile implements AutoCloseable {
   private SnapshotMetadata mark(int length, int version) throws IOException {
     byte[] head = read(0, (int) stateOffset);
     int checked = head.length - SnapshotWriter.HEAD_CHECK_BYTES;
-    if (SnapshotWriter.checksum(head, checked) != ByteBuffer.wrap(head).getInt(checked)) {
+    if (VersionedBlock.checksum(head, checked) != ByteBuffer.wrap(head).getInt(checked)) {
       throw corrupted("wrong checksum of the header", Optional.empty());
     }
     if (version > SUPPORTED) {

@@ -41,14 +41,7 @@ final class SnapshotWriter implements AutoCloseable {
             .putLong(MAGIC)
             .putInt(bytes.length)
             .put(bytes);
-    append(head.putInt(checksum(head.array(), head.position())).array());
-  }
-
-  /** Computes the checksum of the first bytes. */
-  static int checksum(byte[] bytes, int length) {
-    CRC32C checksum = new CRC32C();
-    checksum.update(bytes, 0, length);
-    return (int) checksum.getValue();
+    append(head.putInt(VersionedBlock.checksum(head.array(), head.position())).array());
   }
 
   /**

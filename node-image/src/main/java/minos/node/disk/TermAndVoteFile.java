@@ -2,7 +2,6 @@ package minos.node.disk;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Consumer;
 import minos.raft.NodeId;
@@ -164,8 +163,8 @@ final class TermAndVoteFile implements AutoCloseable {
     buffer.putLong(slot.ballot.term()).putLong(slot.damagedIn);
     buffer.putLong(slot.extent.oldest).putLong(slot.extent.newest);
     buffer.putLong(slot.extent.batches);
-    putName(buffer, slot.owner.name());
-    putName(buffer, slot.ballot.votedFor().map(NodeId::name).orElse(""));
+    VersionedBlock.putName(buffer, slot.owner.name());
+    VersionedBlock.putName(buffer, slot.ballot.votedFor().map(NodeId::name).orElse(""));
     return VersionedBlock.seal(buffer);
   }
 
@@ -189,22 +188,11 @@ final class TermAndVoteFile implements AutoCloseable {
     long term = buffer.getLong();
     long damagedIn = buffer.getLong();
     Extent extent = new Extent(buffer.getLong(), buffer.getLong(), buffer.getLong());
-    NodeId owner = new NodeId(name(buffer));
-    String votedFor = name(buffer);
+    NodeId owner = new NodeId(VersionedBlock.name(buffer));
+    String votedFor = VersionedBlock.name(buffer);
     TermAndVote ballot =
         new TermAndVote(
             term, votedFor.isEmpty() ? Optional.empty() : Optional.of(new NodeId(votedFor)));
     return new Slot(epoch, owner, sequence, ballot, damagedIn, extent);
-  }
-
-  private static void putName(ByteBuffer buffer, String name) {
-    byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
-    buffer.putInt(bytes.length).put(bytes);
-  }
-
-  private static String name(ByteBuffer buffer) {
-    byte[] bytes = new byte[buffer.getInt()];
-    buffer.get(bytes);
-    return new String(bytes, StandardCharsets.UTF_8);
   }
 }

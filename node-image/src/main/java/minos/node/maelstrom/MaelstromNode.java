@@ -7,10 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import minos.bytes.Decoder;
-import minos.bytes.Encoder;
-import minos.bytes.MalformedBytesException;
 import minos.node.json.JsonFields;
 import minos.node.json.JsonFormatter;
 import minos.node.memory.InMemoryServer;
@@ -19,6 +15,8 @@ import minos.raft.Event;
 import minos.raft.Message;
 import minos.raft.NodeId;
 import minos.raft.Payload;
+import minos.raft.RaftConfig;
+import minos.raft.RaftRules;
 import minos.wire.MessageCodec;
 
 /**
@@ -58,15 +56,10 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
   /** The receiver of an answer. */
   private record Client(String name, String requestId) {}
 
-  /** Creates the server for this node. */
-  interface Servers {
-    InMemoryServer server(InMemoryServer.Callbacks callbacks);
-  }
-
-  MaelstromNode(NodeId self, Consumer<String> out, Servers servers) {
-    this.self = self;
+  MaelstromNode(RaftConfig config, RaftRules rules, long nowNanos, Consumer<String> out) {
+    this.self = config.self();
     this.out = out;
-    this.server = servers.server(this);
+    this.server = new InMemoryServer(config, rules, nowNanos, this);
   }
 
   void tick(long nanos) {
@@ -86,7 +79,9 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
     String source = message.text("src");
     JsonFields body = message.object("body");
     switch (body.text("type")) {
-      case RAFT -> server.step(new Event.Received(new NodeId(source), decoded(body)));
+      case RAFT ->
+          server.step(
+              new Event.Received(new NodeId(source), MessageCodec.fromBase64(body.text(DATA))));
       case PROPOSE -> propose(new Payload(Base64.getDecoder().decode(body.text(DATA))));
       default -> {
         clients.put(requests, new Client(source, body.json("msg_id")));
@@ -110,16 +105,15 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
     BitSet ofNode = done.computeIfAbsent(asked.node(), node -> new BitSet());
     if (!ofNode.get(asked.number())) {
       ofNode.set(asked.number());
-      MaelstromReply answer = keys.answer(JsonFields.of(asked.body()));
-      answer(asked, () -> answer);
+      answer(asked, keys.answer(JsonFields.of(asked.body())));
     }
   }
 
   /** Answers requests that this node received itself. */
-  private void answer(MaelstromRequest asked, Supplier<MaelstromReply> answer) {
+  private void answer(MaelstromRequest asked, MaelstromReply answer) {
     Client client = asked.node().equals(self.name()) ? clients.remove(asked.number()) : null;
     if (client != null) {
-      say(client.name(), answer.get().body(client.requestId()));
+      say(client.name(), answer.body(client.requestId()));
     }
   }
 
@@ -139,10 +133,9 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
       return;
     }
     if (leader.isPresent() && !leader.get().equals(self)) {
-      say(leader.get().name(), body(PROPOSE, command.bytes()));
+      say(leader.get().name(), body(PROPOSE, Base64.getEncoder().encodeToString(command.bytes())));
     } else {
-      answer(
-          asked, () -> new MaelstromReply.Refused(TEMPORARILY_UNAVAILABLE, "there is no leader"));
+      answer(asked, new MaelstromReply.Refused(TEMPORARILY_UNAVAILABLE, "there is no leader"));
     }
   }
 
@@ -159,13 +152,11 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
 
   @Override
   public void send(NodeId to, Message message) {
-    Encoder bytes = new Encoder();
-    MessageCodec.encode(message, bytes);
-    say(to.name(), body(RAFT, bytes.toBytes()));
+    say(to.name(), body(RAFT, MessageCodec.toBase64(message)));
   }
 
-  private static String body(String type, byte[] data) {
-    return JsonFormatter.of(Map.of("type", type, DATA, Base64.getEncoder().encodeToString(data)));
+  private static String body(String type, String data) {
+    return JsonFormatter.of(Map.of("type", type, DATA, data));
   }
 
   private void say(String target, String body) {
@@ -176,13 +167,5 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
   static String line(String source, String target, String body) {
     return "{\"src\":%s,\"dest\":%s,\"body\":%s}"
         .formatted(JsonFormatter.text(source), JsonFormatter.text(target), body);
-  }
-
-  private static Message decoded(JsonFields body) {
-    try {
-      return MessageCodec.decode(new Decoder(Base64.getDecoder().decode(body.text(DATA))));
-    } catch (MalformedBytesException e) {
-      throw new IllegalArgumentException(e.getMessage(), e);
-    }
   }
 }

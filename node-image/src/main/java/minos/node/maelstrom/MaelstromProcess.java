@@ -7,7 +7,6 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -15,9 +14,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import minos.node.json.JsonFields;
-import minos.node.memory.InMemoryServer;
 import minos.node.memory.InMemoryServerOptions;
-import minos.raft.CompactionSettings;
 import minos.raft.NodeId;
 import minos.raft.RaftConfig;
 import minos.raft.RaftRules;
@@ -31,7 +28,6 @@ public final class MaelstromProcess {
       new InMemoryServerOptions(Optional.empty(), Duration.ofMillis(300), Duration.ofMillis(50));
 
   private static final int BATCH_BYTES = 64 << 10;
-  private static final CompactionSettings NEVER = new CompactionSettings(Long.MAX_VALUE, 0, 1);
 
   private final InMemoryServerOptions options;
   private final RaftRules rules;
@@ -97,16 +93,10 @@ public final class MaelstromProcess {
   private MaelstromNode begin(JsonFields message) {
     JsonFields init = message.object("body");
     NodeId self = new NodeId(init.text("node_id"));
-    List<NodeId> servers = new ArrayList<>();
-    init.texts("node_ids").forEach(name -> servers.add(new NodeId(name)));
+    List<NodeId> servers = init.texts("node_ids").stream().map(NodeId::new).toList();
     long now = System.nanoTime();
-    RaftConfig config =
-        new RaftConfig(
-                self, servers, options.electionTimeout(), options.heartbeat(), BATCH_BYTES, now)
-            .with(NEVER);
-    MaelstromNode node =
-        new MaelstromNode(
-            self, out::println, callbacks -> new InMemoryServer(config, rules, now, callbacks));
+    RaftConfig config = options.config(self, servers, BATCH_BYTES, now);
+    MaelstromNode node = new MaelstromNode(config, rules, now, out::println);
     String body = MaelstromReply.ok("init").body(init.json("msg_id"));
     out.println(MaelstromNode.line(self.name(), message.text("src"), body));
     return node;

@@ -4,6 +4,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import minos.raft.CompactionSettings;
+import minos.raft.NodeId;
+import minos.raft.RaftConfig;
 
 /**
  * Command-line options of an {@link InMemoryServer}.
@@ -12,6 +15,8 @@ import java.util.Optional;
  */
 public record InMemoryServerOptions(
     Optional<String> flaw, Duration electionTimeout, Duration heartbeat) {
+
+  private static final CompactionSettings NEVER = new CompactionSettings(Long.MAX_VALUE, 0, 1);
 
   public InMemoryServerOptions {
     if (heartbeat.compareTo(electionTimeout) >= 0) {
@@ -42,6 +47,11 @@ public record InMemoryServerOptions(
               + " only --flaw, --election-timeout-ms and --heartbeat-ms are allowed");
     }
     return new InMemoryServerOptions(otherFlaw.or(() -> flaw), timeout, beat);
+  }
+
+  /** The settings of a server with these timeouts, which never takes a snapshot. */
+  public RaftConfig config(NodeId self, List<NodeId> servers, int batchBytes, long seed) {
+    return new RaftConfig(self, servers, electionTimeout, heartbeat, batchBytes, seed).with(NEVER);
   }
 
   private static Optional<String> take(List<String> options, String name) {

@@ -15,7 +15,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import minos.node.json.JsonFields;
-import minos.node.memory.InMemoryServer;
 import minos.raft.NodeId;
 import minos.raft.RaftConfig;
 import minos.raft.RaftRules;
@@ -48,12 +47,7 @@ class MaelstromNodeTest {
               Duration.ofMillis(50),
               1 << 16,
               self.hashCode());
-      nodes.put(
-          self.name(),
-          new MaelstromNode(
-              self,
-              wire::addLast,
-              callbacks -> new InMemoryServer(config, RaftRules.OF_THE_PAPER, 0, callbacks)));
+      nodes.put(self.name(), new MaelstromNode(config, RaftRules.OF_THE_PAPER, 0, wire::addLast));
     }
     pass(2000);
   }
