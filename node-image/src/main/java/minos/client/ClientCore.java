@@ -105,16 +105,6 @@ public final class ClientCore {
    * Creates a client that tries the next server if there is no answer after a fifth of the time
    * limit.
    *
-   * @param servers to ask; the first is tried first
-   * @param limit time limit of a call; then a change ends as indeterminate and a read as rejected
-   */
-  public ClientCore(List<NodeId> servers, Duration limit, long seed, long nowNanos) {
-    this(servers, limit, RaftRules.OF_THE_PAPER, seed, nowNanos);
-  }
-
-  /**
-   * Creates a client with other rules.
-   *
    * @param rules of which only those for clients are used
    */
   public ClientCore(

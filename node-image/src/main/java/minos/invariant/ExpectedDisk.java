@@ -50,33 +50,17 @@ public final class ExpectedDisk implements PersistentState {
   }
 
   private void arrive(Effect change) {
-    switch (change) {
-      case Effect.Write write -> {
-        write.ballot().ifPresent(next -> ballot = next);
-        write.truncateFrom().ifPresent(from -> log.removeIf(id -> id.index() >= from));
-        write.append().forEach(entry -> log.add(entry.id()));
-      }
-      case Effect.Compact compact -> log.removeIf(id -> id.index() <= compact.upTo().index());
-      case Effect.ResetLog reset -> log.clear();
-      case Effect.Send other -> throw noChange(other);
-      case Effect.Apply other -> throw noChange(other);
-      case Effect.ServeRead other -> throw noChange(other);
-      case Effect.Reject other -> throw noChange(other);
-      case Effect.NoSpace other -> throw noChange(other);
-      case Effect.Abandon other -> throw noChange(other);
-      case Effect.Confirm other -> throw noChange(other);
-      case Effect.Decline other -> throw noChange(other);
-      case Effect.MembershipChanged other -> throw noChange(other);
-      case Effect.Transition other -> throw noChange(other);
-      case Effect.TakeSnapshot other -> throw noChange(other);
-      case Effect.SendChunk other -> throw noChange(other);
-      case Effect.StoreChunk other -> throw noChange(other);
-      case Effect.LoadSnapshot other -> throw noChange(other);
+    if (change instanceof Effect.Write write) {
+      write.ballot().ifPresent(next -> ballot = next);
+      write.truncateFrom().ifPresent(from -> log.removeIf(id -> id.index() >= from));
+      write.append().forEach(entry -> log.add(entry.id()));
+    } else if (change instanceof Effect.Compact compact) {
+      log.removeIf(id -> id.index() <= compact.upTo().index());
+    } else if (change instanceof Effect.ResetLog) {
+      log.clear();
+    } else {
+      throw new IllegalArgumentException("not a change of the log: " + change);
     }
-  }
-
-  private static IllegalArgumentException noChange(Effect other) {
-    return new IllegalArgumentException("not a change of the log: " + other);
   }
 
   /** Records that a snapshot was reported as durable. */

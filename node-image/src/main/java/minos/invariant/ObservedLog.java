@@ -53,10 +53,6 @@ final class ObservedLog {
     }
   }
 
-  EntryId base() {
-    return base;
-  }
-
   long lastIndex() {
     return base.index() + entries.size();
   }

@@ -6,7 +6,6 @@ import minos.bytes.MalformedBytesException;
 import minos.kv.Command.Change;
 import minos.kv.Command.InSession;
 import minos.kv.Command.OpenSession;
-import minos.raft.Payload;
 
 /** Encodes commands for the log and for messages. */
 public final class CommandCodec {
@@ -15,12 +14,6 @@ public final class CommandCodec {
 
   private CommandCodec() {}
 
-  public static Payload encode(Command command) {
-    Encoder to = new Encoder();
-    encode(command, to);
-    return new Payload(to.toBytes());
-  }
-
   public static void encode(Command command, Encoder to) {
     switch (command) {
       case OpenSession() -> to.octet(OPEN_SESSION);
@@ -28,18 +21,6 @@ public final class CommandCodec {
           ChangeCodec.encode(
               change, to.octet(IN_SESSION).varint(session).varint(sequence).varint(acknowledged));
     }
-  }
-
-  /**
-   * Decodes exactly one command.
-   *
-   * @throws MalformedBytesException if bytes are invalid or left over
-   */
-  public static Command decode(Payload payload) throws MalformedBytesException {
-    Decoder from = new Decoder(payload.bytes());
-    Command command = decode(from);
-    from.requireEnd();
-    return command;
   }
 
   public static Command decode(Decoder from) throws MalformedBytesException {

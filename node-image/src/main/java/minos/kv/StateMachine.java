@@ -148,11 +148,6 @@ public final class StateMachine {
     return sessions.takeExpired();
   }
 
-  /** The index of the last applied entry; 0 before the first. */
-  public long applied() {
-    return applied;
-  }
-
   /**
    * Computes a digest of the state, which is equal on all servers that have applied the same
    * entries.

@@ -85,7 +85,13 @@ final class ReplicaLoop {
     this.clock = clock;
     this.flushes = flushes;
     this.disk = new DiskThread(name + "-disk", memory.log(), this::durable, this::fail);
-    this.snapshots = new SnapshotThread(name + "-snapshots", memory.snapshots(), this::fail);
+    this.snapshots =
+        new SnapshotThread(
+            name + "-snapshots",
+            memory.snapshots(),
+            System::nanoTime,
+            LockSupport::parkNanos,
+            this::fail);
     this.replica = replica.apply(this);
     this.thread = Thread.ofPlatform().name(name + "-loop").daemon().unstarted(this::run);
   }

@@ -3,7 +3,6 @@ package minos.node;
 import java.io.IOException;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -30,15 +29,9 @@ final class SnapshotThread {
   private boolean stopping;
 
   /**
-   * @param failed takes the first failure, after which the thread ends
-   */
-  SnapshotThread(String name, SnapshotStore store, Consumer<Throwable> failed) {
-    this(name, store, System::nanoTime, LockSupport::parkNanos, failed);
-  }
-
-  /**
    * @param clock monotonic, in nanoseconds
    * @param sleep sleeps for at most so many nanoseconds
+   * @param failed takes the first failure, after which the thread ends
    */
   SnapshotThread(
       String name,

@@ -111,7 +111,7 @@ class CodecTest {
   @ParameterizedTest
   @MethodSource("commands")
   void bring_a_command_back(Command command) throws MalformedBytesException {
-    assertEquals(command, CommandCodec.decode(CommandCodec.encode(command)));
+    assertEquals(command, decode(encode(command)));
   }
 
   @ParameterizedTest
@@ -136,7 +136,7 @@ class CodecTest {
   void are_compact() {
     Command command = new InSession(1000, 5, 4, new Change.Put("k", "v"));
 
-    assertEquals("02e807050401016b0176", hex(CommandCodec.encode(command)));
+    assertEquals("02e807050401016b0176", hex(encode(command)));
   }
 
   @ParameterizedTest(name = "{0}: {1}")
@@ -156,7 +156,7 @@ class CodecTest {
     Payload bytes = new Payload(HexFormat.of().parseHex(hex));
 
     MalformedBytesException error =
-        assertThrows(MalformedBytesException.class, () -> CommandCodec.decode(bytes));
+        assertThrows(MalformedBytesException.class, () -> decode(bytes));
 
     assertEquals(message, error.getMessage());
   }
@@ -164,11 +164,11 @@ class CodecTest {
   @ParameterizedTest
   @MethodSource("commands")
   void refuse_every_shortened_command(Command command) {
-    byte[] whole = CommandCodec.encode(command).bytes();
+    byte[] whole = encode(command).bytes();
 
     for (int length = 0; length < Math.min(whole.length, 300); length++) {
       Payload part = new Payload(Arrays.copyOf(whole, length));
-      assertThrows(MalformedBytesException.class, () -> CommandCodec.decode(part));
+      assertThrows(MalformedBytesException.class, () -> decode(part));
     }
   }
 
@@ -213,7 +213,7 @@ class CodecTest {
   private static boolean understands(Payload payload) {
     boolean understood = false;
     try {
-      CommandCodec.decode(payload);
+      decode(payload);
       understood = true;
     } catch (MalformedBytesException expected) {
       // The documented answer.
@@ -235,5 +235,19 @@ class CodecTest {
 
   private static String hex(Payload payload) {
     return HexFormat.of().formatHex(payload.bytes());
+  }
+
+  private static Payload encode(Command command) {
+    Encoder to = new Encoder();
+    CommandCodec.encode(command, to);
+    return new Payload(to.toBytes());
+  }
+
+  /** Decodes exactly one command. */
+  private static Command decode(Payload payload) throws MalformedBytesException {
+    Decoder from = new Decoder(payload.bytes());
+    Command command = CommandCodec.decode(from);
+    from.requireEnd();
+    return command;
   }
 }

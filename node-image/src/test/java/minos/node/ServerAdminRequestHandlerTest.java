@@ -22,6 +22,7 @@ import minos.client.socket.ServerAdminClient;
 import minos.raft.Entry;
 import minos.raft.NodeId;
 import minos.raft.Role;
+import minos.secure.Credentials;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -31,7 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayName("A server with an admin interface")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class ServerAdminRequestHandlerTest {
-  private final ServerAdminClient admin = new ServerAdminClient(Duration.ofSeconds(5));
+  private final ServerAdminClient admin =
+      new ServerAdminClient(Credentials.NONE, Duration.ofSeconds(5));
   @TempDir private Path folder;
 
   @Test

@@ -275,7 +275,7 @@ final class SimulatedKvCluster {
     private long lastCall;
 
     Caller(long seed, List<NodeId> asked) {
-      core = new ClientCore(asked, Duration.ofSeconds(10), seed, now);
+      core = new ClientCore(asked, Duration.ofSeconds(10), RaftRules.OF_THE_PAPER, seed, now);
     }
 
     /** Begins a call and returns its number. */

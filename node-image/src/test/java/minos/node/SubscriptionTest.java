@@ -22,6 +22,7 @@ import minos.kv.Command;
 import minos.kv.Command.Change;
 import minos.raft.Entry;
 import minos.raft.NodeId;
+import minos.secure.Credentials;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -71,7 +72,7 @@ class SubscriptionTest {
       for (NodeId node : cluster.addresses.keySet()) {
         Heard heard = new Heard();
         all.add(heard);
-        subscriptions.add(Subscription.open(at(cluster, node), 1, heard));
+        subscriptions.add(Subscription.open(at(cluster, node), Credentials.NONE, 1, heard));
       }
       var anna = cluster.client();
       List<Change> puts = new ArrayList<>();
@@ -99,13 +100,14 @@ class SubscriptionTest {
       assertEquals(done(), anna.put("x", "before"));
       NodeId leader = cluster.leader();
       Heard heard = new Heard();
-      Subscription first = Subscription.open(at(cluster, leader), 1, heard);
+      Subscription first = Subscription.open(at(cluster, leader), Credentials.NONE, 1, heard);
       eventually("the first", () -> heard.changes().size() == 1);
 
       cluster.stop(leader);
       eventually("the end", () -> heard.ends.size() == 1);
       assertEquals(done(), anna.put("x", "after"));
-      Subscription second = Subscription.open(at(cluster, cluster.leader()), first.next(), heard);
+      Subscription second =
+          Subscription.open(at(cluster, cluster.leader()), Credentials.NONE, first.next(), heard);
 
       eventually("the second", () -> heard.changes().size() == 2);
       assertInstanceOf(Subscription.End.Lost.class, heard.ends.getFirst());
@@ -119,7 +121,8 @@ class SubscriptionTest {
     try (TestCluster cluster = new TestCluster(folder, 1).startAll()) {
       NodeId leader = cluster.leader();
       Heard heard = new Heard();
-      Subscription subscription = Subscription.open(at(cluster, leader), 5, heard);
+      Subscription subscription =
+          Subscription.open(at(cluster, leader), Credentials.NONE, 5, heard);
       var anna = cluster.client();
       for (String value : List.of("a", "b", "c")) {
         assertEquals(done(), anna.put("x", value)); // entries 4, 5 and 6: no-op, members, session
@@ -140,6 +143,7 @@ class SubscriptionTest {
       Subscription stuck =
           Subscription.open(
               at(cluster, leader),
+              Credentials.NONE,
               1,
               new Subscription.Listener() {
                 @Override
@@ -174,13 +178,14 @@ class SubscriptionTest {
   void that_nobody_listens_for_says_so_and_closed_says_nothing() throws IOException {
     try (TestCluster cluster = new TestCluster(folder, 1)) {
       Heard heard = new Heard();
-      Subscription nowhere = Subscription.open(at(cluster, new NodeId("n1")), 1, heard);
+      Subscription nowhere =
+          Subscription.open(at(cluster, new NodeId("n1")), Credentials.NONE, 1, heard);
       eventually("the end", () -> heard.ends.size() == 1);
       assertInstanceOf(Subscription.End.Lost.class, heard.ends.getFirst());
       assertEquals(1, nowhere.next());
       assertThrows(
           IllegalArgumentException.class,
-          () -> Subscription.open(at(cluster, new NodeId("n1")), 0, heard));
+          () -> Subscription.open(at(cluster, new NodeId("n1")), Credentials.NONE, 0, heard));
     }
   }
 

@@ -21,16 +21,8 @@ public final class ServerAdminClient {
   private final int patienceMillis;
 
   /**
-   * @param patience time limit for the connection, and again for the answer
-   */
-  public ServerAdminClient(Duration patience) {
-    this(Credentials.NONE, patience);
-  }
-
-  /**
-   * Creates a client for servers that require credentials.
-   *
    * @param credentials of this client
+   * @param patience time limit for the connection, and again for the answer
    */
   public ServerAdminClient(Credentials credentials, Duration patience) {
     this.credentials = credentials;

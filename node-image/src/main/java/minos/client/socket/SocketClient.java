@@ -56,21 +56,9 @@ public final class SocketClient implements AutoCloseable {
   /**
    * @param servers with their addresses, the first in iteration order first; an address is looked
    *     up at each connect
+   * @param credentials of this client
    * @param limit time limit of a call
    * @param clock monotonic, in nanoseconds
-   */
-  public SocketClient(
-      Map<NodeId, Supplier<InetSocketAddress>> servers,
-      Duration limit,
-      long seed,
-      LongSupplier clock) {
-    this(servers, Credentials.NONE, limit, RaftRules.OF_THE_PAPER, seed, clock);
-  }
-
-  /**
-   * Creates a client for servers that require credentials.
-   *
-   * @param credentials of this client
    */
   public SocketClient(
       Map<NodeId, Supplier<InetSocketAddress>> servers,
@@ -165,7 +153,8 @@ public final class SocketClient implements AutoCloseable {
     administer(new ClusterAdminRequest.Transfer(target), outcome);
   }
 
-  private void administer(ClusterAdminRequest wish, Consumer<CallOutcome> outcome) {
+  /** Sends any request of an operator to the cluster; {@code outcome} is called once. */
+  public void administer(ClusterAdminRequest wish, Consumer<CallOutcome> outcome) {
     begin(call -> new ClientCore.Event.Administer(call, wish), outcome);
   }
 

@@ -72,16 +72,8 @@ public final class Subscription implements AutoCloseable {
    * Subscribes without blocking.
    *
    * @param server its address
-   * @param from index of the first entry, at least 1; it may not exist yet
-   */
-  public static Subscription open(InetSocketAddress server, long from, Listener listener) {
-    return open(server, Credentials.NONE, from, listener);
-  }
-
-  /**
-   * Subscribes at a server that requires credentials, without blocking.
-   *
    * @param credentials what this side shows
+   * @param from index of the first entry, at least 1; it may not exist yet
    */
   public static Subscription open(
       InetSocketAddress server, Credentials credentials, long from, Listener listener) {

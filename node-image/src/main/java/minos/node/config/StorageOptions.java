@@ -40,12 +40,6 @@ public record StorageOptions(
     TORN
   }
 
-  /** Creates the default options for this folder. */
-  public static StorageOptions in(Path data) {
-    return new StorageOptions(
-        data, Kind.REAL, CompactionSettings.DEFAULT, DurableLog.SEGMENT_BYTES);
-  }
-
   /**
    * @param given returns the user's value of an option, if any
    */

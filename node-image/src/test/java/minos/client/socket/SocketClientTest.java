@@ -24,6 +24,7 @@ import minos.kv.Command.Change;
 import minos.kv.Reply;
 import minos.kv.StateQuery;
 import minos.raft.NodeId;
+import minos.secure.Credentials;
 import minos.wire.Frame;
 import minos.wire.FrameStream;
 import org.junit.jupiter.api.AfterEach;
@@ -56,7 +57,11 @@ class SocketClientTest {
         new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getLocalPort());
     client =
         new SocketClient(
-            Map.of(N1, () -> address), LIMIT, 1, () -> System.nanoTime() + skippedNanos.get());
+            Map.of(N1, () -> address),
+            Credentials.NONE,
+            LIMIT,
+            1,
+            () -> System.nanoTime() + skippedNanos.get());
   }
 
   @AfterEach

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import minos.node.disk.DurableLog;
 import minos.node.net.HostPort;
 import minos.raft.CompactionSettings;
 import minos.raft.Membership;
@@ -34,7 +35,11 @@ class ServerOptionsTest {
         new ServerOptions(
             new NodeId("n1"),
             Map.of(new NodeId("n1"), new HostPort("a", 1), new NodeId("n2"), new HostPort("b", 2)),
-            StorageOptions.in(Path.of("d")),
+            new StorageOptions(
+                Path.of("d"),
+                StorageOptions.Kind.REAL,
+                CompactionSettings.DEFAULT,
+                DurableLog.SEGMENT_BYTES),
             Optional.empty(),
             Optional.empty(),
             Duration.ofMillis(300),

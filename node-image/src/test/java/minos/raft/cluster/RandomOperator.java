@@ -16,6 +16,7 @@ import minos.client.ClusterAdminRequest;
 import minos.raft.Membership;
 import minos.raft.MembershipChange;
 import minos.raft.NodeId;
+import minos.raft.RaftRules;
 
 /**
  * An operator who requests random changes of the cluster, and repeats requests whose answers are
@@ -35,7 +36,8 @@ final class RandomOperator implements ServerCaller {
     this.number = number;
     this.random = random;
     this.cluster = cluster;
-    this.core = new ClientCore(servers, LIMIT, random.nextLong(), cluster.now());
+    this.core =
+        new ClientCore(servers, LIMIT, RaftRules.OF_THE_PAPER, random.nextLong(), cluster.now());
     beginSoon();
   }
 

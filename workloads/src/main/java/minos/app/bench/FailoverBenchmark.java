@@ -12,6 +12,7 @@ import minos.client.CallOutcome;
 import minos.client.socket.SocketClient;
 import minos.kv.Command.Change;
 import minos.raft.NodeId;
+import minos.secure.Credentials;
 
 /**
  * Measures how long writes are impossible after the leader was killed: from {@code kill -9} to the
@@ -35,7 +36,8 @@ final class FailoverBenchmark {
   /** Returns the duration of each failover in nanoseconds. */
   LatencySamples run(int kills) throws IOException {
     LatencySamples samples = new LatencySamples();
-    try (SocketClient client = new SocketClient(servers.directory(), LIMIT, 1, clock)) {
+    try (SocketClient client =
+        new SocketClient(servers.directory(), Credentials.NONE, LIMIT, 1, clock)) {
       for (int i = 0; i < kills; i++) {
         write(client, i);
         samples.add(killLeader(client, i));

@@ -4,11 +4,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import minos.client.CallOutcome;
 import minos.client.ClientCore;
-import minos.client.ClusterAdminRequest;
 import minos.client.socket.SocketClient;
 import minos.cluster.Client;
 import minos.history.Op;
-import minos.raft.MembershipChange;
 import minos.raft.NodeId;
 import minos.time.Time;
 
@@ -43,17 +41,8 @@ public final class SocketKvClient implements Client {
       case ClientCore.Event.Change(long ignored, var change) -> client.change(change, onLoop);
       case ClientCore.Event.Ask(long ignored, var query, boolean anywhere) ->
           client.ask(query, anywhere, onLoop);
-      case ClientCore.Event.Administer(long ignored, var wish) -> administer(wish, onLoop);
+      case ClientCore.Event.Administer(long ignored, var wish) -> client.administer(wish, onLoop);
       case ClientCore.Event other -> throw new IllegalStateException("not a request: " + other);
-    }
-  }
-
-  private void administer(ClusterAdminRequest wish, Consumer<CallOutcome> outcome) {
-    switch (wish) {
-      case ClusterAdminRequest.Members() -> client.members(outcome);
-      case ClusterAdminRequest.Change(MembershipChange change) -> client.change(change, outcome);
-      case ClusterAdminRequest.Transfer(Optional<NodeId> target) ->
-          client.transfer(target, outcome);
     }
   }
 
