@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.ToLongFunction;
 import minos.run.Test;
 
 /** Collects the results of all trials of one flaw. */
@@ -85,9 +86,9 @@ final class FlawResultBuilder {
             ? Optional.empty()
             : Optional.of(
                 new FlawResult.Median(
-                    median(efforts.stream().map(Effort::trials).toList()),
-                    median(efforts.stream().map(Effort::virtualNanos).toList()),
-                    median(efforts.stream().map(Effort::processorNanos).toList()))),
+                    median(Effort::trials),
+                    median(Effort::virtualNanos),
+                    median(Effort::processorNanos))),
         byConditions.entrySet().stream()
             .map(entry ->
                 new FlawResult.ConditionsResult(
@@ -96,7 +97,7 @@ final class FlawResultBuilder {
         List.copyOf(examples));
   }
 
-  private static long median(List<Long> values) {
-    return values.stream().sorted().toList().get(values.size() / 2);
+  private long median(ToLongFunction<Effort> measure) {
+    return efforts.stream().mapToLong(measure).sorted().toArray()[efforts.size() / 2];
   }
 }

@@ -56,19 +56,7 @@ public final class Hunt {
       int runs,
       Duration budget,
       Set<BugDetector> detectors,
-      SearchStrategy search) {
-
-    /** Creates settings for trials that are chosen at random. */
-    public Settings(
-        List<String> flaws,
-        List<TrialConditions> conditions,
-        int catches,
-        int runs,
-        Duration budget,
-        Set<BugDetector> detectors) {
-      this(flaws, conditions, catches, runs, budget, detectors, SearchStrategy.RANDOM);
-    }
-  }
+      SearchStrategy search) {}
 
   /**
    * @param pattern settings of all trials except workload, faults and flaws; its seed is the first

@@ -1,16 +1,12 @@
 package minos.hunt;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import minos.cluster.Capability;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
-import minos.fault.schedule.FaultTiming;
 import minos.fault.schedule.SchedulePattern;
 import minos.generate.Seed;
-import minos.run.FaultPlan;
 import minos.run.Test;
 
 /**
@@ -40,13 +36,10 @@ final class SequenceTestGenerator {
             .withNodes(nodes)
             .inSwarm(seed.child("unusual").below(UNUSUAL_ONE_IN) == 0),
         ClientPlanGenerator.draw(pattern.clients(), choosesServers, seed),
-        new FaultPlan(
+        SwarmTestGenerator.faultPlan(
             faults(seed.child("faults"), new FaultSupport(nodes, lacks)),
-            Optional.empty(),
-            new FaultTiming(
-                SchedulePattern.KNOWN_SEQUENCES,
-                Optional.of(
-                    Duration.ofMillis(seed.child("interval").pick(List.of(1000, 1500, 2000)))))),
+            SchedulePattern.KNOWN_SEQUENCES,
+            seed.child("interval").pick(List.of(1000, 1500, 2000))),
         pattern.time(),
         pattern.seed());
   }

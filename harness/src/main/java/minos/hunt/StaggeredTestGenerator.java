@@ -1,18 +1,14 @@
 package minos.hunt;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import minos.cluster.Capability;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
-import minos.fault.schedule.FaultTiming;
 import minos.fault.schedule.SchedulePattern;
 import minos.generate.Seed;
-import minos.run.FaultPlan;
 import minos.run.Test;
 
 /**
@@ -81,13 +77,10 @@ final class StaggeredTestGenerator {
     return new Test(
         pattern.deployment().withNodes(nodes).inSwarm(true),
         ClientPlanGenerator.draw(pattern.clients(), choosesServers, seed),
-        new FaultPlan(
+        SwarmTestGenerator.faultPlan(
             faults(seed, nodes, new FaultSupport(nodes, lacks)),
-            Optional.empty(),
-            new FaultTiming(
-                SchedulePattern.STAGGERED,
-                Optional.of(
-                    Duration.ofMillis(seed.child("interval").pick(List.of(1000, 1750, 2750)))))),
+            SchedulePattern.STAGGERED,
+            seed.child("interval").pick(List.of(1000, 1750, 2750))),
         pattern.time(),
         pattern.seed());
   }

@@ -146,12 +146,14 @@ final class SwarmTestGenerator {
                 seed.child("rate").pick(List.of(30, 100, 200)),
                 seed.child("keys").pick(List.of(1, 3, 5)))
             .with(pattern.clients().settings()),
-        new FaultPlan(
-            faults,
-            Optional.empty(),
-            new FaultTiming(rhythm, Optional.of(Duration.ofMillis(interval)))),
+        faultPlan(faults, rhythm, interval),
         time,
         pattern.seed());
+  }
+
+  static FaultPlan faultPlan(List<String> faults, SchedulePattern rhythm, long intervalMillis) {
+    FaultTiming timing = new FaultTiming(rhythm, Optional.of(Duration.ofMillis(intervalMillis)));
+    return new FaultPlan(faults, Optional.empty(), timing);
   }
 
   /**

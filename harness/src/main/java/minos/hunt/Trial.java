@@ -88,13 +88,6 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
 
   /**
    * @param detectors the detectors to use
-   */
-  public Outcome run(Set<BugDetector> detectors) throws ClusterFailed {
-    return run(detectors, () -> false).orElseThrow();
-  }
-
-  /**
-   * @param detectors the detectors to use
    * @param isOver whether to abandon the trial; checked after each simulated second
    * @return empty if it was abandoned
    */

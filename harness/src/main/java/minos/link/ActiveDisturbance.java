@@ -9,7 +9,7 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Trouble;
 
 /** Applies the disturbance of an active fault to packets between nodes, and counts them. */
-public final class ActiveDisturbance {
+final class ActiveDisturbance {
   private static final double PERMILLE = 1000.0;
   private static final long NANOS_PER_MS = 1_000_000;
 
@@ -39,7 +39,7 @@ public final class ActiveDisturbance {
    * @param resend delay of a packet that must be retransmitted
    * @throws FaultNotInjected if the disturbance names an unknown node
    */
-  public ActiveDisturbance(Disturbance disturbance, List<String> nodes, DelayDistribution resend)
+  ActiveDisturbance(Disturbance disturbance, List<String> nodes, DelayDistribution resend)
       throws FaultNotInjected {
     for (String node : disturbance.amounts().keySet()) {
       if (!nodes.contains(node)) {
@@ -63,7 +63,7 @@ public final class ActiveDisturbance {
    *
    * @return additional delay of each copy; empty if the packet is lost
    */
-  public List<Long> fate(int source, int target, long nanos, RandomGenerator random) {
+  List<Long> fate(int source, int target, long nanos, RandomGenerator random) {
     long amount = disturbance.on(nodes.get(source), nodes.get(target));
     if (amount == 0) {
       return List.of(0L);
@@ -118,7 +118,7 @@ public final class ActiveDisturbance {
   }
 
   /** Sends simulated packets over every link to prove the disturbance. */
-  public List<String> probe(long nanos) throws FaultNotInjected {
+  List<String> probe(long nanos) throws FaultNotInjected {
     ActiveDisturbance probed = new ActiveDisturbance(disturbance, nodes, resend);
     RandomGenerator random = new SplittableRandom(nanos);
     for (int source = 0; source < nodes.size(); source++) {
@@ -136,7 +136,7 @@ public final class ActiveDisturbance {
   }
 
   /** The number of affected packets so far, by link. */
-  public List<String> totals() {
+  List<String> totals() {
     return totals("packets");
   }
 

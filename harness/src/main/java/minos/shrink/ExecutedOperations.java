@@ -39,11 +39,6 @@ final class ExecutedOperations {
     Executed afterHealing() {
       return new Executed(operation, client, node, true, contradicts);
     }
-
-    private Op as(long time, int process) {
-      Op op = operation.invocation();
-      return new Op(0, time, process, Op.Type.INVOKE, op.f(), op.key(), op.value(), op.extra());
-    }
   }
 
   ExecutedOperations(FailedRun<?> run) {
@@ -96,7 +91,7 @@ final class ExecutedOperations {
     List<Op> finalReads = new ArrayList<>();
     for (Executed one : some) {
       if (one.isFinal()) {
-        finalReads.add(one.as(0, 0));
+        finalReads.add(RunSchedule.at(one.operation().invocation(), 0, 0));
       } else {
         List<Integer> client = List.of(one.client(), one.node());
         Integer number = numbers.get(client);
@@ -105,7 +100,7 @@ final class ExecutedOperations {
           number = one.node() + before * schedule.nodes();
           numbers.put(client, number);
         }
-        ops.add(one.as(one.begun(), number));
+        ops.add(RunSchedule.at(one.operation().invocation(), one.begun(), number));
       }
     }
     int clients = 1 + numbers.values().stream().mapToInt(Integer::intValue).max().orElse(0);

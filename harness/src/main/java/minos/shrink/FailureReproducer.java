@@ -33,24 +33,12 @@ public record FailureReproducer(
     BugDetector detector,
     BooleanSupplier isOver)
     implements Predicate<RunSchedule> {
-  private static final int SEEDS_MAX = 64;
-
   /**
    * A schedule that fails, and how it fails.
    *
    * @param what was detected in the recorded run; empty if unknown
    */
   public record Reproduction(RunSchedule schedule, FailureReproducer failing, String what) {}
-
-  /** Repeats a recorded run by its schedule; empty if it does not fail. */
-  public static Optional<Reproduction> reproduce(
-      Test test,
-      History history,
-      List<FaultScript.Entry> faults,
-      Workload workload,
-      SystemUnderTest system) {
-    return reproduce(test, history, faults, workload, system, () -> false);
-  }
 
   /**
    * Repeats a recorded run by its schedule.
@@ -103,11 +91,6 @@ public record FailureReproducer(
       // An aborted run shows nothing: a reduced schedule may do what no client does.
       return Map.of();
     }
-  }
-
-  /** The number of seeds that are worth trying for a schedule. */
-  public int seedsMax() {
-    return SEEDS_MAX;
   }
 
   @Override

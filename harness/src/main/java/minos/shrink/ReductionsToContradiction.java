@@ -50,6 +50,7 @@ final class ReductionsToContradiction {
     faults =
         whole.faults().stream()
             .filter(fault -> fault.begin() <= to && fault.end().orElse(Long.MAX_VALUE) >= begun)
+            .map(fault -> RunSchedule.endingBy(to, fault))
             .toList();
     from = Math.min(begun, faults.stream().mapToLong(FaultScript.Entry::begin).min().orElse(begun));
     firstSuccess =
@@ -120,7 +121,7 @@ final class ReductionsToContradiction {
             .map(it ->
                 it.end().equals(healed)
                     ? new FaultScript.Entry(it.fault(), it.begin(), OptionalLong.empty())
-                    : ending(it))
+                    : it)
             .toList();
     RunSchedule cut = executed.scheduleOf(parts).withFaults(unhealed);
     return Optional.of(early(cut).withPausesUpTo(PAUSE_MAX_NANOS));
@@ -141,7 +142,7 @@ final class ReductionsToContradiction {
     }
     RunSchedule meeting =
         executed.scheduleOf(core).shifted(time -> together.getOrDefault(time, time));
-    return early(meeting.withFaults(faults.stream().map(this::ending).toList()));
+    return early(meeting.withFaults(faults));
   }
 
   private static Op invocation(Executed one) {
@@ -221,8 +222,7 @@ final class ReductionsToContradiction {
                         && one.begun() <= until
                         && others.test(one)))
             .toList();
-    RunSchedule cut =
-        executed.scheduleOf(left).withFaults(faults.stream().map(this::ending).toList());
+    RunSchedule cut = executed.scheduleOf(left).withFaults(faults);
     return early(cut);
   }
 
@@ -233,12 +233,5 @@ final class ReductionsToContradiction {
   private RunSchedule early(RunSchedule cut) {
     long lead = Math.min(from, firstSuccess + firstSuccess / 2 + LEAD_NANOS);
     return cut.movedEarlier(-1, from - lead);
-  }
-
-  /** A fault that outlasts the contradiction is healed at the end of the run. */
-  private FaultScript.Entry ending(FaultScript.Entry fault) {
-    return fault.end().orElse(Long.MAX_VALUE) <= to
-        ? fault
-        : new FaultScript.Entry(fault.fault(), fault.begin(), OptionalLong.empty());
   }
 }

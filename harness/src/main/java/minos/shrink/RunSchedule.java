@@ -1,7 +1,6 @@
 package minos.shrink;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
@@ -85,17 +84,6 @@ public record RunSchedule(
     mishaps = mishaps.map(List::copyOf);
   }
 
-  /** Creates a schedule with a random network, and nodes from {@code n1} on. */
-  public RunSchedule(
-      List<Op> ops,
-      List<Op> finals,
-      List<FaultScript.Entry> faults,
-      int nodes,
-      int clients,
-      long seed) {
-    this(ops, finals, faults, nodes, 1, clients, seed, Optional.empty());
-  }
-
   /**
    * The schedule of a recorded run.
    *
@@ -106,35 +94,28 @@ public record RunSchedule(
    */
   public static RunSchedule of(
       Test test, History history, List<FaultScript.Entry> faults, boolean asking) {
-    List<FaultScript.Entry> asked =
-        faults.stream().map(fault -> healedAsAsked(fault, history)).toList();
-    if (test.clients().ops().isPresent()) {
-      OpScript script = test.clients().ops().get();
-      return new RunSchedule(
-          script.load(),
-          script.finals(),
-          asked,
-          test.deployment().nodes(),
-          test.deployment().firstNode(),
-          test.clients().concurrency(),
-          test.seed(Part.NETWORK),
-          Optional.empty());
-    }
+    OpScript script = test.clients().ops().orElseGet(() -> scriptOf(test, history, asking));
+    return new RunSchedule(
+        script.load(),
+        script.finals(),
+        faults.stream().map(fault -> healedAsAsked(fault, history)).toList(),
+        test.deployment().nodes(),
+        test.deployment().firstNode(),
+        test.clients().concurrency(),
+        test.seed(Part.NETWORK),
+        Optional.empty());
+  }
+
+  private static OpScript scriptOf(Test test, History history, boolean asking) {
     List<Op> begun =
         history.ops().stream()
             .filter(op -> !op.isByNemesis() && op.type() == Op.Type.INVOKE)
             .map(op -> at(op, op.time(), op.process() % test.clients().concurrency()))
             .toList();
     long end = asking ? test.time().toNanos() : Long.MAX_VALUE;
-    return new RunSchedule(
+    return new OpScript(
         begun.stream().filter(op -> op.time() < end).toList(),
-        begun.stream().filter(op -> op.time() >= end).map(op -> at(op, 0, 0)).distinct().toList(),
-        asked,
-        test.deployment().nodes(),
-        test.deployment().firstNode(),
-        test.clients().concurrency(),
-        test.seed(Part.NETWORK),
-        Optional.empty());
+        begun.stream().filter(op -> op.time() >= end).map(op -> at(op, 0, 0)).distinct().toList());
   }
 
   /**
@@ -276,11 +257,15 @@ public record RunSchedule(
         .withFaults(
             faults.stream()
                 .filter(fault -> fault.begin() <= nanos)
-                .map(fault ->
-                    fault.end().orElse(Long.MAX_VALUE) <= nanos
-                        ? fault
-                        : new FaultScript.Entry(fault.fault(), fault.begin(), OptionalLong.empty()))
+                .map(fault -> endingBy(nanos, fault))
                 .toList());
+  }
+
+  /** A fault that outlasts this time is healed at the end of the run. */
+  static FaultScript.Entry endingBy(long nanos, FaultScript.Entry fault) {
+    return fault.end().orElse(Long.MAX_VALUE) <= nanos
+        ? fault
+        : new FaultScript.Entry(fault.fault(), fault.begin(), OptionalLong.empty());
   }
 
   /** Leaves out what had not begun when a run was stopped at a violation. */
@@ -340,10 +325,8 @@ public record RunSchedule(
 
   private RunSchedule renumbered(List<Op> moved) {
     List<Integer> used = activeClients(moved);
-    List<Op> renumbered = new ArrayList<>();
-    moved.forEach(op -> renumbered.add(at(op, op.time(), used.indexOf(op.process()))));
-    return new RunSchedule(
-        renumbered, finalReads, faults, nodes, firstNode, Math.max(1, used.size()), seed, mishaps);
+    return withOps(moved.stream().map(op -> at(op, op.time(), used.indexOf(op.process()))).toList())
+        .withClients(Math.max(1, used.size()));
   }
 
   /** The numbers of the clients that have operations. */
@@ -355,7 +338,8 @@ public record RunSchedule(
     return List.copyOf(new TreeSet<>(ops.stream().map(Op::process).toList()));
   }
 
-  private static Op at(Op op, long time, int place) {
+  /** The same invocation at another time, by another client. */
+  static Op at(Op op, long time, int place) {
     return new Op(0, time, place, Op.Type.INVOKE, op.f(), op.key(), op.value(), op.extra());
   }
 }

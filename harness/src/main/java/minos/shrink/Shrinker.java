@@ -21,6 +21,9 @@ import minos.fault.schedule.FaultScript;
 public final class Shrinker {
   private static final int MORE_SEEDS = 4;
 
+  /** The number of seeds that are worth trying for a candidate. */
+  private static final int SEEDS_MAX = 64;
+
   /** A candidate that removes much is worth more tries. */
   private static final int SEEDS_OF_MUCH = 6;
 
@@ -31,7 +34,6 @@ public final class Shrinker {
 
   private final Predicate<RunSchedule> fails;
   private final BooleanSupplier over;
-  private final int seedsMax;
   private final boolean tellsWhoLeads;
   private final int threads;
   private final Listener progress;
@@ -52,21 +54,18 @@ public final class Shrinker {
    * @param failing the schedule to shrink
    * @param fails whether a schedule fails in the same way; called on several threads
    * @param over whether time is up; the smallest schedule until then is the result
-   * @param seedsMax maximum number of seeds for a candidate
    * @param tellsWhoLeads whether the system reports its leader, so that faults can target it
    */
   public Shrinker(
       RunSchedule failing,
       Predicate<RunSchedule> fails,
       BooleanSupplier over,
-      int seedsMax,
       boolean tellsWhoLeads,
       int threads,
       Listener progress) {
     this.current = failing;
     this.fails = fails;
     this.over = over;
-    this.seedsMax = seedsMax;
     this.tellsWhoLeads = tellsWhoLeads;
     this.threads = threads;
     this.progress = progress;
@@ -74,7 +73,7 @@ public final class Shrinker {
 
   /** Returns the smallest schedule that was found. */
   public RunSchedule run() {
-    for (seeds = 1; seeds <= seedsMax; seeds *= MORE_SEEDS) {
+    for (seeds = 1; seeds <= SEEDS_MAX; seeds *= MORE_SEEDS) {
       RunSchedule before;
       do {
         before = current;

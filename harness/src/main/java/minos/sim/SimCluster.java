@@ -37,13 +37,6 @@ public final class SimCluster<P extends SimProgram, S extends SimStorage> implem
   private final List<String> names;
   private final List<SimNode<P, S>> nodes = new ArrayList<>();
 
-  /** Creates a cluster with fixed settings and starts all nodes. */
-  public SimCluster(
-      SimSystem<P, S> system, List<String> names, long seed, SimSettings settings, Time time)
-      throws ClusterFailed {
-    this(system, names, seed, settings, settings, time);
-  }
-
   /**
    * Creates a cluster and starts all nodes.
    *
@@ -64,7 +57,7 @@ public final class SimCluster<P extends SimProgram, S extends SimStorage> implem
     SplittableRandom random = new SplittableRandom(seed);
     SimNetwork network = new SimNetwork(time, this.names, settings, random.split());
     PowerFailurePolicy grid = new PowerFailurePolicy(time, settings.powerLoss(), random.split());
-    this.world = new SimProcess.Environment(time, network, settings, grid, seed);
+    this.world = new SimProcess.Environment(time, network, grid, seed);
     for (int place = 0; place < this.names.size(); place++) {
       nodes.add(new SimNode<>(this.names.get(place), place, system, world, random.split()));
     }
@@ -94,7 +87,7 @@ public final class SimCluster<P extends SimProgram, S extends SimStorage> implem
             "client-" + process,
             PartitionPacketFilter.CLIENTS,
             1,
-            new SimLogFiles(world.settings().logLines()),
+            new SimLogFiles(),
             new SimMachine(world.time()));
     SimProcess host =
         new SimProcess(
@@ -166,7 +159,7 @@ public final class SimCluster<P extends SimProgram, S extends SimStorage> implem
 
   @Override
   public void clearUp() {
-    world.become(afterwards);
+    world.network().become(afterwards);
   }
 
   @Override

@@ -13,18 +13,15 @@ import java.util.function.Supplier;
 
 /** The log and other files of a node, over all its restarts; only the newest log lines are kept. */
 final class SimLogFiles {
-  private final int limit;
+  static final int LINES_MAX = 10_000;
+
   private final ArrayDeque<Line> lines = new ArrayDeque<>();
   private final Map<String, List<Supplier<String>>> files = new TreeMap<>();
   private long dropped;
 
-  SimLogFiles(int limit) {
-    this.limit = limit;
-  }
-
   void add(long nanos, String text) {
     lines.add(new Line(nanos, text));
-    if (lines.size() > limit) {
+    if (lines.size() > LINES_MAX) {
       lines.remove();
       dropped++;
     }

@@ -47,6 +47,10 @@ final class SimNetwork implements Network {
             nodes, () -> this.settings.tcp().resend(), time::nanos, "the simulated network");
   }
 
+  SimSettings settings() {
+    return settings;
+  }
+
   /** Changes the settings for all messages that are sent from now on. */
   void become(SimSettings other) {
     settings = other;

@@ -21,7 +21,7 @@ final class SimNode<P extends SimProgram, S extends SimStorage> implements Node 
   private final SimProcess.Environment world;
   private final RandomGenerator random;
   private final S storage;
-  private final SimLogFiles log;
+  private final SimLogFiles log = new SimLogFiles();
   private final SimMachine machine;
 
   private @Nullable SimProcess process;
@@ -43,7 +43,6 @@ final class SimNode<P extends SimProgram, S extends SimStorage> implements Node 
     this.world = world;
     this.random = random;
     this.storage = system.format(name);
-    this.log = new SimLogFiles(world.settings().logLines());
     this.machine = new SimMachine(world.time());
   }
 

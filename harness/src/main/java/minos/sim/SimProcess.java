@@ -178,7 +178,7 @@ final class SimProcess implements SimProgramEnvironment {
 
   @Override
   public long drawForceNanos() {
-    return world.settings.force().draw(random);
+    return world.settings().force().draw(random);
   }
 
   @Override
@@ -203,42 +203,10 @@ final class SimProcess implements SimProgramEnvironment {
   }
 
   /** The environment that all processes of a cluster share. */
-  static final class Environment {
-    private final Time time;
-    private final SimNetwork network;
-    private final PowerFailurePolicy grid;
-    private final long seed;
-    private SimSettings settings;
-
-    Environment(
-        Time time, SimNetwork network, SimSettings settings, PowerFailurePolicy grid, long seed) {
-      this.time = time;
-      this.network = network;
-      this.settings = settings;
-      this.grid = grid;
-      this.seed = seed;
-    }
-
-    Time time() {
-      return time;
-    }
-
-    SimNetwork network() {
-      return network;
-    }
-
+  record Environment(Time time, SimNetwork network, PowerFailurePolicy grid, long seed) {
+    /** The current settings, which change when all faults are healed. */
     SimSettings settings() {
-      return settings;
-    }
-
-    PowerFailurePolicy grid() {
-      return grid;
-    }
-
-    /** Changes the settings from now on. */
-    void become(SimSettings other) {
-      settings = other;
-      network.become(other);
+      return network.settings();
     }
   }
 

@@ -37,13 +37,8 @@ public interface SimProgramEnvironment {
   /** Adds a line to this node's log, which outlives the process. */
   void log(String line);
 
-  /** Adds a line to another file of this node; it is collected together with the log. */
-  default void write(String file, String line) {
-    write(file, () -> line);
-  }
-
   /**
-   * Appends a line to a file of the node, like {@link #write(String, String)}.
+   * Adds a line to another file of this node; it is collected together with the log.
    *
    * @param line called only if somebody reads the file
    */

@@ -18,7 +18,6 @@ import minos.link.Fractions;
  * @param powerLoss fraction of kills that are power losses, which lose all writes not yet fsynced;
  *     other kills keep them, as kill -9 does
  * @param bias which messages between nodes are delayed further
- * @param logLines how many of the newest log lines are kept for each node
  */
 public record SimSettings(
     DelayDistribution network,
@@ -28,8 +27,7 @@ public record SimSettings(
     double duplication,
     DelayDistribution force,
     double powerLoss,
-    ExtraDelayRule bias,
-    int logLines) {
+    ExtraDelayRule bias) {
 
   /**
    * A reliable data centre: messages take 0.2 to 1 ms, one in fifty up to 10 ms, and all arrive; an
@@ -45,8 +43,7 @@ public record SimSettings(
           0,
           new DelayDistribution(1_000_000, 5_000_000, 0.02, 50_000_000),
           0.5,
-          ExtraDelayRule.NONE,
-          10_000);
+          ExtraDelayRule.NONE);
 
   /**
    * A less reliable data centre: as {@link #CALM}, but one message in a thousand is retransmitted
@@ -63,65 +60,41 @@ public record SimSettings(
   }
 
   public SimSettings withNetwork(DelayDistribution delay) {
-    return new SimSettings(delay, tcp, loss, resets, duplication, force, powerLoss, bias, logLines);
+    return new SimSettings(delay, tcp, loss, resets, duplication, force, powerLoss, bias);
   }
 
   public SimSettings withResent(double share) {
     return new SimSettings(
-        network,
-        tcp.withResent(share),
-        loss,
-        resets,
-        duplication,
-        force,
-        powerLoss,
-        bias,
-        logLines);
+        network, tcp.withResent(share), loss, resets, duplication, force, powerLoss, bias);
   }
 
   public SimSettings withRetried(double share) {
     return new SimSettings(
-        network,
-        tcp.withRetried(share),
-        loss,
-        resets,
-        duplication,
-        force,
-        powerLoss,
-        bias,
-        logLines);
+        network, tcp.withRetried(share), loss, resets, duplication, force, powerLoss, bias);
   }
 
   public SimSettings withLoss(double share) {
-    return new SimSettings(
-        network, tcp, share, resets, duplication, force, powerLoss, bias, logLines);
+    return new SimSettings(network, tcp, share, resets, duplication, force, powerLoss, bias);
   }
 
   public SimSettings withResets(double share) {
-    return new SimSettings(
-        network, tcp, loss, share, duplication, force, powerLoss, bias, logLines);
+    return new SimSettings(network, tcp, loss, share, duplication, force, powerLoss, bias);
   }
 
   public SimSettings withDuplication(double share) {
-    return new SimSettings(network, tcp, loss, resets, share, force, powerLoss, bias, logLines);
+    return new SimSettings(network, tcp, loss, resets, share, force, powerLoss, bias);
   }
 
   public SimSettings withForce(DelayDistribution delay) {
-    return new SimSettings(
-        network, tcp, loss, resets, duplication, delay, powerLoss, bias, logLines);
+    return new SimSettings(network, tcp, loss, resets, duplication, delay, powerLoss, bias);
   }
 
   public SimSettings withPowerLoss(double share) {
-    return new SimSettings(network, tcp, loss, resets, duplication, force, share, bias, logLines);
+    return new SimSettings(network, tcp, loss, resets, duplication, force, share, bias);
   }
 
   public SimSettings withBias(ExtraDelayRule wanted) {
-    return new SimSettings(
-        network, tcp, loss, resets, duplication, force, powerLoss, wanted, logLines);
-  }
-
-  public SimSettings withLogLines(int newest) {
-    return new SimSettings(network, tcp, loss, resets, duplication, force, powerLoss, bias, newest);
+    return new SimSettings(network, tcp, loss, resets, duplication, force, powerLoss, wanted);
   }
 
   /** Describes the settings in words, for the report of a run. */

@@ -57,7 +57,7 @@ public final class TraceJsonLines {
     return JSON.createObjectNode().put("time", event.nanos()).put("what", what);
   }
 
-  private static JsonNode parsed(String json) {
+  static JsonNode parsed(String json) {
     try {
       return JSON.readTree(json);
     } catch (JsonProcessingException e) {

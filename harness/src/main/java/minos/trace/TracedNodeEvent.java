@@ -1,8 +1,5 @@
 package minos.trace;
 
-import static minos.json.JsonTrees.JSON;
-
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import minos.cluster.Traced;
 
@@ -16,18 +13,14 @@ public record TracedNodeEvent(
     long nanos, String node, String event, long term, long index, String line) {
 
   static TracedNodeEvent of(Traced.Noted noted) {
-    try {
-      JsonNode says = JSON.readTree(noted.line());
-      return new TracedNodeEvent(
-          noted.nanos(),
-          noted.node(),
-          says.path("event").asText(),
-          says.path("term").asLong(),
-          says.path("index").asLong(),
-          noted.line());
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException("not JSON: " + noted.line(), e);
-    }
+    JsonNode says = TraceJsonLines.parsed(noted.line());
+    return new TracedNodeEvent(
+        noted.nanos(),
+        noted.node(),
+        says.path("event").asText(),
+        says.path("term").asLong(),
+        says.path("index").asLong(),
+        noted.line());
   }
 
   /** Whether a line of JSON may begin or end a leadership; much faster than parsing it. */

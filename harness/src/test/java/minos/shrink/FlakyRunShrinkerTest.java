@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -212,7 +213,8 @@ class FlakyRunShrinkerTest {
               write ? (Long) (long) (number + 1) : null,
               Map.of()));
     }
-    return new RunSchedule(ops, List.of(), List.of(kill("n2", 8), kill("n1", 20)), 3, 6, 4);
+    return new RunSchedule(
+        ops, List.of(), List.of(kill("n2", 8), kill("n1", 20)), 3, 1, 6, 4, Optional.empty());
   }
 
   private static FaultScript.Entry kill(String node, long second) {

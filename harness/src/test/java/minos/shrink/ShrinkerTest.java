@@ -67,7 +67,7 @@ class ShrinkerTest {
   @Test
   void keeps_a_node_by_name_where_nobody_can_tell_who_leads() {
     RunSchedule least =
-        new Shrinker(WHOLE, ShrinkerTest::kills, () -> false, 64, false, 1, this::step).run();
+        new Shrinker(WHOLE, ShrinkerTest::kills, () -> false, false, 1, this::step).run();
 
     assertEquals("kill-one", least.faults().getFirst().fault().label());
   }
@@ -103,8 +103,7 @@ class ShrinkerTest {
             recorded, new History(List.of()), List.of(fault("kill-one", List.of("n4"), 2)), true);
 
     RunSchedule least =
-        new Shrinker(whole, it -> it.faults().size() == 1, () -> false, 64, false, 1, this::step)
-            .run();
+        new Shrinker(whole, it -> it.faults().size() == 1, () -> false, false, 1, this::step).run();
 
     assertEquals(1, least.nodes());
     assertEquals(List.of("n0"), least.toTest(recorded).nodeNames());
@@ -127,8 +126,7 @@ class ShrinkerTest {
         it -> it.mishaps().orElseThrow().stream().anyMatch(mishap -> mishap.number() == 9);
 
     RunSchedule least =
-        new Shrinker(
-                WHOLE.withMishaps(mishaps), losesTheNinth, () -> false, 64, true, 1, this::step)
+        new Shrinker(WHOLE.withMishaps(mishaps), losesTheNinth, () -> false, true, 1, this::step)
             .run();
 
     assertEquals(Optional.of(List.of(new Mishap("n1", "n2", 9, List.of()))), least.mishaps());
@@ -139,15 +137,14 @@ class ShrinkerTest {
     int[] left = {9};
 
     RunSchedule least =
-        new Shrinker(WHOLE, it -> writes(it, 17), () -> left[0]-- <= 0, 64, true, 1, this::step)
-            .run();
+        new Shrinker(WHOLE, it -> writes(it, 17), () -> left[0]-- <= 0, true, 1, this::step).run();
 
     assertTrue(least.operations() < WHOLE.operations() && least.operations() > 1, steps::toString);
     assertTrue(writes(least, 17));
   }
 
   private RunSchedule shrink(Predicate<RunSchedule> fails) {
-    return new Shrinker(WHOLE, fails, () -> false, 64, true, 1, this::step).run();
+    return new Shrinker(WHOLE, fails, () -> false, true, 1, this::step).run();
   }
 
   private void step(String what, RunSchedule before, RunSchedule after, long trials) {
@@ -201,8 +198,10 @@ class ShrinkerTest {
             fault("partition-one", Map.of("n5", List.of("n2", "n4")), 9),
             fault("pause-one", List.of("n1"), 16)),
         5,
+        1,
         6,
-        4);
+        4,
+        Optional.empty());
   }
 
   private static FaultScript.Entry fault(String label, Object value, long second) {

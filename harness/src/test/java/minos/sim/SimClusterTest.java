@@ -149,8 +149,10 @@ class SimClusterTest {
   @Test
   void keeps_the_newest_lines_of_every_life_also_of_nodes_that_are_down(@TempDir Path folder)
       throws Exception {
-    SimSettings five = SimSettings.CALM.withPowerLoss(0).withLogLines(5);
-    Cluster cluster = toy.start(1, five);
+    Cluster cluster = toy.start(1, SimSettings.CALM.withPowerLoss(0));
+    for (int i = 0; i < SimLogFiles.LINES_MAX - 5; i++) {
+      toy.host("n1").log("filler");
+    }
     toy.host("n1").log("first life");
     toy.pass(1_500 * MS);
     cluster.nodes().getFirst().kill();
@@ -168,7 +170,9 @@ class SimClusterTest {
             "    1.500000  -- n1 starts, life 2",
             "    1.500000  second life",
             "    1.500000  -- n1 killed; its writes are kept"),
-        Files.readAllLines(folder.resolve("n1/node.log")));
+        Files.readAllLines(folder.resolve("n1/node.log")).stream()
+            .filter(line -> !line.endsWith("filler"))
+            .toList());
     assertTrue(Files.exists(folder.resolve("n3/node.log")));
   }
 
@@ -179,7 +183,9 @@ class SimClusterTest {
     ClusterFailed failure =
         assertThrows(
             ClusterFailed.class,
-            () -> new SimCluster<>(broken, ToySystem.THREE, 1, SimSettings.CALM, toy.time));
+            () ->
+                new SimCluster<>(
+                    broken, ToySystem.THREE, 1, SimSettings.CALM, SimSettings.CALM, toy.time));
 
     assertEquals(
         "the cluster did not start: n1 crashed at its start: java.lang.IllegalStateException: the"

@@ -24,7 +24,7 @@ final class ToySystem implements SimSystem<ToySystem.Server, ToySystem.Tally> {
   final Map<String, Tally> tallies = new LinkedHashMap<>();
 
   SimCluster<Server, Tally> start(long seed, SimSettings settings) throws ClusterFailed {
-    return new SimCluster<>(this, THREE, seed, settings, time);
+    return new SimCluster<>(this, THREE, seed, settings, settings, time);
   }
 
   /** Lets virtual time pass. */

@@ -69,7 +69,8 @@ class HuntTest {
     int runs = GROUNDS.size();
     Set<BugDetector> judges = EnumSet.allOf(BugDetector.class);
     FlawResult correct =
-        hunt(new Hunt.Settings(List.of(Hunt.NONE), GROUNDS, 1, runs, PLENTY, judges))
+        hunt(new Hunt.Settings(
+                List.of(Hunt.NONE), GROUNDS, 1, runs, PLENTY, judges, SearchStrategy.RANDOM))
             .run(1, row -> {})
             .getFirst();
 
@@ -84,7 +85,8 @@ class HuntTest {
     List<TrialConditions> drawn = List.of(new TrialConditions("counter", TrialConditions.SWARM));
     Set<BugDetector> judges = EnumSet.allOf(BugDetector.class);
     FlawResult correct =
-        hunt(new Hunt.Settings(List.of(Hunt.NONE), drawn, 1, 50, PLENTY, judges))
+        hunt(new Hunt.Settings(
+                List.of(Hunt.NONE), drawn, 1, 50, PLENTY, judges, SearchStrategy.RANDOM))
             .run(1, row -> {})
             .getFirst();
 
@@ -147,7 +149,11 @@ class HuntTest {
             .filter(test -> !test.partSeeds().equals(PartSeeds.NONE))
             .findFirst()
             .orElseThrow();
-    assertTrue(new Trial(variation, new CounterWorkload(), new RaftKv()).run(judges).caught());
+    assertTrue(
+        new Trial(variation, new CounterWorkload(), new RaftKv())
+            .run(judges, () -> false)
+            .orElseThrow()
+            .caught());
   }
 
   @Test
@@ -167,7 +173,8 @@ class HuntTest {
                 1),
             new RegisterWorkload(),
             new RaftKv())
-        .run(EnumSet.allOf(BugDetector.class));
+        .run(EnumSet.allOf(BugDetector.class), () -> false)
+        .orElseThrow();
   }
 
   /** Who asks the next server after 0.2 s never hears from a leader that gives up after 0.6 s. */
@@ -181,13 +188,20 @@ class HuntTest {
 
   private static Hunt swarm(String flaw, Set<BugDetector> judges) {
     List<TrialConditions> grounds = List.of(new TrialConditions("counter", TrialConditions.SWARM));
-    return hunt(new Hunt.Settings(List.of(flaw), grounds, 1, 1_000, PLENTY, judges));
+    return hunt(
+        new Hunt.Settings(List.of(flaw), grounds, 1, 1_000, PLENTY, judges, SearchStrategy.RANDOM));
   }
 
   private static Hunt hunt(List<String> flaws, int catches, Duration budget) {
     return hunt(
         new Hunt.Settings(
-            flaws, GROUNDS, catches, 10_000, budget, EnumSet.allOf(BugDetector.class)));
+            flaws,
+            GROUNDS,
+            catches,
+            10_000,
+            budget,
+            EnumSet.allOf(BugDetector.class),
+            SearchStrategy.RANDOM));
   }
 
   private static Hunt hunt(Hunt.Settings aim) {

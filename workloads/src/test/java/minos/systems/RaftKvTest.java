@@ -210,6 +210,7 @@ class RaftKvTest {
         FIVE,
         1,
         settings,
+        settings,
         time);
   }
 

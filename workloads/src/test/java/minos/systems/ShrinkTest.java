@@ -53,7 +53,12 @@ class ShrinkTest {
     SimulatedRun run = run(test);
     FailureReproducer.Reproduction found =
         FailureReproducer.reproduce(
-                test, new History(run.history()), run.faults(), new RegisterWorkload(), SYSTEM)
+                test,
+                new History(run.history()),
+                run.faults(),
+                new RegisterWorkload(),
+                SYSTEM,
+                () -> false)
             .orElseThrow();
     assertEquals(BugDetector.HISTORY, found.failing().detector());
     AtomicInteger trials = new AtomicInteger();
@@ -63,7 +68,6 @@ class ShrinkTest {
                 found.schedule(),
                 found.failing(),
                 () -> trials.incrementAndGet() > TRIALS,
-                found.failing().seedsMax(),
                 true,
                 1,
                 (what, before, after, runs) -> {})
@@ -82,7 +86,12 @@ class ShrinkTest {
     assertEquals(
         Optional.empty(),
         FailureReproducer.reproduce(
-            test, new History(run.history()), run.faults(), new RegisterWorkload(), SYSTEM));
+            test,
+            new History(run.history()),
+            run.faults(),
+            new RegisterWorkload(),
+            SYSTEM,
+            () -> false));
   }
 
   private static minos.run.Test test(String flaw, long seed) {

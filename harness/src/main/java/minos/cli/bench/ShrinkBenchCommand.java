@@ -150,7 +150,8 @@ public final class ShrinkBenchCommand implements Callable<Integer> {
           SimulatedRun run = SimulatedRun.of(test, workload, system);
           History history = new History(run.history());
           Optional<FailureReproducer.Reproduction> found =
-              FailureReproducer.reproduce(test, history, run.faults(), workload, system)
+              FailureReproducer.reproduce(
+                      test, history, run.faults(), workload, system, () -> false)
                   .filter(it -> it.failing().detector() == judge);
           if (found.isPresent()) {
             shrink(flaw, workload.name() + ", " + faults + ", seed " + seed, found.get());
@@ -169,7 +170,6 @@ public final class ShrinkBenchCommand implements Callable<Integer> {
                 whole,
                 found.failing(),
                 () -> clock.nanos() - begun > budget.toNanos(),
-                found.failing().seedsMax(),
                 found.failing().system().tellsWhoLeads(),
                 Runtime.getRuntime().availableProcessors(),
                 (what, before, after, trials) -> {})

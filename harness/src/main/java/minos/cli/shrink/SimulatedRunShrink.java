@@ -65,7 +65,6 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
             whole,
             failing,
             deadline::isOver,
-            failing.seedsMax(),
             failing.system().tellsWhoLeads(),
             Runtime.getRuntime().availableProcessors(),
             (what, before, after, trials) ->

@@ -15,6 +15,7 @@ import minos.fault.schedule.FaultTiming;
 import minos.hunt.BugDetector;
 import minos.hunt.FlawResult;
 import minos.hunt.Hunt;
+import minos.hunt.SearchStrategy;
 import minos.hunt.TrialConditions;
 import minos.raft.flaw.Flaw;
 import minos.raft.flaw.Flaws;
@@ -84,6 +85,7 @@ class ReproductionCommandFinderTest {
             1,
             1_000,
             Duration.ofMinutes(3),
-            EnumSet.of(BugDetector.HISTORY)));
+            EnumSet.of(BugDetector.HISTORY),
+            SearchStrategy.RANDOM));
   }
 }

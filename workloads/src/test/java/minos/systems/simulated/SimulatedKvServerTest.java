@@ -194,6 +194,7 @@ class SimulatedKvServerTest {
             one,
             1,
             SimSettings.CALM,
+            SimSettings.CALM,
             time);
     clusters.add(cluster);
     cluster.open(0);
