@@ -1,7 +1,5 @@
 package minos.systems.kv;
 
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.LongFunction;
 import minos.history.Op;
 import minos.kv.Reply;
@@ -64,18 +62,16 @@ final class QueueOperationTranslator {
     return KvRequest.ask(
         new StoredQueue.IdOf(label),
         Reply.QueueId.class,
-        reply -> new Answer.Then(go(reply.id(), then).orElseGet(() -> create(label, then))));
+        reply ->
+            new Answer.Then(
+                reply.id().isPresent() ? then.apply(reply.id().getAsLong()) : create(label, then)));
   }
 
   private static KvRequest create(String label, LongFunction<KvRequest> then) {
     return KvRequest.prepare(
         new StoredQueue.Create(label),
         Reply.QueueId.class,
-        reply -> new Answer.Then(go(reply.id(), then).orElseThrow()));
-  }
-
-  private static Optional<KvRequest> go(OptionalLong id, LongFunction<KvRequest> then) {
-    return id.isPresent() ? Optional.of(then.apply(id.getAsLong())) : Optional.empty();
+        reply -> new Answer.Then(then.apply(reply.id().orElseThrow())));
   }
 
   private static Answer element(Reply.Value reply) {

@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import minos.cluster.Client;
 import minos.cluster.Client.Completion;
 import minos.cluster.Cluster;
@@ -31,6 +31,8 @@ public final class RaftKvMembers implements Members {
    * for the one before.
    */
   private static final Duration PATIENCE = Duration.ofSeconds(4);
+
+  private static final Completion NO_ANSWER = new Completion(Op.Type.INFO, null, Map.of());
 
   private final Cluster cluster;
   private final UnaryOperator<String> address;
@@ -110,22 +112,16 @@ public final class RaftKvMembers implements Members {
       clients.add(client);
       client.invoke(operation(questions.get(i)), answer -> answers.set(place, answer));
     }
-    boolean ignored = cluster.await(PATIENCE, () -> given(answers).allMatch(each -> each.present));
-    List<Completion> seen = given(answers).map(Given::answer).toList();
+    boolean ignored =
+        cluster.await(
+            PATIENCE,
+            () -> IntStream.range(0, answers.length()).allMatch(i -> answers.get(i) != null));
+    List<Completion> seen =
+        IntStream.range(0, answers.length())
+            .mapToObj(i -> Objects.requireNonNullElse(answers.get(i), NO_ANSWER))
+            .toList();
     clients.forEach(Client::close);
     return seen;
-  }
-
-  private record Given(boolean present, Completion answer) {}
-
-  private static Stream<Given> given(AtomicReferenceArray<Completion> answers) {
-    return IntStream.range(0, answers.length())
-        .mapToObj(i -> {
-          Completion answer = answers.get(i);
-          return answer == null
-              ? new Given(false, new Completion(Op.Type.INFO, null, Map.of()))
-              : new Given(true, answer);
-        });
   }
 
   private static Op operation(Asked asked) {

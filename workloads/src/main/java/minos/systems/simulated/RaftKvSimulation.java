@@ -1,5 +1,7 @@
 package minos.systems.simulated;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -76,8 +78,12 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer, Simu
 
   @Override
   public SimulatedKvServer boot(SimProgramEnvironment host, SimulatedKvStorage storage) {
-    return new SimulatedKvServer(
-        host, servers, storage.disk(), rules, tuning, watched(host.name()));
+    try {
+      return new SimulatedKvServer(
+          host, servers, storage.disk(), rules, tuning, watched(host.name()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private Optional<MonitoredServer> watched(String node) {

@@ -80,7 +80,8 @@ public final class SimulatedKvServer implements SimProgram {
       SimulatedDisk disk,
       RaftRules rules,
       SimulatedKvSettings tuning,
-      Optional<MonitoredServer> watched) {
+      Optional<MonitoredServer> watched)
+      throws IOException {
     this.watched = watched;
     this.host = host;
     this.disk = disk;
@@ -88,10 +89,13 @@ public final class SimulatedKvServer implements SimProgram {
     this.pace = tuning.pace();
     NodeId self = new NodeId(host.name());
     disk.beginInstantFsyncs();
-    this.incarnation = identify();
-    ServerStorage memory = open(self, servers.size() > 1, rules, tuning.segmentBytes());
+    this.incarnation = IdentityFile.of(disk, host.random().nextLong());
+    DurableLog.Settings settings =
+        new DurableLog.Settings(
+            self, host.random().nextLong(), tuning.segmentBytes(), servers.size() > 1, rules);
+    ServerStorage memory = ServerStorage.open(disk, settings, host::log);
     this.log = memory.log();
-    StateMachine machine = machineOf(memory, rules);
+    StateMachine machine = QueuedSnapshotOperations.machineOf(memory.snapshots(), rules);
     disk.beginSlowFsyncs();
     this.ticked = rules.timeNanos(host.nanos(), host.wallNanos());
     this.observer = new EventRecorder(self, host::nanos, event -> write(self, event), host::log);
@@ -129,32 +133,6 @@ public final class SimulatedKvServer implements SimProgram {
 
   /** A message between servers, with the incarnation of its sender. */
   private record PeerMessage(long incarnation, Message message) {}
-
-  private long identify() {
-    try {
-      return IdentityFile.of(disk, host.random().nextLong());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private ServerStorage open(NodeId self, boolean hasPeers, RaftRules rules, int segmentBytes) {
-    try {
-      DurableLog.Settings settings =
-          new DurableLog.Settings(self, host.random().nextLong(), segmentBytes, hasPeers, rules);
-      return ServerStorage.open(disk, settings, host::log);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private static StateMachine machineOf(ServerStorage memory, RaftRules rules) {
-    try {
-      return QueuedSnapshotOperations.machineOf(memory.snapshots(), rules);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
 
   public RaftCore.Status status() {
     return replica.status();
@@ -234,11 +212,7 @@ public final class SimulatedKvServer implements SimProgram {
 
   private void beginForce(long upTo) {
     forcing = true;
-    try {
-      log.commit();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    crashIfFails(log::commit);
     host.after(SnapshotStepRunner.forceNanos(host, disk), () -> endForce(upTo));
   }
 
@@ -263,11 +237,7 @@ public final class SimulatedKvServer implements SimProgram {
   }
 
   private void endForce(long upTo) {
-    try {
-      disk.finishFsyncs();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    crashIfFails(disk::finishFsyncs);
     forcing = false;
     forced = upTo;
     passTime();
@@ -275,6 +245,15 @@ public final class SimulatedKvServer implements SimProgram {
     watched.ifPresent(seen -> seen.onForced(upTo));
     replica.persisted(upTo);
     settle();
+  }
+
+  /** Performs an operation on the disk; if it fails, the server crashes, as a real one does. */
+  static void crashIfFails(SimulatedDisk.Work work) {
+    try {
+      work.run();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private void tell(Consumer<Replica> input) {
@@ -303,20 +282,12 @@ public final class SimulatedKvServer implements SimProgram {
 
     @Override
     public void compact(EntryId upTo) {
-      try {
-        log.compact(upTo);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      crashIfFails(() -> log.compact(upTo));
     }
 
     @Override
     public void resetLog(EntryId at) {
-      try {
-        log.reset(at);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      crashIfFails(() -> log.reset(at));
     }
 
     @Override

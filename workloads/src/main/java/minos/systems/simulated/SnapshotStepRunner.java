@@ -1,7 +1,5 @@
 package minos.systems.simulated;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import minos.node.QueuedSnapshotOperations;
@@ -30,11 +28,7 @@ final class SnapshotStepRunner {
   }
 
   private void carryOut() {
-    try {
-      disk.withInstantFsyncs(steps.getFirst()::run);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    SimulatedKvServer.crashIfFails(() -> disk.withInstantFsyncs(steps.getFirst()::run));
     steps.removeFirst();
     if (!steps.isEmpty()) {
       host.after(forceNanos(host, disk), this::carryOut);
