@@ -15,6 +15,9 @@ import minos.model.CasRegister;
  * plain write: it starts a new chain after a compare-and-set of unknown outcome.
  */
 public final class CasRegisterWorkload implements ObjectWorkload {
+  /** One in this many changes is a plain write. */
+  private static final int WRITES_ONE_IN = 8;
+
   @Override
   public String name() {
     return "cas-register";
@@ -26,29 +29,19 @@ public final class CasRegisterWorkload implements ObjectWorkload {
   }
 
   @Override
-  public ObjectOperationGenerator.Kind kind() {
-    return new Operations();
+  public Invocation read(long key) {
+    return new Invocation("read", key, null);
+  }
+
+  @Override
+  public Invocation change(long key, long fresh, long latest, Seed seed) {
+    return latest == 0 || seed.child("write").below(WRITES_ONE_IN) == 0
+        ? new Invocation("write", key, fresh)
+        : new Invocation("cas", key, List.of(latest, fresh));
   }
 
   @Override
   public Checker checker(Options options) {
     return new Linearizability(new CasRegister());
-  }
-
-  private record Operations() implements ObjectOperationGenerator.Kind {
-    /** One in this many changes is a plain write. */
-    private static final int WRITES_ONE_IN = 8;
-
-    @Override
-    public Invocation read(long key) {
-      return new Invocation("read", key, null);
-    }
-
-    @Override
-    public Invocation change(long key, long fresh, long latest, Seed seed) {
-      return latest == 0 || seed.child("write").below(WRITES_ONE_IN) == 0
-          ? new Invocation("write", key, fresh)
-          : new Invocation("cas", key, List.of(latest, fresh));
-    }
   }
 }

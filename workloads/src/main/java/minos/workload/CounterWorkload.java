@@ -9,6 +9,8 @@ import minos.model.Counter;
 
 /** Clients increment and read a few counters; finds lost and duplicate increments. */
 public final class CounterWorkload implements ObjectWorkload {
+  private static final Map<String, Object> COUNTER = Map.of("object", "counter");
+
   @Override
   public String name() {
     return "counter";
@@ -20,26 +22,17 @@ public final class CounterWorkload implements ObjectWorkload {
   }
 
   @Override
-  public ObjectOperationGenerator.Kind kind() {
-    return new Operations();
+  public Invocation read(long key) {
+    return new Invocation("read", key, null, COUNTER);
+  }
+
+  @Override
+  public Invocation change(long key, long fresh, long latest, Seed seed) {
+    return new Invocation("add", key, 1L, COUNTER);
   }
 
   @Override
   public Checker checker(Options options) {
     return new Linearizability(new Counter());
-  }
-
-  private record Operations() implements ObjectOperationGenerator.Kind {
-    private static final Map<String, Object> COUNTER = Map.of("object", "counter");
-
-    @Override
-    public Invocation read(long key) {
-      return new Invocation("read", key, null, COUNTER);
-    }
-
-    @Override
-    public Invocation change(long key, long fresh, long latest, Seed seed) {
-      return new Invocation("add", key, 1L, COUNTER);
-    }
   }
 }

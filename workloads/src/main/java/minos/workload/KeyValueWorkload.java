@@ -20,31 +20,24 @@ public final class KeyValueWorkload implements ObjectWorkload {
   }
 
   @Override
-  public ObjectOperationGenerator.Kind kind() {
-    return new Operations();
+  public Invocation read(long key) {
+    return new Invocation("get", key, null);
+  }
+
+  /** Draws a change: half are puts, a quarter deletes and a quarter compare-and-sets. */
+  @Override
+  public Invocation change(long key, long fresh, long latest, Seed seed) {
+    boolean puts = latest == 0 || seed.child("put").flip();
+    if (puts) {
+      return new Invocation("put", key, fresh);
+    }
+    return seed.child("delete").flip()
+        ? new Invocation("delete", key, null)
+        : new Invocation("cas", key, List.of(latest, fresh));
   }
 
   @Override
   public Checker checker(Options options) {
     return new Linearizability(new KeyValue());
-  }
-
-  private record Operations() implements ObjectOperationGenerator.Kind {
-    @Override
-    public Invocation read(long key) {
-      return new Invocation("get", key, null);
-    }
-
-    /** Draws a change: half are puts, a quarter deletes and a quarter compare-and-sets. */
-    @Override
-    public Invocation change(long key, long fresh, long latest, Seed seed) {
-      boolean puts = latest == 0 || seed.child("put").flip();
-      if (puts) {
-        return new Invocation("put", key, fresh);
-      }
-      return seed.child("delete").flip()
-          ? new Invocation("delete", key, null)
-          : new Invocation("cas", key, List.of(latest, fresh));
-    }
   }
 }

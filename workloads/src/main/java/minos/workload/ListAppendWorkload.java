@@ -12,6 +12,8 @@ import minos.model.ListAppend;
  * duplicate or reordered append.
  */
 public final class ListAppendWorkload implements ObjectWorkload {
+  private static final Map<String, Object> LIST = Map.of("object", "list");
+
   @Override
   public String name() {
     return "list-append";
@@ -23,31 +25,22 @@ public final class ListAppendWorkload implements ObjectWorkload {
   }
 
   @Override
-  public ObjectOperationGenerator.Kind kind() {
-    return new Operations();
+  public Invocation read(long key) {
+    return new Invocation("read", key, null, LIST);
+  }
+
+  @Override
+  public Invocation change(long key, long fresh, long latest, Seed seed) {
+    return new Invocation("append", key, fresh, LIST);
+  }
+
+  @Override
+  public boolean grows() {
+    return true;
   }
 
   @Override
   public Checker checker(Options options) {
     return new Linearizability(new ListAppend());
-  }
-
-  private record Operations() implements ObjectOperationGenerator.Kind {
-    private static final Map<String, Object> LIST = Map.of("object", "list");
-
-    @Override
-    public Invocation read(long key) {
-      return new Invocation("read", key, null, LIST);
-    }
-
-    @Override
-    public Invocation change(long key, long fresh, long latest, Seed seed) {
-      return new Invocation("append", key, fresh, LIST);
-    }
-
-    @Override
-    public boolean grows() {
-      return true;
-    }
   }
 }

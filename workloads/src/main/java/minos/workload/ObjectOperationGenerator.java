@@ -22,8 +22,13 @@ import minos.run.Workload;
  * @param objects objects in use, with their changes so far
  * @param isSurging whether all operations concern the first object
  */
-public record ObjectOperationGenerator(
-    Kind kind, Seed seed, int concurrency, long fresh, List<Asked> objects, boolean isSurging)
+record ObjectOperationGenerator(
+    ObjectWorkload workload,
+    Seed seed,
+    int concurrency,
+    long fresh,
+    List<Asked> objects,
+    boolean isSurging)
     implements Generator {
   /** After this many changes, a growing object is read half as often as a new one. */
   private static final double HALF_AS_OFTEN = 50;
@@ -33,22 +38,6 @@ public record ObjectOperationGenerator(
    * objects would take most of the run. Runs of a few minutes never get there.
    */
   static final long CHANGES_MAX = 2_000;
-
-  /** Creates the operations of one kind of object. */
-  public interface Kind {
-    Invocation read(long key);
-
-    /**
-     * @param fresh an unused value
-     * @param latest value of the last requested change; 0 if there is none
-     */
-    Invocation change(long key, long fresh, long latest, Seed seed);
-
-    /** Whether the object keeps every value, so that reads take longer and longer. */
-    default boolean grows() {
-      return false;
-    }
-  }
 
   /**
    * The changes that clients have requested for one object, whatever their outcome.
@@ -62,9 +51,9 @@ public record ObjectOperationGenerator(
   }
 
   /** Creates an endless generator of operations. */
-  static Generator of(Workload.Options options, Kind kind) {
+  static Generator of(Workload.Options options, ObjectWorkload workload) {
     return new ObjectOperationGenerator(
-        kind,
+        workload,
         new Seed(options.seed()),
         options.concurrency(),
         1,
@@ -76,12 +65,12 @@ public record ObjectOperationGenerator(
    * Creates a read of every object by one client or, with {@link ReadsAfterWrites}, by several; the
    * runner repeats a read until it succeeds.
    */
-  static Generator finalReads(Workload.Options options, Kind kind) {
+  static Generator finalReads(Workload.Options options, ObjectWorkload workload) {
     int readers = 1 + options.settings().count(ReadsAfterWrites.SETTING, 0);
     return Generators.each(
         LongStream.range(0, options.keys())
             .boxed()
-            .flatMap(key -> Collections.nCopies(readers, kind.read(key)).stream())
+            .flatMap(key -> Collections.nCopies(readers, workload.read(key)).stream())
             .toList());
   }
 
@@ -93,7 +82,7 @@ public record ObjectOperationGenerator(
 
   @Override
   public Generator surge(int factor) {
-    return new ObjectOperationGenerator(kind, seed, concurrency, fresh, objects, factor > 1);
+    return new ObjectOperationGenerator(workload, seed, concurrency, fresh, objects, factor > 1);
   }
 
   /** Creates reads of the objects that are in use at the end, and of those that they replaced. */
@@ -103,7 +92,7 @@ public record ObjectOperationGenerator(
         objects.stream()
             .flatMap(object -> Stream.of(object.key - objects.size(), object.key))
             .filter(key -> key >= objects.size())
-            .map(kind::read)
+            .map(workload::read)
             .toList());
   }
 
@@ -115,7 +104,7 @@ public record ObjectOperationGenerator(
    * partitioned leader at its first write, and would never see its stale reads.
    */
   private boolean reads(Context context, long changes) {
-    return kind.grows()
+    return workload.grows()
         ? seed.child("reads").uniform() < 0.5 / (1 + changes / HALF_AS_OFTEN)
         : onlyReads(context, concurrency) || seed.child("reads").flip();
   }
@@ -127,13 +116,14 @@ public record ObjectOperationGenerator(
 
   private Next read(int place) {
     return new Next.Invoke(
-        kind.read(objects.get(place).key),
-        new ObjectOperationGenerator(kind, seed.next(), concurrency, fresh, objects, isSurging));
+        workload.read(objects.get(place).key),
+        new ObjectOperationGenerator(
+            workload, seed.next(), concurrency, fresh, objects, isSurging));
   }
 
   private Next change(int place) {
     Asked before = objects.get(place);
-    boolean isFull = kind.grows() && before.changes + 1 == CHANGES_MAX;
+    boolean isFull = workload.grows() && before.changes + 1 == CHANGES_MAX;
     List<Asked> after = new ArrayList<>(objects);
     after.set(
         place,
@@ -141,7 +131,8 @@ public record ObjectOperationGenerator(
             ? Asked.nothing(before.key + objects.size())
             : new Asked(before.key, before.changes + 1, fresh));
     return new Next.Invoke(
-        kind.change(before.key, fresh, before.latest, seed),
-        new ObjectOperationGenerator(kind, seed.next(), concurrency, fresh + 1, after, isSurging));
+        workload.change(before.key, fresh, before.latest, seed),
+        new ObjectOperationGenerator(
+            workload, seed.next(), concurrency, fresh + 1, after, isSurging));
   }
 }

@@ -3,12 +3,25 @@ package minos.workload;
 import java.util.Map;
 import java.util.OptionalInt;
 import minos.generate.Generator;
+import minos.generate.Generator.Invocation;
+import minos.generate.Seed;
 import minos.run.Workload;
 import minos.run.WorkloadSettings;
 
 /** A workload on a few objects of one kind: see {@link ObjectOperationGenerator}. */
 public interface ObjectWorkload extends Workload {
-  ObjectOperationGenerator.Kind kind();
+  Invocation read(long key);
+
+  /**
+   * @param fresh an unused value
+   * @param latest value of the last requested change; 0 if there is none
+   */
+  Invocation change(long key, long fresh, long latest, Seed seed);
+
+  /** Whether the object keeps every value, so that reads take longer and longer. */
+  default boolean grows() {
+    return false;
+  }
 
   @Override
   default Map<String, String> settings() {
@@ -29,15 +42,15 @@ public interface ObjectWorkload extends Workload {
 
   @Override
   default Generator generator(Options options) {
-    Generator operations = ObjectOperationGenerator.of(options, kind());
+    Generator operations = ObjectOperationGenerator.of(options, this);
     boolean unusedChoice = options.settings().readsFromAll(); // rejects other values
     OptionalInt unusedReads = options.settings().readsPerNode();
     int reads = options.settings().count(ReadsAfterWrites.SETTING, 0);
-    return reads == 0 ? operations : new ReadsAfterWrites(kind(), reads, operations);
+    return reads == 0 ? operations : new ReadsAfterWrites(this, reads, operations);
   }
 
   @Override
   default Generator finalGenerator(Options options) {
-    return ObjectOperationGenerator.finalReads(options, kind());
+    return ObjectOperationGenerator.finalReads(options, this);
   }
 }

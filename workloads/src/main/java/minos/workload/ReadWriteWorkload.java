@@ -19,24 +19,17 @@ public final class ReadWriteWorkload implements ObjectWorkload {
   }
 
   @Override
-  public ObjectOperationGenerator.Kind kind() {
-    return new Operations();
+  public Invocation read(long key) {
+    return new Invocation("read", key, null);
+  }
+
+  @Override
+  public Invocation change(long key, long fresh, long latest, Seed seed) {
+    return new Invocation("write", key, fresh);
   }
 
   @Override
   public Checker checker(Options options) {
     return new Linearizability(new Register());
-  }
-
-  private record Operations() implements ObjectOperationGenerator.Kind {
-    @Override
-    public Invocation read(long key) {
-      return new Invocation("read", key, null);
-    }
-
-    @Override
-    public Invocation change(long key, long fresh, long latest, Seed seed) {
-      return new Invocation("write", key, fresh);
-    }
   }
 }

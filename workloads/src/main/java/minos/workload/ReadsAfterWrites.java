@@ -11,7 +11,7 @@ import minos.generate.Generator;
  * @param reads number of reads after each change
  * @param operations the operations without these reads
  */
-record ReadsAfterWrites(ObjectOperationGenerator.Kind kind, int reads, Generator operations)
+record ReadsAfterWrites(ObjectWorkload workload, int reads, Generator operations)
     implements Generator {
   /** The name of the setting for the number of reads. */
   static final String SETTING = "reads-after-write";
@@ -20,9 +20,9 @@ record ReadsAfterWrites(ObjectOperationGenerator.Kind kind, int reads, Generator
   public Next next(Context context) {
     return switch (operations.next(context)) {
       case Next.Invoke(Invocation invocation, Generator rest) ->
-          new Next.Invoke(invocation, new ReadsAfterWrites(kind, reads, rest));
+          new Next.Invoke(invocation, new ReadsAfterWrites(workload, reads, rest));
       case Next.Wait(long until, Generator rest) ->
-          new Next.Wait(until, new ReadsAfterWrites(kind, reads, rest));
+          new Next.Wait(until, new ReadsAfterWrites(workload, reads, rest));
       case Next.Done done -> done;
     };
   }
@@ -32,7 +32,7 @@ record ReadsAfterWrites(ObjectOperationGenerator.Kind kind, int reads, Generator
     if (!(succeeded.key() instanceof Long key)) {
       return List.of();
     }
-    Invocation read = kind.read(key);
+    Invocation read = workload.read(key);
     return succeeded.f().equals(read.f()) ? List.of() : Collections.nCopies(reads, read);
   }
 
@@ -43,6 +43,6 @@ record ReadsAfterWrites(ObjectOperationGenerator.Kind kind, int reads, Generator
 
   @Override
   public Generator surge(int factor) {
-    return new ReadsAfterWrites(kind, reads, operations.surge(factor));
+    return new ReadsAfterWrites(workload, reads, operations.surge(factor));
   }
 }

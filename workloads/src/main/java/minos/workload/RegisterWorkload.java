@@ -23,26 +23,19 @@ public final class RegisterWorkload implements ObjectWorkload {
   }
 
   @Override
-  public ObjectOperationGenerator.Kind kind() {
-    return new Operations();
+  public Invocation read(long key) {
+    return new Invocation("read", key, null);
+  }
+
+  @Override
+  public Invocation change(long key, long fresh, long latest, Seed seed) {
+    return seed.child("cas").flip() && latest != 0
+        ? new Invocation("cas", key, List.of(latest, fresh))
+        : new Invocation("write", key, fresh);
   }
 
   @Override
   public Checker checker(Options options) {
     return new Linearizability(new CasRegister());
-  }
-
-  private record Operations() implements ObjectOperationGenerator.Kind {
-    @Override
-    public Invocation read(long key) {
-      return new Invocation("read", key, null);
-    }
-
-    @Override
-    public Invocation change(long key, long fresh, long latest, Seed seed) {
-      return seed.child("cas").flip() && latest != 0
-          ? new Invocation("cas", key, List.of(latest, fresh))
-          : new Invocation("write", key, fresh);
-    }
   }
 }

@@ -12,6 +12,8 @@ import minos.model.GrowOnlySet;
  * element.
  */
 public final class SetWorkload implements ObjectWorkload {
+  private static final Map<String, Object> SET = Map.of("object", "set");
+
   @Override
   public String name() {
     return "set";
@@ -23,31 +25,22 @@ public final class SetWorkload implements ObjectWorkload {
   }
 
   @Override
-  public ObjectOperationGenerator.Kind kind() {
-    return new Operations();
+  public Invocation read(long key) {
+    return new Invocation("read", key, null, SET);
+  }
+
+  @Override
+  public Invocation change(long key, long fresh, long latest, Seed seed) {
+    return new Invocation("add", key, fresh, SET);
+  }
+
+  @Override
+  public boolean grows() {
+    return true;
   }
 
   @Override
   public Checker checker(Options options) {
     return new Linearizability(new GrowOnlySet());
-  }
-
-  private record Operations() implements ObjectOperationGenerator.Kind {
-    private static final Map<String, Object> SET = Map.of("object", "set");
-
-    @Override
-    public Invocation read(long key) {
-      return new Invocation("read", key, null, SET);
-    }
-
-    @Override
-    public Invocation change(long key, long fresh, long latest, Seed seed) {
-      return new Invocation("add", key, fresh, SET);
-    }
-
-    @Override
-    public boolean grows() {
-      return true;
-    }
   }
 }

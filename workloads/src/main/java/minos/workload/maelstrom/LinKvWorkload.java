@@ -1,7 +1,8 @@
 package minos.workload.maelstrom;
 
 import minos.check.Checker;
-import minos.workload.ObjectOperationGenerator;
+import minos.generate.Generator.Invocation;
+import minos.generate.Seed;
 import minos.workload.ObjectWorkload;
 import minos.workload.RegisterWorkload;
 
@@ -20,8 +21,13 @@ public final class LinKvWorkload implements ObjectWorkload {
   }
 
   @Override
-  public ObjectOperationGenerator.Kind kind() {
-    return same.kind();
+  public Invocation read(long key) {
+    return same.read(key);
+  }
+
+  @Override
+  public Invocation change(long key, long fresh, long latest, Seed seed) {
+    return same.change(key, fresh, latest, seed);
   }
 
   @Override
