@@ -46,8 +46,7 @@ final class ComparePage {
     markup.leaf("th", "");
     for (String side : List.of("a", "b")) {
       markup.open("th").text(side + ": ");
-      String folder = UrlPath.encode(query.text(side));
-      markup.leaf("a", query.text(side), "href", "/files/" + folder + "/report.html").close();
+      markup.leaf("a", query.text(side), "href", PageLayout.reportOf(query.text(side))).close();
     }
     markup.close();
     Set<String> names = new LinkedHashSet<>(a.keySet());
@@ -84,21 +83,16 @@ final class ComparePage {
   private static Map<String, String> figures(Path run) throws IOException {
     JsonNode figures = json(run, StoredJsonFormat.FIGURES);
     Map<String, String> rows = new TreeMap<>();
-    figures
-        .properties()
-        .forEach(entry -> {
-          if (entry.getValue().isValueNode() && !StoredJsonFormat.isVersionField(entry.getKey())) {
-            put(entry.getKey(), entry.getValue(), rows);
-          }
-        });
-    figures
-        .path("latencies")
-        .properties()
-        .forEach(entry ->
-            entry
-                .getValue()
-                .properties()
-                .forEach(each -> put(entry.getKey() + " " + each.getKey(), each.getValue(), rows)));
+    for (Map.Entry<String, JsonNode> field : figures.properties()) {
+      if (field.getValue().isValueNode() && !StoredJsonFormat.isVersionField(field.getKey())) {
+        put(field.getKey(), field.getValue(), rows);
+      }
+    }
+    for (Map.Entry<String, JsonNode> function : figures.path("latencies").properties()) {
+      for (Map.Entry<String, JsonNode> field : function.getValue().properties()) {
+        put(function.getKey() + " " + field.getKey(), field.getValue(), rows);
+      }
+    }
     Map<String, Long> recovery = new TreeMap<>();
     for (JsonNode fault : figures.path("faults")) {
       JsonNode nanos = fault.path("recoveryNanos");
@@ -128,13 +122,10 @@ final class ComparePage {
   }
 
   private static void flatten(String before, JsonNode node, Map<String, String> rows) {
-    node.properties()
-        .forEach(entry ->
-            rows.put(
-                before + entry.getKey(),
-                entry.getValue().isValueNode()
-                    ? entry.getValue().asText()
-                    : entry.getValue().toString()));
+    for (Map.Entry<String, JsonNode> field : node.properties()) {
+      JsonNode value = field.getValue();
+      rows.put(before + field.getKey(), value.isValueNode() ? value.asText() : value.toString());
+    }
   }
 
   /** Reads a file of a run; an empty object if it is missing. */

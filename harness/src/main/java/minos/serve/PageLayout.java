@@ -1,9 +1,8 @@
 package minos.serve;
 
-import java.util.List;
-import java.util.Map;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.html.markup.StyleSheet;
+import minos.text.UrlPath;
 
 /** The header, navigation and search form that all pages share. */
 final class PageLayout {
@@ -19,9 +18,6 @@ final class PageLayout {
       .mark.valid{fill:var(--ok)}.mark.invalid{fill:none;stroke:var(--bad);stroke-width:2}.mark.unknown,.mark.unfinished{fill:none;stroke:var(--info);stroke-width:1.6}
       """;
 
-  private static final Map<String, String> PAGES =
-      Map.of("Runs", "/", "Trends", "/trends", "Suites", "/suites", "Files", "/files/");
-
   private PageLayout() {}
 
   /** Writes the beginning of a page, up to its content. */
@@ -32,9 +28,8 @@ final class PageLayout {
     markup.empty("meta", "name", "viewport", "content", "width=device-width, initial-scale=1");
     markup.leaf("title", title + " · Minos").style(StyleSheet.CSS + CSS).close().open("body");
     markup.open("nav").leaf("b", "Minos");
-    for (String page : List.of("Runs", "Trends", "Suites", "Files")) {
-      markup.leaf("a", page, "href", PAGES.getOrDefault(page, "/"));
-    }
+    markup.leaf("a", "Runs", "href", "/").leaf("a", "Trends", "href", "/trends");
+    markup.leaf("a", "Suites", "href", "/suites").leaf("a", "Files", "href", "/files/");
     markup.close().leaf("h1", title);
     return markup;
   }
@@ -60,5 +55,14 @@ final class PageLayout {
         "verdict=invalid workload=register since=2026-11-20, or any word");
     markup.empty("input", "type", "hidden", "name", "sort", "value", query.text("sort"));
     markup.leaf("button", "search", "type", "submit").close();
+  }
+
+  /**
+   * The address of a run's report.
+   *
+   * @param run its folder, relative to the results
+   */
+  static String reportOf(String run) {
+    return "/files/" + UrlPath.encode(run) + "/report.html";
   }
 }

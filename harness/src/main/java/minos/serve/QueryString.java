@@ -2,6 +2,7 @@ package minos.serve;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.StringJoiner;
 import minos.text.UrlPath;
 import org.jspecify.annotations.Nullable;
 
@@ -35,13 +36,9 @@ record QueryString(Map<String, String> values) {
   String with(String name, String value) {
     Map<String, String> changed = new LinkedHashMap<>(values);
     changed.put(name, value);
-    StringBuilder address = new StringBuilder("?");
+    StringJoiner address = new StringJoiner("&", "?", "");
     changed.forEach((key, each) ->
-        address
-            .append(address.length() == 1 ? "" : "&")
-            .append(UrlPath.encode(key))
-            .append('=')
-            .append(UrlPath.encode(each).replace("/", "%2F")));
+        address.add(UrlPath.encode(key) + "=" + UrlPath.encode(each).replace("/", "%2F")));
     return address.toString();
   }
 }

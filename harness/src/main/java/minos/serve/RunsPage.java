@@ -55,7 +55,7 @@ final class RunsPage {
     StringBuilder counts = new StringBuilder(String.format(Locale.ROOT, "%,d runs", runs.size()));
     for (String verdict :
         List.of("invalid", "unknown", RunSummary.UNFINISHED, RunSummary.UNREADABLE, "valid")) {
-      long count = runs.stream().filter(run -> run.verdict().equals(verdict)).count();
+      long count = runs.stream().filter(run -> run.outcome().verdict().equals(verdict)).count();
       counts.append(count == 0 ? "" : String.format(Locale.ROOT, " · %,d %s", count, verdict));
     }
     markup.leaf("p", counts);
@@ -87,21 +87,22 @@ final class RunsPage {
     markup.open("tr");
     choice(markup, "a", run);
     choice(markup, "b", run);
-    markup.open("td", "class", "v " + run.verdict());
-    markup.leaf("a", run.verdict(), "href", "/files/" + folder + "/report.html");
+    markup.open("td", "class", "v " + run.outcome().verdict());
+    markup.leaf("a", run.outcome().verdict(), "href", PageLayout.reportOf(run.path()));
     markup.close();
-    markup.leaf("td", run.test()).leaf("td", run.world());
+    markup.leaf("td", run.tested().name()).leaf("td", run.tested().world());
     String started = run.started().replace('T', ' ');
     markup.leaf("td", started.substring(0, Math.min(SECONDS, started.length())), "class", "number");
-    markup.leaf("td", run.isReadable() ? run.seed() : "", "class", "number");
-    markup.leaf("td", run.faults()).leaf("td", run.flaws());
-    String ops = run.ops() == 0 ? "" : String.format(Locale.ROOT, "%,d", run.ops());
+    markup.leaf("td", run.isReadable() ? run.tested().seed() : "", "class", "number");
+    markup.leaf("td", run.tested().faults()).leaf("td", run.tested().flaws());
+    String ops =
+        run.figures().ops() == 0 ? "" : String.format(Locale.ROOT, "%,d", run.figures().ops());
     markup.leaf("td", ops, "class", "number");
-    markup.leaf("td", RunTable.share(run.availability()), "class", "number");
-    markup.leaf("td", RunTable.nanos(run.p99Nanos()), "class", "number");
-    markup.leaf("td", RunTable.nanos(run.recoveryNanos()), "class", "number");
-    String why = run.rule().isEmpty() ? run.why() : run.rule();
-    markup.leaf("td", why, "class", "why", "title", run.why());
+    markup.leaf("td", RunTable.share(run.figures().availability()), "class", "number");
+    markup.leaf("td", RunTable.nanos(run.figures().p99Nanos()), "class", "number");
+    markup.leaf("td", RunTable.nanos(run.figures().recoveryNanos()), "class", "number");
+    String why = run.outcome().reason();
+    markup.leaf("td", why, "class", "why", "title", run.outcome().why());
     markup.open("td").leaf("a", "files", "href", "/files/" + folder + "/");
     markup.text(" ").leaf("a", "zip", "href", "/zip/" + folder + ".zip").close().close();
   }

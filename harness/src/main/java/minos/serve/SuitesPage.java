@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import minos.report.html.markup.MarkupWriter;
 import minos.suite.CaseStatus;
 import minos.text.MinosCommandName;
-import minos.text.UrlPath;
 import org.jspecify.annotations.Nullable;
 
 /** Shows each suite as a table: a row per group of cases, a column per run of the suite. */
@@ -52,13 +51,8 @@ final class SuitesPage {
     for (SuiteResults.SuiteRun run : runs) {
       String started = run.started().replace('T', ' ');
       markup.open("th").text(started.substring(0, Math.min(MINUTES, started.length())));
-      markup
-          .empty("br")
-          .leaf(
-              "span",
-              run.verdict().isEmpty() ? "unfinished" : run.verdict(),
-              "class",
-              "v " + (run.verdict().isEmpty() ? "unfinished" : run.verdict()));
+      String verdict = run.verdict().isEmpty() ? "unfinished" : run.verdict();
+      markup.empty("br").leaf("span", verdict, "class", "v " + verdict);
       markup.close();
     }
     markup.close();
@@ -87,7 +81,7 @@ final class SuitesPage {
       if (cell.folder().isEmpty()) {
         markup.leaf("span", sign, "class", look, "title", words, "aria-label", words);
       } else {
-        String run = "/files/" + UrlPath.encode(cell.folder()) + "/report.html";
+        String run = PageLayout.reportOf(cell.folder());
         markup.leaf("a", sign, "class", look, "title", words, "aria-label", words, "href", run);
       }
     }

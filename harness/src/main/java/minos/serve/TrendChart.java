@@ -5,7 +5,6 @@ import java.util.Locale;
 import java.util.function.Function;
 import minos.report.html.markup.MarkupWriter;
 import minos.results.runs.RunSummary;
-import minos.text.UrlPath;
 
 /**
  * Draws one measured value, such as the latency, over a series of runs.
@@ -54,24 +53,24 @@ record TrendChart(List<Point> points, int runs, double full, Function<Double, St
 
   private void mark(MarkupWriter markup, Point point, double top) {
     RunSummary run = point.run();
-    markup.open("a", "href", "/files/" + UrlPath.encode(run.path()) + "/report.html");
+    markup.open("a", "href", PageLayout.reportOf(run.path()));
     markup.open(
         "circle",
         "class",
-        "mark " + run.verdict(),
+        "mark " + run.outcome().verdict(),
         "cx",
         x(point),
         "cy",
         y(point, top),
         "r",
-        run.verdict().equals("valid") ? 2 : 3.5);
+        run.outcome().verdict().equals("valid") ? 2 : 3.5);
     markup.leaf(
         "title",
-        run.verdict()
+        run.outcome().verdict()
             + ", "
             + words.apply(point.value())
             + ", seed "
-            + run.seed()
+            + run.tested().seed()
             + ", "
             + run.started());
     markup.close().close();

@@ -31,10 +31,10 @@ final class TrendsPage {
 
   private static final List<Measure> MEASURES =
       List.of(
-          new Measure("availability", 1, RunSummary::availability, RunTable::share),
-          nanos("longest recovery", RunSummary::recoveryNanos),
-          nanos("p99 latency of successful operations", RunSummary::p99Nanos),
-          nanos("time until the contradiction", RunSummary::seenNanos));
+          new Measure("availability", 1, run -> run.figures().availability(), RunTable::share),
+          nanos("longest recovery", run -> run.figures().recoveryNanos()),
+          nanos("p99 latency of successful operations", run -> run.figures().p99Nanos()),
+          nanos("time until the contradiction", run -> run.figures().seenNanos()));
 
   private TrendsPage() {}
 
@@ -46,10 +46,11 @@ final class TrendsPage {
     PageLayout.search(markup, "/trends", query);
     Map<String, List<RunSummary>> tests = new TreeMap<>();
     for (RunSummary run : runs) {
-      String flaws = run.flaws().isEmpty() ? "" : " · flaw " + run.flaws();
+      String flaws = run.tested().flaws().isEmpty() ? "" : " · flaw " + run.tested().flaws();
       List<RunSummary> ofTest =
           tests.computeIfAbsent(
-              run.test() + " · " + run.world() + flaws, none -> new ArrayList<>());
+              run.tested().name() + " · " + run.tested().world() + flaws,
+              none -> new ArrayList<>());
       if (ofTest.size() < RUNS_MAX) {
         ofTest.add(run);
       }

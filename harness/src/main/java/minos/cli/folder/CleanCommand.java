@@ -79,7 +79,8 @@ public final class CleanCommand implements Callable<Integer> {
     RunPruner cleaning = new RunPruner(results.folder(), now);
     List<Removed> removed = cleaning.choose(all, ResultsCommand.query(words, "").of(all), limits);
     if (dryRun) {
-      removed.forEach(each -> console.say(each.run().path() + "  " + each.run().verdict()));
+      removed.forEach(
+          each -> console.say(each.run().path() + "  " + each.run().outcome().verdict()));
     } else {
       cleaning.remove(removed);
     }

@@ -108,7 +108,9 @@ final class VerdictSection {
     markup.text(elsewhere.examined() + " earlier runs of this test, first ");
     markup.text(moment(Instant.parse(same.getLast().started())) + ": ");
     for (RunSummary run : same.subList(0, Math.min(same.size(), SHOWN_MAX))) {
-      markup.leaf("a", "seed " + run.seed(), "href", "../" + run.path() + "/report.html").text(" ");
+      markup
+          .leaf("a", "seed " + run.tested().seed(), "href", "../" + run.path() + "/report.html")
+          .text(" ");
     }
     markup.close();
   }

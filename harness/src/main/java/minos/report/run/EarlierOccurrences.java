@@ -29,7 +29,8 @@ public record EarlierOccurrences(int examined, List<RunSummary> matching) {
     return new EarlierOccurrences(
         earlier.size(),
         earlier.stream()
-            .filter(other -> other.rule().equals(rule) && other.flaws().equals(flaws))
+            .filter(other ->
+                other.outcome().rule().equals(rule) && other.tested().flaws().equals(flaws))
             .toList());
   }
 }

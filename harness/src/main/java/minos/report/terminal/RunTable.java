@@ -45,9 +45,9 @@ public final class RunTable {
 
   /** The summary as one line of JSON. */
   public static String json(RunSummary run) {
-    ObjectNode node = (ObjectNode) JsonTrees.tree(run);
+    ObjectNode node = (ObjectNode) JsonTrees.tree(run.fields());
     node.remove("modified");
-    return node.toString();
+    return node.put("readable", run.isReadable()).toString();
   }
 
   /** Formats a duration; empty if unknown. */
@@ -62,16 +62,16 @@ public final class RunTable {
 
   private static List<String> row(RunSummary run) {
     return List.of(
-        run.verdict(),
-        run.world(),
-        run.isReadable() ? Long.toString(run.seed()) : "",
-        run.flaws(),
-        run.ops() == 0 ? "" : String.format(Locale.ROOT, "%,d", run.ops()),
-        share(run.availability()),
-        nanos(run.p99Nanos()),
-        nanos(run.recoveryNanos()),
+        run.outcome().verdict(),
+        run.tested().world(),
+        run.isReadable() ? Long.toString(run.tested().seed()) : "",
+        run.tested().flaws(),
+        run.figures().ops() == 0 ? "" : String.format(Locale.ROOT, "%,d", run.figures().ops()),
+        share(run.figures().availability()),
+        nanos(run.figures().p99Nanos()),
+        nanos(run.figures().recoveryNanos()),
         run.path(),
-        Paint.harmless(run.rule().isEmpty() ? run.why() : run.rule()).strip());
+        Paint.harmless(run.outcome().reason()).strip());
   }
 
   private static String shortened(String line, List<String> row, int columns) {
@@ -81,7 +81,7 @@ public final class RunTable {
   }
 
   private static String painted(String line, RunSummary run, Paint paint) {
-    String verdict = run.verdict();
+    String verdict = run.outcome().verdict();
     for (Validity validity : Validity.values()) {
       if (verdict.equals(validity.name().toLowerCase(Locale.ROOT))) {
         return paint.verdict(validity, verdict) + line.substring(verdict.length());

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,32 +69,9 @@ final class RunCache {
   }
 
   private static String line(RunSummary run) {
-    StringBuilder line = new StringBuilder();
-    for (Object field :
-        new @Nullable Object[] {
-          run.path(),
-          run.modified(),
-          run.started(),
-          run.system(),
-          run.workload(),
-          run.world(),
-          run.nodes(),
-          run.faults(),
-          run.flaws(),
-          run.seed(),
-          run.version(),
-          run.verdict(),
-          run.why(),
-          run.rule(),
-          run.ops(),
-          run.availability(),
-          run.p99Nanos(),
-          run.recoveryNanos(),
-          run.seenNanos(),
-          run.checkMillis()
-        }) {
-      line.append(line.isEmpty() ? "" : "\t")
-          .append(field == null ? "" : field.toString().replaceAll("[\\t\\n\\r]", " "));
+    StringJoiner line = new StringJoiner("\t");
+    for (Object field : run.fields().values()) {
+      line.add(field == null ? "" : field.toString().replaceAll("[\\t\\n\\r]", " "));
     }
     return line.toString();
   }
@@ -111,23 +89,23 @@ final class RunCache {
         next.next(),
         Long.parseLong(next.next()),
         next.next(),
-        next.next(),
-        next.next(),
-        next.next(),
-        Integer.parseInt(next.next()),
-        next.next(),
-        next.next(),
-        Long.parseLong(next.next()),
-        next.next(),
-        next.next(),
-        next.next(),
-        next.next(),
-        Long.parseLong(next.next()),
-        share(next.next()),
-        nanos(next.next()),
-        nanos(next.next()),
-        nanos(next.next()),
-        Long.parseLong(next.next()));
+        new RunSummary.Tested(
+            next.next(),
+            next.next(),
+            next.next(),
+            Integer.parseInt(next.next()),
+            next.next(),
+            next.next(),
+            Long.parseLong(next.next()),
+            next.next()),
+        new RunSummary.Outcome(next.next(), next.next(), next.next()),
+        new RunSummary.Figures(
+            Long.parseLong(next.next()),
+            share(next.next()),
+            nanos(next.next()),
+            nanos(next.next()),
+            nanos(next.next()),
+            Long.parseLong(next.next())));
   }
 
   private static @Nullable Double share(String text) {

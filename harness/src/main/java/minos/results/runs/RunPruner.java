@@ -92,13 +92,13 @@ public final class RunPruner {
         .filter(run -> !mayBeActive(run))
         .sorted(
             Comparator.comparing((RunSummary run) -> !isTooOld(run, limits))
-                .thenComparing(run -> FIRST_TO_GO.getOrDefault(run.verdict(), 2))
+                .thenComparing(run -> FIRST_TO_GO.getOrDefault(run.outcome().verdict(), 2))
                 .thenComparing(RunSummary::started))
         .toList();
   }
 
   private boolean mayBeActive(RunSummary run) {
-    if (!run.verdict().equals(RunSummary.UNFINISHED)) {
+    if (!run.outcome().verdict().equals(RunSummary.UNFINISHED)) {
       return false;
     }
     Path history = results.resolve(run.path()).resolve("history.jsonl");

@@ -37,20 +37,20 @@ public record RunQuery(List<String> words, String sort, boolean descending) {
 
   private static final Map<String, Function<RunSummary, String>> FIELDS =
       Map.of(
-          "system", RunSummary::system,
-          "workload", RunSummary::workload,
-          "faults", RunSummary::faults,
-          "flaw", RunSummary::flaws,
-          "rule", RunSummary::rule,
-          "why", RunSummary::why,
-          "version", RunSummary::version,
+          "system", run -> run.tested().system(),
+          "workload", run -> run.tested().workload(),
+          "faults", run -> run.tested().faults(),
+          "flaw", run -> run.tested().flaws(),
+          "rule", run -> run.outcome().rule(),
+          "why", run -> run.outcome().why(),
+          "version", run -> run.tested().version(),
           "path", RunSummary::path);
 
   private static final Map<String, Function<RunSummary, String>> EXACT =
       Map.of(
-          "verdict", RunSummary::verdict,
-          "in", RunSummary::world,
-          "seed", run -> Long.toString(run.seed()));
+          "verdict", run -> run.outcome().verdict(),
+          "in", run -> run.tested().world(),
+          "seed", run -> Long.toString(run.tested().seed()));
 
   private static final String SINCE = "since";
   private static final Map<String, Integer> WORST_FIRST =
@@ -128,32 +128,32 @@ public record RunQuery(List<String> words, String sort, boolean descending) {
     return String.join(
             " ",
             run.path(),
-            run.system(),
-            run.workload(),
-            run.world(),
-            run.faults(),
-            run.flaws(),
-            run.verdict(),
-            run.rule(),
-            run.why())
+            run.tested().system(),
+            run.tested().workload(),
+            run.tested().world(),
+            run.tested().faults(),
+            run.tested().flaws(),
+            run.outcome().verdict(),
+            run.outcome().rule(),
+            run.outcome().why())
         .toLowerCase(Locale.ROOT);
   }
 
   private Comparator<RunSummary> comparator() {
     return switch (sort) {
       case "started" -> by(RunSummary::started);
-      case "verdict" -> by(run -> WORST_FIRST.getOrDefault(run.verdict(), 1));
-      case "test" -> by(RunSummary::test);
-      case "in" -> by(RunSummary::world);
-      case "seed" -> by(RunSummary::seed);
-      case "faults" -> by(RunSummary::faults);
-      case "flaws" -> by(RunSummary::flaws);
-      case "ops" -> by(RunSummary::ops);
-      case "availability" -> by(RunSummary::availability);
-      case "p99" -> by(RunSummary::p99Nanos);
-      case "recovery" -> by(RunSummary::recoveryNanos);
-      case "seen" -> by(RunSummary::seenNanos);
-      case "rule" -> by(RunSummary::rule);
+      case "verdict" -> by(run -> WORST_FIRST.getOrDefault(run.outcome().verdict(), 1));
+      case "test" -> by(run -> run.tested().name());
+      case "in" -> by(run -> run.tested().world());
+      case "seed" -> by(run -> run.tested().seed());
+      case "faults" -> by(run -> run.tested().faults());
+      case "flaws" -> by(run -> run.tested().flaws());
+      case "ops" -> by(run -> run.figures().ops());
+      case "availability" -> by(run -> run.figures().availability());
+      case "p99" -> by(run -> run.figures().p99Nanos());
+      case "recovery" -> by(run -> run.figures().recoveryNanos());
+      case "seen" -> by(run -> run.figures().seenNanos());
+      case "rule" -> by(run -> run.outcome().rule());
       default -> throw new IllegalStateException("not parsed: " + sort);
     };
   }

@@ -1,6 +1,8 @@
 package minos.results.runs;
 
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,46 +11,69 @@ import org.jspecify.annotations.Nullable;
  * @param path of the folder, relative to the results, with slashes
  * @param modified when a file was last added or removed, in milliseconds since 1970
  * @param started in ISO form, UTC
- * @param world {@code sim}, {@code docker} or {@code process}
- * @param faults labels, with commas
- * @param flaws ids, with commas
- * @param version of Minos
- * @param verdict {@code valid}, {@code invalid}, {@code unknown}, {@link #UNFINISHED} or {@link
- *     #UNREADABLE}
- * @param why the first reason, unless valid
- * @param rule name of the anomaly, or of another failure of the store, such as {@code did not
- *     recover}
- * @param ops number of client operations; 0 if unknown
- * @param availability a share, see {@code figures.json}
- * @param recoveryNanos longest recovery from a fault; null also if there was one without recovery
- * @param seenNanos when the contradiction was complete, since the run began
  */
 public record RunSummary(
-    String path,
-    long modified,
-    String started,
-    String system,
-    String workload,
-    String world,
-    int nodes,
-    String faults,
-    String flaws,
-    long seed,
-    String version,
-    String verdict,
-    String why,
-    String rule,
-    long ops,
-    @Nullable Double availability,
-    @Nullable Long p99Nanos,
-    @Nullable Long recoveryNanos,
-    @Nullable Long seenNanos,
-    long checkMillis) {
+    String path, long modified, String started, Tested tested, Outcome outcome, Figures figures) {
   /** The verdict of a run that has none, because it is active or was aborted. */
   public static final String UNFINISHED = "unfinished";
 
   /** The verdict of a run whose files are damaged or were written by a newer version. */
   public static final String UNREADABLE = "unreadable";
+
+  /**
+   * What a run tested.
+   *
+   * @param world {@code sim}, {@code docker} or {@code process}
+   * @param faults labels, with commas
+   * @param flaws ids, with commas
+   * @param version of Minos
+   */
+  public record Tested(
+      String system,
+      String workload,
+      String world,
+      int nodes,
+      String faults,
+      String flaws,
+      long seed,
+      String version) {
+    /** The name of the test: {@code raft-kv-register}. */
+    public String name() {
+      return workload.isEmpty() ? system : system + "-" + workload;
+    }
+  }
+
+  /**
+   * The verdict on a run, and its reason.
+   *
+   * @param verdict {@code valid}, {@code invalid}, {@code unknown}, {@link RunSummary#UNFINISHED}
+   *     or {@link RunSummary#UNREADABLE}
+   * @param why the first reason, unless valid
+   * @param rule name of the anomaly, or of another failure of the store, such as {@code did not
+   *     recover}
+   */
+  public record Outcome(String verdict, String why, String rule) {
+    /** The shortest explanation of the verdict. */
+    public String reason() {
+      return rule.isEmpty() ? why : rule;
+    }
+  }
+
+  /**
+   * The measured values of a run.
+   *
+   * @param ops number of client operations; 0 if unknown
+   * @param availability a share, see {@code figures.json}
+   * @param recoveryNanos longest recovery from a fault; null also if there was one without recovery
+   * @param seenNanos when the contradiction was complete, since the run began
+   */
+  public record Figures(
+      long ops,
+      @Nullable Double availability,
+      @Nullable Long p99Nanos,
+      @Nullable Long recoveryNanos,
+      @Nullable Long seenNanos,
+      long checkMillis) {}
 
   /**
    * The summary of a run whose files cannot be read, from the name of its folder: {@code
@@ -62,23 +87,9 @@ public record RunSummary(
         path,
         modified,
         startOf(name),
-        test,
-        "",
-        "",
-        0,
-        "",
-        "",
-        0,
-        "",
-        UNREADABLE,
-        why,
-        "",
-        0,
-        null,
-        null,
-        null,
-        null,
-        0);
+        new Tested(test, "", "", 0, "", "", 0, ""),
+        new Outcome(UNREADABLE, why, ""),
+        new Figures(0, null, null, null, null, 0));
   }
 
   /** When a run or a suite began, from the name of its folder: {@code 2026-12-22T00:18:33.916Z}. */
@@ -88,13 +99,37 @@ public record RunSummary(
         : "";
   }
 
-  /** The name of the test: {@code raft-kv-register}. */
-  public String test() {
-    return workload.isEmpty() ? system : system + "-" + workload;
-  }
-
   /** Whether the files of the run could be read. */
   public boolean isReadable() {
-    return !verdict.equals(UNREADABLE);
+    return !outcome.verdict().equals(UNREADABLE);
+  }
+
+  /**
+   * All values by name, in the order in which {@code .runs.tsv} and {@code results --json} have
+   * them.
+   */
+  public Map<String, @Nullable Object> fields() {
+    Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+    fields.put("path", path);
+    fields.put("modified", modified);
+    fields.put("started", started);
+    fields.put("system", tested.system());
+    fields.put("workload", tested.workload());
+    fields.put("world", tested.world());
+    fields.put("nodes", tested.nodes());
+    fields.put("faults", tested.faults());
+    fields.put("flaws", tested.flaws());
+    fields.put("seed", tested.seed());
+    fields.put("version", tested.version());
+    fields.put("verdict", outcome.verdict());
+    fields.put("why", outcome.why());
+    fields.put("rule", outcome.rule());
+    fields.put("ops", figures.ops());
+    fields.put("availability", figures.availability());
+    fields.put("p99Nanos", figures.p99Nanos());
+    fields.put("recoveryNanos", figures.recoveryNanos());
+    fields.put("seenNanos", figures.seenNanos());
+    fields.put("checkMillis", figures.checkMillis());
+    return fields;
   }
 }

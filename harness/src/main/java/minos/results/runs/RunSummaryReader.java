@@ -72,23 +72,24 @@ final class RunSummaryReader {
         path,
         modified,
         run.path("started").asText(),
-        test.path("system").asText(),
-        test.path("workload").asText(),
-        test.path("in").asText(),
-        test.path("nodes").asInt(),
-        joined(test.path("faults")),
-        joined(test.path("flaws")),
-        test.path("seed").asLong(),
-        run.path("versions").path("minos").asText(),
-        verdict.verdict(),
-        verdict.why(),
-        contradiction.path("rule").asText(verdict.failure()),
-        figures.path("ops").asLong(),
-        figures.hasNonNull("availability") ? figures.path("availability").asDouble() : null,
-        nanos(figures, "p99Nanos"),
-        recovery(figures.path("faults")),
-        nanos(contradiction, "seenNanos"),
-        verdict.checkMillis());
+        new RunSummary.Tested(
+            test.path("system").asText(),
+            test.path("workload").asText(),
+            test.path("in").asText(),
+            test.path("nodes").asInt(),
+            joined(test.path("faults")),
+            joined(test.path("flaws")),
+            test.path("seed").asLong(),
+            run.path("versions").path("minos").asText()),
+        new RunSummary.Outcome(
+            verdict.verdict(), verdict.why(), contradiction.path("rule").asText(verdict.failure())),
+        new RunSummary.Figures(
+            figures.path("ops").asLong(),
+            figures.hasNonNull("availability") ? figures.path("availability").asDouble() : null,
+            nanos(figures, "p99Nanos"),
+            recovery(figures.path("faults")),
+            nanos(contradiction, "seenNanos"),
+            verdict.checkMillis()));
   }
 
   private static @Nullable Long nanos(JsonNode node, String field) {

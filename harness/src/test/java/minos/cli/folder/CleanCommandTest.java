@@ -14,7 +14,6 @@ import java.util.Arrays;
 import java.util.List;
 import minos.cli.TestCommandLine;
 import minos.results.runs.RunIndex;
-import minos.results.runs.RunSummary;
 import minos.results.runs.SampleRunFolders;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -48,7 +47,8 @@ class CleanCommandTest {
   }
 
   private List<Long> left() throws Exception {
-    return new RunIndex(results).runs().stream().map(RunSummary::seed).sorted().toList();
+    return new RunIndex(results)
+        .runs().stream().map(each -> each.tested().seed()).sorted().toList();
   }
 
   @Test

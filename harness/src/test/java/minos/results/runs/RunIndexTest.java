@@ -28,14 +28,14 @@ class RunIndexTest {
 
     RunSummary run = new RunIndex(results).runs().getFirst();
 
-    assertEquals("invalid", run.verdict());
-    assertEquals("raft-kv-register", run.test());
-    assertEquals("<b>first</b>\tand \"more\"", run.why());
-    assertEquals("stale read", run.rule());
-    assertEquals("kill,pause", run.faults());
-    assertEquals(9L, run.recoveryNanos());
-    assertEquals(0.5, run.availability());
-    assertEquals(7, run.checkMillis());
+    assertEquals("invalid", run.outcome().verdict());
+    assertEquals("raft-kv-register", run.tested().name());
+    assertEquals("<b>first</b>\tand \"more\"", run.outcome().why());
+    assertEquals("stale read", run.outcome().rule());
+    assertEquals("kill,pause", run.tested().faults());
+    assertEquals(9L, run.figures().recoveryNanos());
+    assertEquals(0.5, run.figures().availability());
+    assertEquals(7, run.figures().checkMillis());
   }
 
   @Test
@@ -47,7 +47,7 @@ class RunIndexTest {
         verdict,
         Files.readString(verdict).replaceFirst("\\{", "{\"failure\":\"did-not-recover\","));
 
-    assertEquals("did not recover", new RunIndex(results).runs().getFirst().rule());
+    assertEquals("did not recover", new RunIndex(results).runs().getFirst().outcome().rule());
   }
 
   @Test
@@ -61,13 +61,19 @@ class RunIndexTest {
     Files.createDirectories(results.resolve("suites/nightly/20261121T010000.000"));
     Files.createDirectories(results.resolve("raft-kv-register/20261123T010000.000"));
 
-    List<Long> seeds = new RunIndex(results).runs().stream().map(RunSummary::seed).toList();
+    List<Long> seeds =
+        new RunIndex(results).runs().stream().map(each -> each.tested().seed()).toList();
 
     assertEquals(List.of(2L, 1L, 0L), seeds.stream().sorted((a, b) -> Long.compare(b, a)).toList());
     assertEquals(
         2L,
         new RunIndex(results)
-            .runs().stream().filter(r -> r.seed() > 0).findFirst().orElseThrow().seed());
+            .runs().stream()
+                .filter(r -> r.tested().seed() > 0)
+                .findFirst()
+                .orElseThrow()
+                .tested()
+                .seed());
   }
 
   @Test
@@ -83,9 +89,9 @@ class RunIndexTest {
     Files.setLastModifiedTime(run, FileTime.fromMillis(2_000_000));
     List<RunSummary> changed = new RunIndex(results).runs();
 
-    assertEquals("unknown", kept.getFirst().verdict());
-    assertEquals(first.getFirst().p99Nanos(), kept.getFirst().p99Nanos());
-    assertEquals("valid", changed.getFirst().verdict());
+    assertEquals("unknown", kept.getFirst().outcome().verdict());
+    assertEquals(first.getFirst().figures().p99Nanos(), kept.getFirst().figures().p99Nanos());
+    assertEquals("valid", changed.getFirst().outcome().verdict());
   }
 
   @ParameterizedTest
@@ -98,10 +104,12 @@ class RunIndexTest {
 
     List<RunSummary> runs = new RunIndex(results).runs();
 
-    assertEquals(List.of("unreadable", "valid"), runs.stream().map(RunSummary::verdict).toList());
+    assertEquals(
+        List.of("unreadable", "valid"),
+        runs.stream().map(each -> each.outcome().verdict()).toList());
     RunSummary unreadable = runs.getFirst();
-    assertEquals("written by a newer version of Minos", unreadable.why());
-    assertEquals("raft-kv-register", unreadable.test());
+    assertEquals("written by a newer version of Minos", unreadable.outcome().why());
+    assertEquals("raft-kv-register", unreadable.tested().name());
     assertEquals("2026-11-21T01:02:03.004Z", unreadable.started());
     assertEquals(
         List.of(runs.getLast().path()),
@@ -119,8 +127,8 @@ class RunIndexTest {
 
     RunSummary only = new RunIndex(results).runs().getFirst();
 
-    assertEquals("unreadable", only.verdict());
-    assertEquals("verdict.json is cut off in line 2; restore it from a copy", only.why());
+    assertEquals("unreadable", only.outcome().verdict());
+    assertEquals("verdict.json is cut off in line 2; restore it from a copy", only.outcome().why());
   }
 
   @Test
@@ -132,9 +140,9 @@ class RunIndexTest {
 
     RunSummary only = new RunIndex(results).runs().getFirst();
 
-    assertEquals(RunSummary.UNFINISHED, only.verdict());
-    assertNull(only.availability());
-    assertNull(new RunIndex(results).runs().getFirst().recoveryNanos(), "from the cache");
+    assertEquals(RunSummary.UNFINISHED, only.outcome().verdict());
+    assertNull(only.figures().availability());
+    assertNull(new RunIndex(results).runs().getFirst().figures().recoveryNanos(), "from the cache");
   }
 
   @Test
@@ -144,7 +152,7 @@ class RunIndexTest {
         run.resolve("figures.json"),
         "{\"faults\":[{\"recoveryNanos\":5},{\"recoveryNanos\":null}]}");
 
-    assertNull(new RunIndex(results).runs().getFirst().recoveryNanos());
+    assertNull(new RunIndex(results).runs().getFirst().figures().recoveryNanos());
   }
 
   @Test
@@ -162,7 +170,7 @@ class RunIndexTest {
 
     List<RunSummary> before = EarlierRuns.before(new RunFolder(own), 5);
 
-    assertEquals(List.of(2L, 1L), before.stream().map(RunSummary::seed).toList());
+    assertEquals(List.of(2L, 1L), before.stream().map(each -> each.tested().seed()).toList());
     assertEquals(1, EarlierRuns.before(new RunFolder(own), 1).size());
   }
 }

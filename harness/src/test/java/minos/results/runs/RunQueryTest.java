@@ -45,7 +45,8 @@ class RunQueryTest {
     List<RunSummary> found = RunQuery.parse(words, sort).of(new RunIndex(results).runs());
 
     assertEquals(
-        seeds, String.join(" ", found.stream().map(run -> Long.toString(run.seed())).toList()));
+        seeds,
+        String.join(" ", found.stream().map(run -> Long.toString(run.tested().seed())).toList()));
   }
 
   @Test
