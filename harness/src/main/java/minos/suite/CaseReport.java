@@ -50,6 +50,16 @@ public record CaseReport(
     return attempts.isEmpty() ? Optional.empty() : Optional.of(attempts.getLast());
   }
 
+  /** The folder of the last attempt, relative to the results. */
+  public Optional<String> folder() {
+    return last().flatMap(CaseRunResult::folder);
+  }
+
+  /** What the last attempt found. */
+  public Optional<CaseRunResult.Finding> finding() {
+    return last().flatMap(CaseRunResult::finding);
+  }
+
   /** The command that repeats the last attempt. */
   public String command() {
     return last().flatMap(CaseRunResult::command).orElseGet(testCase::command);

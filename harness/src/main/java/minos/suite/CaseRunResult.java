@@ -51,10 +51,6 @@ public record CaseRunResult(
    */
   public record Finding(
       String anomaly, String fingerprint, Optional<Instant> firstSeen, Optional<String> knownBug) {
-    public Finding(String anomaly, String fingerprint, Optional<Instant> firstSeen) {
-      this(anomaly, fingerprint, firstSeen, Optional.empty());
-    }
-
     public Finding firstSeen(Instant earlier) {
       return new Finding(anomaly, fingerprint, Optional.of(earlier), knownBug);
     }

@@ -43,4 +43,9 @@ public enum CaseStatus {
       case PASSED, QUARANTINED, UNAVAILABLE, NOT_RUN -> false;
     };
   }
+
+  /** Whether a case with this status did not run. */
+  public boolean isLeftOut() {
+    return this == UNAVAILABLE || this == NOT_RUN;
+  }
 }

@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Merges the reports of shards into one. */
 public final class ShardMerger {
@@ -23,15 +22,14 @@ public final class ShardMerger {
   public static SuiteReport merge(List<SuiteReport> parts) {
     Map<Integer, SuiteReport> byIndex = new HashMap<>();
     SuiteReport one = parts.getFirst();
-    int count = one.shard().map(SuiteShard::count).orElse(1);
+    int count = shard(one).count();
     for (SuiteReport part : parts) {
-      if (!part.digest().equals(one.digest())
-          || part.shard().map(SuiteShard::count).orElse(1) != count) {
+      if (!part.request().digest().equals(one.request().digest()) || shard(part).count() != count) {
         throw new IllegalArgumentException(
             "%s and %s are not shards of the same suite; run all shards with the same file and options"
                 .formatted(named(one), named(part)));
       }
-      if (byIndex.put(part.shard().map(SuiteShard::index).orElse(1), part) != null) {
+      if (byIndex.put(shard(part).index(), part) != null) {
         throw new IllegalArgumentException(named(part) + " is given twice; name each shard once");
       }
     }
@@ -59,13 +57,8 @@ public final class ShardMerger {
   private static SuiteReport merged(
       SuiteReport one, List<SuiteReport> parts, List<String> findings, List<CaseReport> cases) {
     return new SuiteReport(
-        one.suite(),
-        one.file(),
-        one.digest(),
+        one.request().withoutShard(),
         parts.stream().map(SuiteReport::started).min(Comparator.naturalOrder()).orElse(Instant.MIN),
-        Optional.empty(),
-        one.budget(),
-        one.mustRun(),
         parts.stream().map(SuiteReport::wall).max(Comparator.naturalOrder()).orElse(Duration.ZERO),
         true,
         one.versions(),
@@ -73,7 +66,12 @@ public final class ShardMerger {
         cases);
   }
 
+  private static SuiteShard shard(SuiteReport part) {
+    return part.request().shard().orElse(new SuiteShard(1, 1));
+  }
+
   private static String named(SuiteReport part) {
-    return part.suite() + part.shard().map(shard -> " " + shard.label()).orElse("");
+    return part.request().suite()
+        + part.request().shard().map(shard -> " " + shard.label()).orElse("");
   }
 }

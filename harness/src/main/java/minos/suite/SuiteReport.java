@@ -3,6 +3,7 @@ package minos.suite;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -15,9 +16,6 @@ import java.util.stream.Stream;
 /**
  * The result of a suite.
  *
- * @param file as named by the user
- * @param digest of the plan: the same for the same cases
- * @param mustRun the cases that must run, if any were asked for
  * @param wall real time, including interrupted parts
  * @param complete whether the suite finished
  * @param versions of Minos, Java and the operating system
@@ -25,18 +23,37 @@ import java.util.stream.Stream;
  * @param cases in the order of the plan
  */
 public record SuiteReport(
-    String suite,
-    String file,
-    String digest,
+    Request request,
     Instant started,
-    Optional<SuiteShard> shard,
-    Optional<Duration> budget,
-    Optional<RequiredCases> mustRun,
     Duration wall,
     boolean complete,
     Map<String, String> versions,
     List<String> findings,
     List<CaseReport> cases) {
+  /**
+   * What the user asked to run.
+   *
+   * @param file as named by the user
+   * @param digest of the plan: the same for the same cases
+   * @param mustRun the cases that must run, if any were asked for
+   */
+  public record Request(
+      String suite,
+      String file,
+      String digest,
+      Optional<SuiteShard> shard,
+      Optional<Duration> budget,
+      Optional<RequiredCases> mustRun) {
+    /** A copy with another budget, if one is given. */
+    Request within(Optional<Duration> other) {
+      return new Request(suite, file, digest, shard, other.or(() -> budget), mustRun);
+    }
+
+    /** A copy for all shards together. */
+    Request withoutShard() {
+      return new Request(suite, file, digest, Optional.empty(), budget, mustRun);
+    }
+  }
 
   /** The possible verdicts on a suite with their exit codes, the highest priority first. */
   public enum SuiteVerdict {
@@ -84,18 +101,13 @@ public record SuiteReport(
    */
   public SuiteReport ended(
       Duration took, boolean whole, List<String> found, List<CaseReport> reports) {
-    return new SuiteReport(
-        suite, file, digest, started, shard, budget, mustRun, took, whole, versions, found,
-        reports);
+    return new SuiteReport(request, started, took, whole, versions, found, reports);
   }
 
   /** A copy with another budget, if one is given. */
   public SuiteReport within(Optional<Duration> other) {
-    return other.isEmpty()
-        ? this
-        : new SuiteReport(
-            suite, file, digest, started, shard, other, mustRun, wall, complete, versions, findings,
-            cases);
+    return new SuiteReport(
+        request.within(other), started, wall, complete, versions, findings, cases);
   }
 
   /**
@@ -103,9 +115,27 @@ public record SuiteReport(
    * failed: the suite fails anyway, and the failure may have stopped it.
    */
   public List<String> shortfall() {
-    return cases.stream().anyMatch(each -> each.status().isBad())
-        ? List.of()
-        : mustRun.map(asked -> asked.shortfall(cases, file)).orElse(List.of());
+    return bad().isEmpty()
+        ? request.mustRun().map(asked -> asked.shortfall(cases, request.file())).orElse(List.of())
+        : List.of();
+  }
+
+  /** The cases that make the suite fail, in the order of the plan. */
+  public List<CaseReport> bad() {
+    return cases.stream().filter(each -> each.status().isBad()).toList();
+  }
+
+  /** The cases that failed, also those in quarantine; violations first. */
+  public List<CaseReport> failures() {
+    return cases.stream()
+        .filter(each -> each.status().isBad() || each.status() == CaseStatus.QUARANTINED)
+        .sorted(Comparator.comparing(CaseReport::status))
+        .toList();
+  }
+
+  /** The cases that did not run, for whatever reason. */
+  public List<CaseReport> leftOut() {
+    return cases.stream().filter(each -> each.status().isLeftOut()).toList();
   }
 
   public long count(CaseStatus standing) {
@@ -133,5 +163,10 @@ public record SuiteReport(
             String.format(
                 Locale.ROOT, "%,d %s", entry.getValue(), entry.getKey().words(entry.getValue())))
         .collect(Collectors.joining(", "));
+  }
+
+  /** Formats the duration or the budget of a suite: {@code 19 min 50 s}. */
+  public static String readable(Duration time) {
+    return String.format(Locale.ROOT, "%d min %02d s", time.toMinutes(), time.toSecondsPart());
   }
 }

@@ -64,20 +64,7 @@ class CaseStatusTest {
     assertEquals(2, suite(CaseReport.notRun(ONE, "no time")).verdict().exitCode());
     assertEquals(2, suite().verdict().exitCode());
     SuiteReport whole = suite(PASSED);
-    SuiteReport killed =
-        new SuiteReport(
-            whole.suite(),
-            whole.file(),
-            whole.digest(),
-            whole.started(),
-            whole.shard(),
-            whole.budget(),
-            whole.mustRun(),
-            whole.wall(),
-            false,
-            whole.versions(),
-            List.of(),
-            whole.cases());
+    SuiteReport killed = whole.ended(whole.wall(), false, List.of(), whole.cases());
     assertEquals(2, killed.verdict().exitCode());
   }
 

@@ -49,7 +49,9 @@ public final class SampleCases {
         Optional.empty(),
         Optional.of("raft-kv-register/20261122T010203.456"),
         ending == CaseRunResult.Ending.INVALID
-            ? Optional.of(new CaseRunResult.Finding("stale read", "1a2b3c4d", Optional.empty()))
+            ? Optional.of(
+                new CaseRunResult.Finding(
+                    "stale read", "1a2b3c4d", Optional.empty(), Optional.empty()))
             : Optional.empty(),
         Optional.empty(),
         Duration.ofMillis(1500),
@@ -69,13 +71,14 @@ public final class SampleCases {
 
   public static SuiteReport suite(CaseReport... cases) {
     return new SuiteReport(
-        "nightly",
-        "workloads/suites/nightly.yaml",
-        "0123456789abcdef",
+        new SuiteReport.Request(
+            "nightly",
+            "workloads/suites/nightly.yaml",
+            "0123456789abcdef",
+            Optional.of(new SuiteShard(2, 4)),
+            Optional.of(Duration.ofMinutes(20)),
+            Optional.of(RequiredCases.ALL)),
         NIGHT,
-        Optional.of(new SuiteShard(2, 4)),
-        Optional.of(Duration.ofMinutes(20)),
-        Optional.of(RequiredCases.ALL),
         Duration.ofSeconds(1190),
         true,
         Map.of("minos", "1.0"),

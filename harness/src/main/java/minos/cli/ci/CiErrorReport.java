@@ -1,7 +1,5 @@
 package minos.cli.ci;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,22 +32,10 @@ public record CiErrorReport(Optional<Path> junitXml, Optional<Path> report) {
   public void write(String why) throws FileAccessException {
     if (report.isPresent()) {
       new CiReportFolder(report.get()).clear();
-      write(report.get().resolve(CiReportFolder.JUNIT_XML), why);
+      CiReportOptions.write(report.get().resolve(CiReportFolder.JUNIT_XML), JUnitXml.error(why));
     }
     if (junitXml.isPresent()) {
-      write(junitXml.get(), why);
-    }
-  }
-
-  private static void write(Path file, String why) throws FileAccessException {
-    try {
-      Path folder = file.toAbsolutePath().getParent();
-      if (folder != null) {
-        Files.createDirectories(folder);
-      }
-      Files.writeString(file, JUnitXml.error(why));
-    } catch (IOException e) {
-      throw FileAccessException.writingNamed(file, e);
+      CiReportOptions.write(junitXml.get(), JUnitXml.error(why));
     }
   }
 

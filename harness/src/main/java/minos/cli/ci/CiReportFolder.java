@@ -13,7 +13,6 @@ import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import minos.schema.StoredJsonFormat;
 import minos.suite.CaseReport;
-import minos.suite.CaseRunResult;
 import minos.suite.SuiteReport;
 import minos.suite.report.HtmlSummary;
 import minos.suite.report.JUnitXml;
@@ -72,10 +71,9 @@ public record CiReportFolder(Path path) {
     folder.write(SUMMARY, MarkdownSummary.of(report));
     folder.write(SUITE_JSON, SuiteJson.of(report));
     List<String> failed =
-        report.cases().stream()
-            .filter(each -> each.status().isBad())
+        report.bad().stream()
             .sorted(Comparator.comparing(CaseReport::status))
-            .flatMap(each -> each.last().flatMap(CaseRunResult::folder).stream())
+            .flatMap(each -> each.folder().stream())
             .limit(RUNS_MAX)
             .toList();
     for (String run : failed) {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -49,11 +48,7 @@ public final class CiReportOptions {
   private @Nullable Path json;
 
   public boolean isRequested() {
-    return junitXml != null
-        || report != null
-        || markdown != null
-        || json != null
-        || isGitHub(System.getenv());
+    return junitXml != null || report != null || markdown != null || json != null || isGitHub();
   }
 
   /**
@@ -84,21 +79,21 @@ public final class CiReportOptions {
     write(junitXml, JUnitXml.of(report));
     write(markdown, MarkdownSummary.of(report));
     write(json, SuiteJson.of(report));
-    Map<String, String> environment = System.getenv();
-    if (isGitHub(environment)) {
+    if (isGitHub()) {
       GitHubAnnotations.of(report).forEach(console::annotate);
-      String summary = environment.getOrDefault("GITHUB_STEP_SUMMARY", "");
+      String summary = System.getenv().getOrDefault("GITHUB_STEP_SUMMARY", "");
       if (!summary.isEmpty()) {
         append(Path.of(summary), MarkdownSummary.of(report));
       }
     }
   }
 
-  private static boolean isGitHub(Map<String, String> environment) {
-    return !EmbeddedCommandLine.isActive() && "true".equals(environment.get("GITHUB_ACTIONS"));
+  private static boolean isGitHub() {
+    return !EmbeddedCommandLine.isActive() && "true".equals(System.getenv("GITHUB_ACTIONS"));
   }
 
-  private static void write(@Nullable Path file, String content) throws FileAccessException {
+  /** Writes a report to a file, if one is named, and creates its folder. */
+  static void write(@Nullable Path file, String content) throws FileAccessException {
     if (file == null) {
       return;
     }

@@ -51,13 +51,8 @@ public final class RunSuiteReportWriter {
             ? List.of()
             : List.of("Stopped after " + cases.size() + " of " + asked + " runs.");
     return new SuiteReport(
-        NAME,
-        "",
-        "",
+        new SuiteReport.Request(NAME, "", "", Optional.empty(), Optional.empty(), Optional.empty()),
         started,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
         wall,
         true,
         versions(),

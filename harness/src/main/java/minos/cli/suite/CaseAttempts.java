@@ -45,7 +45,7 @@ final class CaseAttempts {
     SuiteCase one = rules.cases().get(index);
     boolean hasBug = one.expects() == SuiteCase.Expectation.INVALID;
     CaseRunResult last = attempts(index).getLast();
-    boolean isRetryLeft = !one.isSimulated() && attempts(index).size() <= rules.retries();
+    boolean isRetryLeft = !one.isSimulated() && attempts(index).size() <= rules.suite().retries();
     return switch (last.ending()) {
       case INVALID -> false;
       case VALID -> hasBug && CaseReport.missed(attempts(index)) < one.attempts();
@@ -57,7 +57,7 @@ final class CaseAttempts {
   /** The report of a case after its last attempt. */
   CaseReport outcome(int index) {
     return CaseReport.of(
-        rules.cases().get(index), attempts(index), rules.quarantine(), rules.today());
+        rules.cases().get(index), attempts(index), rules.suite().quarantine(), rules.today());
   }
 
   void reported(int index, CaseReport report) {

@@ -18,12 +18,11 @@ import minos.suite.SuiteReport;
 import org.jspecify.annotations.Nullable;
 
 /** Creates runs of cases: simulated ones in this process, all others in a process of their own. */
-final class CaseRunFactory implements SuiteRunner.CaseRuns {
+final class CaseRunFactory {
   private final CaseParser options;
   private final CaseSecondOpinion second;
   private final Path results;
   private final SuiteFolder folder;
-  private final String suite;
   private final boolean chosen;
   private final int parallelism;
   private final Deque<Optional<String>> free = new ArrayDeque<>();
@@ -40,7 +39,6 @@ final class CaseRunFactory implements SuiteRunner.CaseRuns {
       CaseSecondOpinion second,
       Path results,
       SuiteFolder folder,
-      String suite,
       List<String> engines,
       int parallel) {
     this.options = options;
@@ -48,7 +46,6 @@ final class CaseRunFactory implements SuiteRunner.CaseRuns {
     this.obstacles = new CasePrerequisiteCheck(options);
     this.results = results;
     this.folder = folder;
-    this.suite = suite;
     this.chosen = !engines.isEmpty();
     engines.forEach(engine -> free.add(Optional.of(engine)));
     for (int i = 0; i < parallel && !chosen; i++) {
@@ -61,21 +58,18 @@ final class CaseRunFactory implements SuiteRunner.CaseRuns {
    * Why the case cannot run here; engines that the user named are not tested, since each run
    * reports their failures.
    */
-  @Override
-  public Optional<String> unavailable(SuiteCase one) {
+  Optional<String> unavailable(SuiteCase one) {
     return chosen && one.option(SuiteCase.WORLD).equals(World.DOCKER.label())
         ? Optional.empty()
         : obstacles.of(one);
   }
 
-  @Override
-  public int realTimeParallelism() {
+  /** How many runs in real time can be active at once. */
+  int realTimeParallelism() {
     return parallelism;
   }
 
-  @Override
-  public CaseRun start(int index, SuiteCase one, int attempt)
-      throws FileAccessException, BadArguments {
+  CaseRun start(int index, SuiteCase one, int attempt) throws FileAccessException, BadArguments {
     if (one.isSimulated()) {
       return new SimulatedCaseRun(
           options.parse(one),
@@ -93,16 +87,16 @@ final class CaseRunFactory implements SuiteRunner.CaseRuns {
         folder.log(index, attempt));
   }
 
-  @Override
-  public void release(int index) {
+  /** Makes the Docker engine of a finished run available for the next. */
+  void release(int index) {
     Optional<String> engine = inUse.remove(index);
     if (engine != null) {
       free.addLast(engine);
     }
   }
 
-  @Override
-  public CaseRunResult withFirstSeen(CaseRunResult attempt) throws FileAccessException {
+  /** Adds the time at which a violation was first seen. */
+  CaseRunResult withFirstSeen(CaseRunResult attempt) throws FileAccessException {
     if (attempt.finding().isEmpty()) {
       return attempt;
     }
@@ -117,10 +111,7 @@ final class CaseRunFactory implements SuiteRunner.CaseRuns {
   /** Maps the fingerprint of each known violation to the start of the first suite that found it. */
   private Map<String, Instant> knownViolations() throws FileAccessException {
     Map<String, Instant> seen = new HashMap<>();
-    for (SuiteFolder each : SuiteFolder.all(results, suite)) {
-      if (each.path().equals(folder.path())) {
-        continue;
-      }
+    for (SuiteFolder each : folder.others()) {
       each.readIfPossible().ifPresent(report -> remember(report, seen));
     }
     return seen;
@@ -128,9 +119,7 @@ final class CaseRunFactory implements SuiteRunner.CaseRuns {
 
   private static void remember(SuiteReport report, Map<String, Instant> seen) {
     for (CaseReport one : report.cases()) {
-      one.last()
-          .flatMap(CaseRunResult::finding)
-          .ifPresent(found -> seen.putIfAbsent(found.fingerprint(), report.started()));
+      one.finding().ifPresent(found -> seen.putIfAbsent(found.fingerprint(), report.started()));
     }
   }
 }

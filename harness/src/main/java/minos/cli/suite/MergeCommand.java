@@ -82,7 +82,8 @@ public final class MergeCommand implements Callable<Integer> {
       CiReportFolder report = new CiReportFolder(shards.get(i));
       copyRuns(report.exists() ? report.runs() : shards.get(i), parts.get(i));
     }
-    SuiteFolder folder = SuiteFolder.create(results.folder(), whole.suite(), whole.started());
+    SuiteFolder folder =
+        SuiteFolder.create(results.folder(), whole.request().suite(), whole.started());
     folder.writeResult(whole);
     reports.write(whole, results.folder(), console);
     new SuitePrinter(console).printSummary(whole, results.folder(), folder.path());

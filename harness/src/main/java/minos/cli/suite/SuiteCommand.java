@@ -179,7 +179,7 @@ public final class SuiteCommand implements Callable<Integer> {
     try (Knossos knossos = secondOpinion.start()) {
       CaseSecondOpinion second =
           new CaseSecondOpinion(Optional.ofNullable(knossos), secondOpinion.arguments());
-      return execute(loaded, plan, part, options, second);
+      return execute(loaded.suite(), plan, request(loaded, part), options, second);
     }
   }
 
@@ -212,10 +212,20 @@ public final class SuiteCommand implements Callable<Integer> {
     }
   }
 
+  private SuiteReport.Request request(SuiteLoader.Loaded loaded, Optional<SuiteShard> part) {
+    return new SuiteReport.Request(
+        loaded.plan().suite(),
+        loaded.file(),
+        loaded.plan().digest(),
+        part,
+        budget == null ? loaded.suite().budget() : Optional.of(budget),
+        Optional.of(loaded.suite().mustRun()));
+  }
+
   private int execute(
-      SuiteLoader.Loaded loaded,
+      Suite suite,
       SuitePlan plan,
-      Optional<SuiteShard> part,
+      SuiteReport.Request request,
       CaseParser options,
       CaseSecondOpinion second)
       throws BadArguments, FileAccessException {
@@ -225,68 +235,52 @@ public final class SuiteCommand implements Callable<Integer> {
         baseline == null ? Optional.empty() : Optional.of(baseline(baseline));
     Optional<SuiteFolder> earlier =
         resume
-            ? SuiteFolder.unfinished(
-                results.folder(),
-                plan.suite(),
-                loaded.plan().digest(),
-                part,
-                Optional.ofNullable(budget))
+            ? SuiteFolder.unfinished(results.folder(), request, Optional.ofNullable(budget))
             : Optional.empty();
     SuiteReport begun =
         earlier.isPresent()
             ? earlier.get().read().within(Optional.ofNullable(budget))
-            : beginning(loaded, plan, part);
+            : beginning(request, plan);
     SuiteFolder folder =
         earlier.isPresent()
             ? earlier.get()
             : SuiteFolder.create(results.folder(), plan.suite(), begun.started());
+    CaseRunFactory runs =
+        new CaseRunFactory(
+            options, second, results.folder(), folder, engines, parallel == null ? 1 : parallel);
     return folder.withLock(() -> {
       List<AttemptJson.Line> lines = folder.readAttempts();
       announce(begun, lines, earlier);
-      return execute(loaded, plan, options, second, new Begun(begun, folder, lines), then);
+      folder.writeStart(begun);
+      SuiteRunner.Rules rules = rules(suite, plan, begun);
+      SuitePrinter text = new SuitePrinter(console);
+      SuiteRunner run = new SuiteRunner(rules, runs, folder, text);
+      run.resume(lines);
+      SuiteReport report = runToEnd(run, rules, begun, then);
+      folder.writeResult(report);
+      reports.write(report, results.folder(), console);
+      text.printSummary(report, results.folder(), folder.path());
+      return report.verdict().exitCode();
     });
   }
 
-  /** The state of a suite at the start, new or resumed. */
-  private record Begun(SuiteReport report, SuiteFolder folder, List<AttemptJson.Line> lines) {}
-
-  private int execute(
-      SuiteLoader.Loaded loaded,
-      SuitePlan plan,
-      CaseParser options,
-      CaseSecondOpinion second,
-      Begun suite,
-      Optional<SuiteReport> then)
+  /**
+   * Runs the cases, and adds the findings that belong to no single one.
+   *
+   * @param then the baseline
+   */
+  private SuiteReport runToEnd(
+      SuiteRunner run, SuiteRunner.Rules rules, SuiteReport begun, Optional<SuiteReport> then)
       throws BadArguments, FileAccessException {
-    SuiteReport begun = suite.report();
-    SuiteFolder folder = suite.folder();
-    List<AttemptJson.Line> lines = suite.lines();
-    folder.writeStart(begun);
-    SuiteRunner.Rules rules = rules(loaded.suite(), plan, begun, lines);
-    SuitePrinter text = new SuitePrinter(console);
-    CaseRunFactory runs =
-        new CaseRunFactory(
-            options,
-            second,
-            results.folder(),
-            folder,
-            plan.suite(),
-            engines,
-            parallel == null ? 1 : parallel);
-    SuiteRunner run = new SuiteRunner(rules, runs, folder, text);
-    run.resume(lines);
     onInterrupt(run);
     List<CaseReport> cases = run.run();
-    List<String> findings = new ArrayList<>(expired(loaded.suite().quarantine(), rules.today()));
+    List<String> findings = new ArrayList<>(expired(rules.suite().quarantine(), rules.today()));
     SuiteReport report = begun.ended(run.elapsed(), !run.wasInterrupted(), findings, cases);
     findings.addAll(report.shortfall());
     if (then.isPresent()) {
-      findings.addAll(BaselineComparison.worse(report, then.get(), loaded.suite().tolerance()));
+      findings.addAll(BaselineComparison.worse(report, then.get(), rules.suite().tolerance()));
     }
-    folder.writeResult(report);
-    reports.write(report, results.folder(), console);
-    text.printSummary(report, results.folder(), folder.path());
-    return report.verdict().exitCode();
+    return report;
   }
 
   private static SuiteReport baseline(Path folder) throws BadArguments {
@@ -297,16 +291,10 @@ public final class SuiteCommand implements Callable<Integer> {
     }
   }
 
-  private SuiteReport beginning(
-      SuiteLoader.Loaded loaded, SuitePlan plan, Optional<SuiteShard> part) {
+  private static SuiteReport beginning(SuiteReport.Request request, SuitePlan plan) {
     return new SuiteReport(
-        plan.suite(),
-        loaded.file(),
-        loaded.plan().digest(),
+        request,
         WallClock.system().now(),
-        part,
-        budget == null ? loaded.suite().budget() : Optional.of(budget),
-        Optional.of(loaded.suite().mustRun()),
         Duration.ZERO,
         false,
         RunSuiteReportWriter.versions(),
@@ -314,17 +302,13 @@ public final class SuiteCommand implements Callable<Integer> {
         plan.cases().stream().map(one -> CaseReport.notRun(one, "not started yet")).toList());
   }
 
-  private SuiteRunner.Rules rules(
-      Suite suite, SuitePlan plan, SuiteReport begun, List<AttemptJson.Line> lines) {
+  private SuiteRunner.Rules rules(Suite suite, SuitePlan plan, SuiteReport begun) {
     return new SuiteRunner.Rules(
+        suite,
         plan.cases(),
-        begun.budget(),
-        suite.mustRun(),
-        lines.isEmpty() ? Duration.ZERO : lines.getLast().elapsed(),
+        begun.request().budget(),
         parallel == null ? Runtime.getRuntime().availableProcessors() : parallel,
         failFast,
-        suite.retries(),
-        suite.quarantine(),
         LocalDate.ofInstant(WallClock.system().now(), ZoneOffset.UTC));
   }
 
@@ -333,10 +317,14 @@ public final class SuiteCommand implements Callable<Integer> {
     console.say(
         "%s: %,d cases%s%s"
             .formatted(
-                begun.suite(),
+                begun.request().suite(),
                 begun.cases().size(),
-                begun.shard().map(one -> ", shard " + one.label()).orElse(""),
-                begun.budget().map(time -> ", at most " + Durations.label(time)).orElse("")));
+                begun.request().shard().map(one -> ", shard " + one.label()).orElse(""),
+                begun
+                    .request()
+                    .budget()
+                    .map(time -> ", at most " + Durations.label(time))
+                    .orElse("")));
     if (earlier.isPresent()) {
       console.say(
           "resuming %s, where %,d runs have ended".formatted(earlier.get().path(), lines.size()));

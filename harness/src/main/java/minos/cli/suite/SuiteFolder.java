@@ -20,7 +20,6 @@ import minos.schema.StoredJsonFormat;
 import minos.schema.UnreadableJsonException;
 import minos.suite.CaseStatus;
 import minos.suite.SuiteReport;
-import minos.suite.SuiteShard;
 import minos.suite.report.AttemptJson;
 import minos.suite.report.HtmlSummary;
 import minos.suite.report.JUnitXml;
@@ -47,18 +46,13 @@ record SuiteFolder(RunFolder folder) {
    * @param budget the new budget; a suite that ran out of its budget can continue with a larger one
    */
   static Optional<SuiteFolder> unfinished(
-      Path results,
-      String suite,
-      String digest,
-      Optional<SuiteShard> shard,
-      Optional<Duration> budget)
+      Path results, SuiteReport.Request asked, Optional<Duration> budget)
       throws FileAccessException {
-    List<SuiteFolder> all = all(results, suite);
-    for (SuiteFolder each : all.reversed()) {
+    for (SuiteFolder each : all(results, asked.suite()).reversed()) {
       Optional<SuiteReport> report = each.readIfPossible();
       if (report.isPresent()
-          && report.get().digest().equals(digest)
-          && report.get().shard().equals(shard)) {
+          && report.get().request().digest().equals(asked.digest())
+          && report.get().request().shard().equals(asked.shard())) {
         return !report.get().complete() || hasMoreTime(report.get(), budget)
             ? Optional.of(each)
             : Optional.empty();
@@ -68,14 +62,23 @@ record SuiteFolder(RunFolder folder) {
   }
 
   private static boolean hasMoreTime(SuiteReport report, Optional<Duration> budget) {
+    Optional<Duration> before = report.request().budget();
     return report.count(CaseStatus.NOT_RUN) > 0
-        && report.budget().isPresent()
-        && budget.filter(more -> more.compareTo(report.budget().get()) > 0).isPresent();
+        && before.isPresent()
+        && budget.filter(more -> more.compareTo(before.get()) > 0).isPresent();
   }
 
   /** The folders of all suites with this name, the oldest first. */
   static List<SuiteFolder> all(Path results, String suite) throws FileAccessException {
-    Path suites = results.resolve(SUITES).resolve(suite);
+    return in(results.resolve(SUITES).resolve(suite));
+  }
+
+  /** The folders of the other suites with the same name, the oldest first. */
+  List<SuiteFolder> others() throws FileAccessException {
+    return in(path().resolveSibling("")).stream().filter(each -> !each.equals(this)).toList();
+  }
+
+  private static List<SuiteFolder> in(Path suites) throws FileAccessException {
     if (!Files.isDirectory(suites)) {
       return List.of();
     }

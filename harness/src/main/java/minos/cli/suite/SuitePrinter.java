@@ -12,12 +12,11 @@ import minos.report.Paint;
 import minos.report.terminal.TerminalReport;
 import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
-import minos.suite.CaseStatus;
 import minos.suite.SuiteCase;
 import minos.suite.SuiteReport;
 
 /** Prints the progress and the result of a suite. */
-final class SuitePrinter implements SuiteRunner.ProgressListener {
+final class SuitePrinter {
   private static final Duration EVERY = Duration.ofSeconds(10);
   private static final int BAD_MAX = 20;
   private static final int WHY_MAX = 3;
@@ -32,8 +31,7 @@ final class SuitePrinter implements SuiteRunner.ProgressListener {
   /**
    * Prints the result of a case, unless it was simulated and passed: there are hundreds of those.
    */
-  @Override
-  public void finished(CaseReport report) {
+  void finished(CaseReport report) {
     boolean quiet =
         switch (report.status()) {
           case PASSED -> report.testCase().isSimulated();
@@ -50,35 +48,31 @@ final class SuitePrinter implements SuiteRunner.ProgressListener {
     }
   }
 
-  @Override
-  public void retrying(SuiteCase one, CaseRunResult failed) {
+  void retrying(SuiteCase one, CaseRunResult failed) {
     console.say(
         "%-11s %s: %s"
             .formatted("again", Paint.harmless(name(one)), Paint.harmless(failed.reason())));
   }
 
-  @Override
-  public void progress(int done, int cases, Duration elapsed) {
+  void progress(int done, int cases, Duration elapsed) {
     if (elapsed.minus(printedAt).compareTo(EVERY) >= 0) {
       printedAt = elapsed;
       console.say(
-          String.format(Locale.ROOT, "%,d of %,d cases, %s", done, cases, readable(elapsed)));
+          String.format(
+              Locale.ROOT, "%,d of %,d cases, %s", done, cases, SuiteReport.readable(elapsed)));
     }
   }
 
   /** Prints the summary: failures in detail, reasons for skipped cases, and the folder. */
   void printSummary(SuiteReport report, Path results, Path folder) {
-    List<CaseReport> bad = report.cases().stream().filter(one -> one.status().isBad()).toList();
+    List<CaseReport> bad = report.bad();
     for (CaseReport each : bad.subList(0, Math.min(BAD_MAX, bad.size()))) {
       console.say("");
       console.say(each.status().label() + " " + Paint.harmless(name(each.testCase())));
       printReasons(each.why());
       console.say("  repeat  " + each.command());
-      each.last()
-          .flatMap(CaseRunResult::folder)
-          .ifPresent(run -> console.say("  folder  " + results.resolve(run)));
-      each.last()
-          .flatMap(CaseRunResult::finding)
+      each.folder().ifPresent(run -> console.say("  folder  " + results.resolve(run)));
+      each.finding()
           .ifPresent(found ->
               console.say(
                   "  known   %s %s%s"
@@ -98,10 +92,10 @@ final class SuitePrinter implements SuiteRunner.ProgressListener {
     console.say(
         "%s: %s: %s; %s; %s"
             .formatted(
-                report.suite(),
+                report.request().suite(),
                 report.verdict().name(),
                 report.inWords(),
-                readable(report.wall()),
+                SuiteReport.readable(report.wall()),
                 folder));
   }
 
@@ -112,19 +106,11 @@ final class SuitePrinter implements SuiteRunner.ProgressListener {
 
   private static Map<String, Integer> leftOut(SuiteReport report) {
     Map<String, Integer> reasons = new TreeMap<>();
-    for (CaseReport each : report.cases()) {
-      if (each.status() == CaseStatus.NOT_RUN || each.status() == CaseStatus.UNAVAILABLE) {
-        reasons.merge(Paint.harmless(each.reason()), 1, Integer::sum);
-      }
-    }
+    report.leftOut().forEach(each -> reasons.merge(Paint.harmless(each.reason()), 1, Integer::sum));
     return reasons;
   }
 
   private static String name(SuiteCase one) {
     return one.store() + ": " + one.title();
-  }
-
-  private static String readable(Duration time) {
-    return String.format(Locale.ROOT, "%d min %02d s", time.toMinutes(), time.toSecondsPart());
   }
 }

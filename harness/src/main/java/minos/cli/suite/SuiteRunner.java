@@ -16,8 +16,7 @@ import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
 import minos.suite.CaseStatus;
 import minos.suite.DurationForecast;
-import minos.suite.Quarantine;
-import minos.suite.RequiredCases;
+import minos.suite.Suite;
 import minos.suite.SuiteCase;
 import minos.suite.report.AttemptJson;
 import minos.time.Attempt;
@@ -39,8 +38,8 @@ final class SuiteRunner {
       List.of(Duration.ZERO, Duration.ofSeconds(45), Duration.ofSeconds(75));
 
   private final Rules rules;
-  private final CaseRuns runs;
-  private final ProgressListener listener;
+  private final CaseRunFactory runs;
+  private final SuitePrinter printer;
   private final SuiteFolder folder;
   private final RealTime clock = new RealTime();
   private final DurationForecast forecast = new DurationForecast();
@@ -48,6 +47,10 @@ final class SuiteRunner {
   private final Deque<Integer> pending = new ArrayDeque<>();
   private final CaseAttempts progress;
   private final ParallelRuns<Started, CaseRunResult> pool = new ParallelRuns<>();
+
+  /** The time used before the suite was interrupted. */
+  private Duration spent = Duration.ZERO;
+
   private int gracePeriod;
   private volatile @Nullable String stopReason;
   private volatile boolean interrupted;
@@ -55,59 +58,32 @@ final class SuiteRunner {
   /**
    * The cases of a suite and the limits for running them.
    *
-   * @param mustRun the cases that it names run first
-   * @param spent time used before the suite was interrupted
+   * @param suite as in its file; the cases that must run come first
+   * @param budget replaces the one in the file
    * @param parallel number of simulated runs at a time
    * @param today the day that decides whether a quarantine has expired
    */
   record Rules(
+      Suite suite,
       List<SuiteCase> cases,
       Optional<Duration> budget,
-      RequiredCases mustRun,
-      Duration spent,
       int parallel,
       boolean failFast,
-      int retries,
-      List<Quarantine> quarantine,
       LocalDate today) {}
-
-  /** Creates runs of cases. */
-  interface CaseRuns {
-    /** Why the case cannot run here; empty if it can. */
-    Optional<String> unavailable(SuiteCase one);
-
-    /** How many runs in real time can be active at once. */
-    int realTimeParallelism();
-
-    CaseRun start(int index, SuiteCase one, int attempt) throws FileAccessException, BadArguments;
-
-    /** Makes the Docker engine of a finished run available for the next. */
-    void release(int index);
-
-    /** Adds the time at which a violation was first seen. */
-    CaseRunResult withFirstSeen(CaseRunResult attempt) throws FileAccessException;
-  }
-
-  /** Receives the progress of the suite, on the calling thread. */
-  interface ProgressListener {
-    void finished(CaseReport report);
-
-    void retrying(SuiteCase one, CaseRunResult failed);
-
-    void progress(int done, int cases, Duration elapsed);
-  }
 
   private record Started(int index, CaseRun run) {}
 
-  SuiteRunner(Rules rules, CaseRuns runs, SuiteFolder folder, ProgressListener listener) {
+  SuiteRunner(Rules rules, CaseRunFactory runs, SuiteFolder folder, SuitePrinter printer) {
     this.rules = rules;
     this.runs = runs;
     this.folder = folder;
-    this.listener = listener;
+    this.printer = printer;
     this.progress = new CaseAttempts(rules);
     IntStream.range(0, rules.cases().size())
         .boxed()
-        .sorted(Comparator.comparing(index -> !rules.mustRun().matches(rules.cases().get(index))))
+        .sorted(
+            Comparator.comparing(
+                index -> !rules.suite().mustRun().matches(rules.cases().get(index))))
         .forEach(pending::add);
   }
 
@@ -115,6 +91,7 @@ final class SuiteRunner {
   void resume(List<AttemptJson.Line> lines) {
     for (AttemptJson.Line line : lines) {
       progress.attempted(line.index(), line.attempt());
+      spent = line.elapsed();
     }
     for (int index : progress.attempted()) {
       if (!progress.shouldRetry(index)) {
@@ -144,7 +121,7 @@ final class SuiteRunner {
         Thread.currentThread().interrupt();
         interrupt();
       }
-      listener.progress(progress.reports().size(), rules.cases().size(), elapsed());
+      printer.progress(progress.reports().size(), rules.cases().size(), elapsed());
       enforceBudget();
     }
     for (int index : pending) {
@@ -155,7 +132,7 @@ final class SuiteRunner {
 
   /** Real time so far, including that before an interruption. */
   Duration elapsed() {
-    return rules.spent().plusNanos(clock.nanos());
+    return spent.plusNanos(clock.nanos());
   }
 
   /** Starts no further run, and stops the clients of running ones. From any thread. */
@@ -247,7 +224,7 @@ final class SuiteRunner {
     progress.attempted(index, known);
     folder.append(new AttemptJson.Line(index, elapsed(), known));
     if (progress.shouldRetry(index)) {
-      listener.retrying(asked, known);
+      printer.retrying(asked, known);
       pending.addFirst(index);
     } else {
       finish(index, progress.outcome(index));
@@ -256,7 +233,7 @@ final class SuiteRunner {
 
   private void finish(int index, CaseReport report) {
     progress.reported(index, report);
-    listener.finished(report);
+    printer.finished(report);
   }
 
   private CaseReport reportUnstarted(int index) {

@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import minos.json.JsonTrees;
 import minos.suite.CaseRunResult;
 
 /**
@@ -33,7 +33,7 @@ public final class AttemptJson {
 
   /** Formats the line, including its line end. */
   public static String of(Line line) {
-    ObjectNode node = SuiteJson.object();
+    ObjectNode node = JsonTrees.object();
     node.put(CASE, line.index()).put(ELAPSED, line.elapsed().toMillis());
     fill(node, line.attempt());
     return node + "\n";
@@ -111,14 +111,12 @@ public final class AttemptJson {
     node.path("recoveryMillis")
         .properties()
         .forEach(entry -> recovery.put(entry.getKey(), entry.getValue().asLong()));
+    JsonNode p99 = node.path("p99Micros");
     return new CaseRunResult.Figures(
         node.path("ok").asLong(),
         node.path("fail").asLong(),
         node.path("info").asLong(),
-        Optional.of(node.path("p99Micros"))
-            .filter(JsonNode::isNumber)
-            .map(micros -> OptionalLong.of(micros.asLong()))
-            .orElse(OptionalLong.empty()),
+        p99.isNumber() ? OptionalLong.of(p99.asLong()) : OptionalLong.empty(),
         faults(node.path("faults")),
         recovery);
   }

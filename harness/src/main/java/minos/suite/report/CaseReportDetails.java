@@ -21,14 +21,10 @@ final class CaseReportDetails {
     Map<String, String> facts = new LinkedHashMap<>();
     facts.put("seed", report.testCase().option(SuiteCase.SEED));
     facts.put("command", report.command());
-    report.last().flatMap(CaseRunResult::folder).ifPresent(folder -> facts.put("folder", folder));
+    report.folder().ifPresent(folder -> facts.put("folder", folder));
+    report.folder().ifPresent(folder -> facts.put("report", folder + "/report.html"));
     report
-        .last()
-        .flatMap(CaseRunResult::folder)
-        .ifPresent(folder -> facts.put("report", folder + "/report.html"));
-    report
-        .last()
-        .flatMap(CaseRunResult::finding)
+        .finding()
         .ifPresent(finding -> {
           facts.put("anomaly", finding.anomaly());
           facts.put("fingerprint", finding.fingerprint());
@@ -45,14 +41,8 @@ final class CaseReportDetails {
   static List<String> lines(CaseReport report) {
     List<String> lines = new ArrayList<>(report.why().stream().limit(WHY_MAX).toList());
     lines.add("repeat  " + report.command());
-    report
-        .last()
-        .flatMap(CaseRunResult::folder)
-        .ifPresent(folder -> lines.add("report  " + folder + "/report.html"));
-    report
-        .last()
-        .flatMap(CaseRunResult::finding)
-        .ifPresent(finding -> lines.add("known   " + knownSince(finding)));
+    report.folder().ifPresent(folder -> lines.add("report  " + folder + "/report.html"));
+    report.finding().ifPresent(finding -> lines.add("known   " + knownSince(finding)));
     return lines;
   }
 

@@ -54,9 +54,7 @@ record CasesDifferingInSeed(
         cases.getFirst().testCase().store(),
         cases.getFirst().testCase().groupTitle(),
         standings.stream().filter(each -> each == CaseStatus.PASSED).count(),
-        standings.stream()
-            .filter(each -> each != CaseStatus.NOT_RUN && each != CaseStatus.UNAVAILABLE)
-            .count(),
+        standings.stream().filter(each -> !each.isLeftOut()).count(),
         SuiteReport.inWords(standings.stream().filter(each -> each != CaseStatus.PASSED)),
         figures.stream()
             .map(CaseRunResult.Figures::faults)

@@ -18,10 +18,9 @@ public final class GitHubAnnotations {
   public static List<String> of(SuiteReport report) {
     List<String> lines = new ArrayList<>();
     for (String finding : report.findings()) {
-      lines.add(line(report.suite(), finding));
+      lines.add(line(report.request().suite(), finding));
     }
-    List<CaseReport> bad = report.cases().stream().filter(each -> each.status().isBad()).toList();
-    for (CaseReport each : bad) {
+    for (CaseReport each : report.bad()) {
       lines.add(
           line(
               each.status().label()
@@ -36,7 +35,7 @@ public final class GitHubAnnotations {
     }
     int more = lines.size() - SHOWN_MAX + 1;
     List<String> shown = new ArrayList<>(lines.subList(0, SHOWN_MAX - 1));
-    shown.add(line(report.suite(), more + " more failures, see the summary"));
+    shown.add(line(report.request().suite(), more + " more failures, see the summary"));
     return shown;
   }
 

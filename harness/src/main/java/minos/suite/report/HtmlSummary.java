@@ -2,16 +2,12 @@ package minos.suite.report;
 
 import static minos.text.Markup.escaped;
 
-import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import minos.check.StoreFailure;
 import minos.suite.CaseReport;
-import minos.suite.CaseRunResult;
 import minos.suite.CaseStatus;
 import minos.suite.SuiteReport;
 
@@ -77,16 +73,16 @@ public final class HtmlSummary {
 
   private void head() {
     page.append(HEAD);
-    add("<title>%s: %s</title>\n".formatted(escaped(report.suite()), escaped(verdict())));
+    add("<title>%s: %s</title>\n".formatted(escaped(report.request().suite()), escaped(verdict())));
     add("<h1><span class=\"%s\">%s</span></h1>\n".formatted(colour(), escaped(verdict())));
     add(
         "<p>Suite <b>%s</b>: %s.<br><span class=\"soft\">%s, %s%s, Minos %s</span></p>\n"
             .formatted(
-                escaped(report.suite()),
+                escaped(report.request().suite()),
                 escaped(report.inWords()),
                 escaped(report.started().toString().replaceFirst("T(..:..).*", " $1 UTC")),
-                readable(report.wall()),
-                report.shard().map(shard -> ", shard " + shard.label()).orElse(""),
+                SuiteReport.readable(report.wall()),
+                report.request().shard().map(shard -> ", shard " + shard.label()).orElse(""),
                 escaped(report.versions().getOrDefault("minos", ""))));
     add(
         "<p class=\"soft\">Minos runs the store on several nodes, injects faults while clients read"
@@ -118,11 +114,7 @@ public final class HtmlSummary {
   }
 
   private void failures() {
-    List<CaseReport> bad =
-        report.cases().stream()
-            .filter(each -> each.status().isBad() || each.status() == CaseStatus.QUARANTINED)
-            .sorted(Comparator.comparing(CaseReport::status))
-            .toList();
+    List<CaseReport> bad = report.failures();
     if (bad.isEmpty()) {
       return;
     }
@@ -144,17 +136,16 @@ public final class HtmlSummary {
             .formatted(escaped(each.testCase().store()), escaped(each.testCase().title())));
     add("<p><b class=\"%s\">%s</b></p>\n".formatted(colour, meaning(each)));
     each.why().stream().limit(WHY_MAX).forEach(why -> add("<p>%s</p>\n".formatted(escaped(why))));
-    each.last()
-        .flatMap(CaseRunResult::finding)
+    each.finding()
         .ifPresent(finding ->
             add(
                 "<p class=\"soft\">%s</p>\n"
                     .formatted(escaped(CaseReportDetails.knownSince(finding)))));
-    Optional<String> folder = each.last().flatMap(CaseRunResult::folder);
-    folder.ifPresent(run ->
-        add(
-            "<p><a href=\"%s\">Report: what the clients saw, and the faults</a></p>\n"
-                .formatted(escaped(runs + run + "/report.html"))));
+    each.folder()
+        .ifPresent(run ->
+            add(
+                "<p><a href=\"%s\">Report: what the clients saw, and the faults</a></p>\n"
+                    .formatted(escaped(runs + run + "/report.html"))));
     add(
         "<p class=\"soft\">To repeat it:</p>\n<pre>%s</pre>\n"
             .formatted(escaped(each.testCase().command())));
@@ -179,9 +170,7 @@ public final class HtmlSummary {
    * The failure of the store that the last attempt found, unless it is a violation of its model.
    */
   private static Optional<StoreFailure> failure(CaseReport each) {
-    return each.last()
-        .flatMap(CaseRunResult::finding)
-        .flatMap(finding -> StoreFailure.named(finding.anomaly()));
+    return each.finding().flatMap(finding -> StoreFailure.named(finding.anomaly()));
   }
 
   private static String meaning(CaseReport each) {
@@ -224,11 +213,7 @@ public final class HtmlSummary {
   }
 
   private void notRun() {
-    List<CaseReport> left =
-        report.cases().stream()
-            .filter(each ->
-                each.status() == CaseStatus.NOT_RUN || each.status() == CaseStatus.UNAVAILABLE)
-            .toList();
+    List<CaseReport> left = report.leftOut();
     if (left.isEmpty()) {
       return;
     }
@@ -241,9 +226,5 @@ public final class HtmlSummary {
 
   private void add(String html) {
     page.append(html);
-  }
-
-  private static String readable(Duration time) {
-    return String.format(Locale.ROOT, "%d min %02d s", time.toMinutes(), time.toSecondsPart());
   }
 }

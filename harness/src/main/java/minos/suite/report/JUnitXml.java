@@ -77,12 +77,13 @@ public final class JUnitXml {
     line(1);
     xml.writeStartElement("testsuite");
     long failures = report.count(CaseStatus.VIOLATION) + report.count(CaseStatus.MISSED);
-    attribute("name", report.suite());
+    attribute("name", report.request().suite());
     attribute("tests", Long.toString(report.cases().size() + findings.size()));
     attribute("failures", Long.toString(failures + findings.size()));
     attribute(
         "errors", Long.toString(report.count(CaseStatus.UNKNOWN) + report.count(CaseStatus.ERROR)));
-    attribute("skipped", Long.toString(report.cases().stream().filter(JUnitXml::skipped).count()));
+    attribute(
+        "skipped", Long.toString(report.count(CaseStatus.QUARANTINED) + report.leftOut().size()));
     attribute("time", seconds(report.wall()));
     attribute("timestamp", report.started().toString().replaceAll("\\.\\d+Z$|Z$", ""));
     properties(report.versions());
@@ -122,7 +123,7 @@ public final class JUnitXml {
 
   /** Writes a finding as a test case, since CI systems show only these. */
   private void finding(int number, String sentence) throws XMLStreamException {
-    begin(report.suite(), "finding " + number, Duration.ZERO);
+    begin(report.request().suite(), "finding " + number, Duration.ZERO);
     line(3);
     xml.writeStartElement("failure");
     attribute("type", "finding");
@@ -194,13 +195,6 @@ public final class JUnitXml {
 
   private void attribute(String name, String value) throws XMLStreamException {
     xml.writeAttribute(name, harmless(value));
-  }
-
-  private static boolean skipped(CaseReport each) {
-    return switch (each.status()) {
-      case QUARANTINED, UNAVAILABLE, NOT_RUN -> true;
-      case PASSED, VIOLATION, MISSED, UNKNOWN, ERROR -> false;
-    };
   }
 
   private static String seconds(Duration time) {

@@ -1,14 +1,9 @@
 package minos.suite.report;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import minos.suite.CaseReport;
-import minos.suite.CaseRunResult;
-import minos.suite.CaseStatus;
 import minos.suite.SuiteReport;
 
 /**
@@ -44,13 +39,14 @@ public final class MarkdownSummary {
   }
 
   private void head(SuiteReport report) {
-    add("## " + sign(report) + " " + text(report.suite()) + ": " + report.inWords() + "\n\n");
+    SuiteReport.Request request = report.request();
+    add("## " + sign(report) + " " + text(request.suite()) + ": " + report.inWords() + "\n\n");
     add(
         "%s%s%s, Minos %s\n\n"
             .formatted(
-                readable(report.wall()),
-                report.budget().map(budget -> " of " + readable(budget)).orElse(""),
-                report.shard().map(shard -> ", shard " + shard.label()).orElse(""),
+                SuiteReport.readable(report.wall()),
+                request.budget().map(budget -> " of " + SuiteReport.readable(budget)).orElse(""),
+                request.shard().map(shard -> ", shard " + shard.label()).orElse(""),
                 text(report.versions().getOrDefault("minos", ""))));
     for (String finding : report.findings()) {
       add("- **" + text(finding) + "**\n");
@@ -58,11 +54,7 @@ public final class MarkdownSummary {
   }
 
   private void failures(SuiteReport report) {
-    List<CaseReport> bad =
-        report.cases().stream()
-            .filter(each -> each.status().isBad() || each.status() == CaseStatus.QUARANTINED)
-            .sorted(Comparator.comparingInt(MarkdownSummary::rank))
-            .toList();
+    List<CaseReport> bad = report.failures();
     if (bad.isEmpty()) {
       return;
     }
@@ -75,8 +67,7 @@ public final class MarkdownSummary {
                   text(each.testCase().storeClassname()),
                   text(each.testCase().title()),
                   text(String.join(" ", each.why())),
-                  each.last()
-                      .flatMap(CaseRunResult::finding)
+                  each.finding()
                       .map(finding -> "<br>" + text(CaseReportDetails.knownSince(finding)))
                       .orElse(""),
                   code(each.command())));
@@ -113,9 +104,7 @@ public final class MarkdownSummary {
 
   private void notRun(SuiteReport report) {
     List<String> rows =
-        report.cases().stream()
-            .filter(each ->
-                each.status() == CaseStatus.NOT_RUN || each.status() == CaseStatus.UNAVAILABLE)
+        report.leftOut().stream()
             .map(each ->
                 "- "
                     + text(each.testCase().storeClassname() + " " + each.testCase().title())
@@ -157,27 +146,12 @@ public final class MarkdownSummary {
     return text.getBytes(StandardCharsets.UTF_8).length;
   }
 
-  private static int rank(CaseReport each) {
-    return switch (each.status()) {
-      case VIOLATION -> 0;
-      case MISSED -> 1;
-      case UNKNOWN -> 2;
-      case ERROR -> 3;
-      case QUARANTINED -> 4;
-      case PASSED, UNAVAILABLE, NOT_RUN -> 5;
-    };
-  }
-
   private static String sign(SuiteReport report) {
     return switch (report.verdict()) {
       case VALID -> "✅";
       case INVALID, ERROR -> "❌";
       case UNKNOWN -> "⚠️";
     };
-  }
-
-  private static String readable(Duration time) {
-    return String.format(Locale.ROOT, "%d min %02d s", time.toMinutes(), time.toSecondsPart());
   }
 
   /** Escapes markup in values, which may come from histories. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import minos.json.JsonTrees;
 import minos.schema.StoredJsonFormat;
 import minos.schema.UnreadableJsonException;
 import minos.suite.CaseReport;
@@ -35,13 +36,14 @@ public final class SuiteJson {
 
   public static String of(SuiteReport report) {
     ObjectNode root = StoredJsonFormat.SUITE.newObject();
-    root.put("suite", report.suite())
-        .put("file", report.file())
-        .put("digest", report.digest())
+    SuiteReport.Request request = report.request();
+    root.put("suite", request.suite())
+        .put("file", request.file())
+        .put("digest", request.digest())
         .put("started", report.started().toString());
-    report.shard().ifPresent(shard -> root.put("shard", shard.label()));
-    report.budget().ifPresent(budget -> root.put("budgetMillis", budget.toMillis()));
-    report.mustRun().ifPresent(mustRun -> fill(root.putObject(MUST_RUN), mustRun));
+    request.shard().ifPresent(shard -> root.put("shard", shard.label()));
+    request.budget().ifPresent(budget -> root.put("budgetMillis", budget.toMillis()));
+    request.mustRun().ifPresent(mustRun -> fill(root.putObject(MUST_RUN), mustRun));
     root.put("wallMillis", report.wall().toMillis()).put("complete", report.complete());
     if (report.complete()) {
       root.put("verdict", report.verdict().label()).put("exitCode", report.verdict().exitCode());
@@ -53,11 +55,7 @@ public final class SuiteJson {
     report.findings().forEach(root.putArray("findings")::add);
     var cases = root.putArray("cases");
     report.cases().forEach(each -> fill(cases.addObject(), each));
-    try {
-      return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(root) + "\n";
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("internal error: cannot write the suite report as JSON", e);
-    }
+    return JsonTrees.text(root);
   }
 
   /**
@@ -73,15 +71,16 @@ public final class SuiteJson {
     List<CaseReport> cases = new ArrayList<>();
     root.path("cases").forEach(each -> cases.add(caseReport(suite, each)));
     return new SuiteReport(
-        suite,
-        text(root, "file"),
-        text(root, "digest"),
+        new SuiteReport.Request(
+            suite,
+            text(root, "file"),
+            text(root, "digest"),
+            optional(root, "shard").map(shard -> SuiteShard.parse(shard, Map.of())),
+            Optional.of(root.path("budgetMillis"))
+                .filter(JsonNode::isNumber)
+                .map(millis -> Duration.ofMillis(millis.asLong())),
+            Optional.of(root.path(MUST_RUN)).filter(JsonNode::isObject).map(SuiteJson::mustRun)),
         Instant.parse(text(root, "started")),
-        optional(root, "shard").map(shard -> SuiteShard.parse(shard, Map.of())),
-        Optional.of(root.path("budgetMillis"))
-            .filter(JsonNode::isNumber)
-            .map(millis -> Duration.ofMillis(millis.asLong())),
-        Optional.of(root.path(MUST_RUN)).filter(JsonNode::isObject).map(SuiteJson::mustRun),
         Duration.ofMillis(root.path("wallMillis").asLong()),
         root.path("complete").asBoolean(),
         strings(root.path("versions")),
@@ -104,10 +103,6 @@ public final class SuiteJson {
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException("not valid JSON: " + e.getOriginalMessage(), e);
     }
-  }
-
-  static ObjectNode object() {
-    return JSON.createObjectNode();
   }
 
   private static void fill(ObjectNode node, CaseReport report) {

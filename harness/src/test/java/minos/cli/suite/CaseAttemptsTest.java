@@ -2,7 +2,6 @@ package minos.cli.suite;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +9,7 @@ import minos.suite.CaseRunResult;
 import minos.suite.CaseRunResult.Ending;
 import minos.suite.RequiredCases;
 import minos.suite.SampleCases;
+import minos.suite.Suite;
 import minos.suite.SuiteCase;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -19,6 +19,17 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A case of a suite with one retry")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class CaseAttemptsTest {
+  private static final Suite ONE_RETRY =
+      new Suite(
+          "nightly",
+          List.of(),
+          List.of(),
+          Optional.empty(),
+          RequiredCases.ALL,
+          1,
+          Suite.Tolerance.DEFAULT,
+          List.of());
+
   private static final SuiteCase IN_CONTAINERS = SampleCases.real("a", 1);
   private static final SuiteCase WITH_BUG =
       SampleCases.in("docker", "30s", "a", 1, SuiteCase.Expectation.INVALID);
@@ -26,20 +37,19 @@ class CaseAttemptsTest {
   private static final CaseRunResult UNKNOWN = SampleCases.attempt(Ending.UNKNOWN, "no fault");
   private static final CaseRunResult CRASHED =
       SampleCases.attempt(Ending.UNKNOWN, "SERVER FAILED: n1 exited with code 3")
-          .with(new CaseRunResult.Finding("server failed", "1a2b3c4d", Optional.empty()));
+          .with(
+              new CaseRunResult.Finding(
+                  "server failed", "1a2b3c4d", Optional.empty(), Optional.empty()));
 
   private static boolean isRetriedAfter(SuiteCase one, CaseRunResult... results) {
     CaseAttempts attempts =
         new CaseAttempts(
             new SuiteRunner.Rules(
+                ONE_RETRY,
                 List.of(one),
                 Optional.empty(),
-                RequiredCases.ALL,
-                Duration.ZERO,
                 1,
                 false,
-                1,
-                List.of(),
                 LocalDate.parse("2026-11-22")));
     for (CaseRunResult result : results) {
       attempts.attempted(0, result);

@@ -86,7 +86,7 @@ class SuiteBudgetTest extends SuiteTestFolder {
 
     assertTrue(notLonger.out().contains("starting over"), notLonger.out());
     assertEquals(cut, suiteFolder());
-    assertEquals(20, report().budget().orElseThrow().toMinutes());
+    assertEquals(20, report().request().budget().orElseThrow().toMinutes());
     assertEquals(4, report().count(CaseStatus.PASSED));
     assertEquals(List.of(), report().findings());
   }

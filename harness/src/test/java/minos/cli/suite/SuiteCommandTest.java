@@ -212,7 +212,7 @@ class SuiteCommandTest extends SuiteTestFolder {
     SuiteReport first = report();
 
     assertEquals(2, first.cases().size());
-    assertEquals("1/3", first.shard().orElseThrow().label());
+    assertEquals("1/3", first.request().shard().orElseThrow().label());
   }
 
   @Test
