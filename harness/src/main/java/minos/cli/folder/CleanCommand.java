@@ -99,9 +99,7 @@ public final class CleanCommand implements Callable<Integer> {
     if (age == null && keep == null && size == null) {
       throw new BadArguments("clean needs a limit: --older-than 30d, --keep 200 or --max-size 5g");
     }
-    if (keep != null && keep < 0) {
-      throw new BadArguments("--keep " + keep + ": must be at least 0");
-    }
+    BadArguments.unless(keep == null || keep >= 0, "--keep " + keep + ": must be at least 0");
     return new Limits(
         age == null ? "" : now.minus(age).toString(),
         keep == null ? Long.MAX_VALUE : keep,

@@ -124,10 +124,8 @@ public final class RepeatedRuns {
 
   private Result one(Test test) throws FileAccessException, ClusterFailed {
     long begun = clock.nanos();
-    return kept(runs.execute(first.with(test), listener), begun);
-  }
+    RunOutcome outcome = runs.execute(first.with(test), listener);
 
-  private Result kept(RunOutcome outcome, long begun) throws FileAccessException {
     Validity validity = outcome.verdict().validity();
     boolean brief = validity == Validity.VALID && isSimulated();
     RunReport report =

@@ -18,6 +18,7 @@ import minos.cli.options.ResultsOption;
 import minos.cli.options.TestOptions;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Deployment;
+import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.execution.RunRequest;
 import minos.fault.FaultSupport;
@@ -111,12 +112,8 @@ public final class ReplayCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadArguments, FileAccessException, ClusterFailed {
-    if (slower < 1) {
-      throw new BadArguments("--slower " + slower + ": must be at least 1");
-    }
-    if (times < 1) {
-      throw new BadArguments("--times " + times + ": must be at least 1");
-    }
+    BadArguments.unless(slower >= 1, "--slower " + slower + ": must be at least 1");
+    BadArguments.unless(times >= 1, "--times " + times + ": must be at least 1");
     boolean seed = what.matches("-?\\d+");
     Optional<RunFolder> before =
         seed ? Optional.empty() : Optional.of(RunFolder.open(results.folder(), what));
@@ -159,8 +156,12 @@ public final class ReplayCommand implements Callable<Integer> {
     return RunRequest.of(
         test,
         catalogue.workload(test.clients().workload()),
-        catalogue.system(test.deployment().system(), test.deployment().program()),
+        system(test.deployment()),
         results.folder());
+  }
+
+  private SystemUnderTest system(Deployment deployment) throws BadArguments {
+    return catalogue.system(deployment.system(), deployment.program());
   }
 
   private void printFailureRate(int failed) {
@@ -203,14 +204,14 @@ public final class ReplayCommand implements Callable<Integer> {
     return test.clients().ops().isPresent()
         ? test
         : RunSchedule.of(test, run.history(), run.faults(), true)
-            .byRole(catalogue.system(test.deployment().system(), test.deployment().program()))
+            .byRole(system(test.deployment()))
             .toTest(test);
   }
 
   private World available(String system, World asked) throws BadArguments {
     try {
       return WorldChoice.of(catalogue.system(system), asked).world();
-    } catch (WorldChoice.WorldUnavailable e) {
+    } catch (ClusterFailed e) {
       throw new BadArguments(String.valueOf(e.getMessage()));
     }
   }
@@ -230,8 +231,7 @@ public final class ReplayCommand implements Callable<Integer> {
             : Optional.of(new FaultScript(run.folder().faults().toString(), faults));
     List<String> labels = script.map(FaultScript::labels).orElse(List.of());
     try {
-      NamedFaults.of(
-          labels, FaultSupport.of(catalogue.system(there.system(), there.program()), there));
+      NamedFaults.of(labels, FaultSupport.of(system(there), there));
     } catch (IllegalArgumentException e) {
       throw new BadArguments("in " + chosen.label() + ": " + e.getMessage());
     }

@@ -122,9 +122,7 @@ public final class RunCommand implements Callable<Integer> {
     options.validateSettings(workload);
     options.addDefaultSettings(system, workload);
     secondOpinion.validate(workload);
-    if (runs < 1) {
-      throw new BadArguments("--runs " + runs + ": must be at least 1");
-    }
+    BadArguments.unless(runs >= 1, "--runs " + runs + ": must be at least 1");
     BadArguments.unless(
         search == null || runs > 1,
         "--search chooses among several runs; add their number, such as --runs 20");
@@ -217,16 +215,12 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   private WorldChoice chosenWorld(SystemUnderTest system) throws BadArguments, ClusterFailed {
-    try {
-      WorldChoice choice = WorldChoice.of(system, options.world);
-      if (!choice.world().runsImages() && needsContainers()) {
-        throw new ClusterFailed(
-            "--keep and --image need containers, which are not available: " + choice.why());
-      }
-      return choice;
-    } catch (WorldChoice.WorldUnavailable e) {
-      throw new ClusterFailed(String.valueOf(e.getMessage()), e);
+    WorldChoice choice = WorldChoice.of(system, options.world);
+    if (!choice.world().runsImages() && needsContainers()) {
+      throw new ClusterFailed(
+          "--keep and --image need containers, which are not available: " + choice.why());
     }
+    return choice;
   }
 
   private void announce(Test test, String store, WorldChoice choice) {

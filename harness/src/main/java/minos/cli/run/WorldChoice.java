@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import minos.cli.BadArguments;
 import minos.cli.MissingLibraryMessage;
+import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import org.jspecify.annotations.Nullable;
@@ -20,16 +21,17 @@ record WorldChoice(World world, String why, boolean asked) {
    * simulation, then processes.
    *
    * @param asked the world that the user chose, or null
+   * @throws ClusterFailed if no run can take place there, for example for lack of containers
    */
   static WorldChoice of(SystemUnderTest system, @Nullable World asked)
-      throws BadArguments, WorldUnavailable {
+      throws BadArguments, ClusterFailed {
     if (asked != null) {
       if (!system.worlds().contains(asked)) {
         throw new BadArguments(system.name() + " does not run in " + asked.label() + "; drop --in");
       }
       Optional<String> obstacle = obstacle(system, asked);
       if (obstacle.isPresent()) {
-        throw new WorldUnavailable(
+        throw new ClusterFailed(
             "cannot run in " + asked.label() + ": " + obstacle.get() + instead(system, asked));
       }
       // Stores with versions run as processes unless the user chose something else.
@@ -47,7 +49,7 @@ record WorldChoice(World world, String why, boolean asked) {
         return new WorldChoice(world, world.summary(), false);
       }
     }
-    throw new WorldUnavailable(
+    throw new ClusterFailed(
         "cannot run in docker: " + obstacle.orElse(system.name() + " runs nowhere"));
   }
 
@@ -71,12 +73,5 @@ record WorldChoice(World world, String why, boolean asked) {
 
   private static String instead(SystemUnderTest system, World asked) {
     return asked.runsImages() && system.worlds().contains(World.SIM) ? " (or use --in sim)" : "";
-  }
-
-  /** Thrown if a run cannot take place, for example because containers are not available. */
-  static final class WorldUnavailable extends Exception {
-    WorldUnavailable(String message) {
-      super(message);
-    }
   }
 }

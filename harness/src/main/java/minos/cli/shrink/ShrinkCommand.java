@@ -82,9 +82,7 @@ public final class ShrinkCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadArguments, FileAccessException, ClusterFailed {
-    if (budget.isZero()) {
-      throw new BadArguments("--budget 0s: must be longer than 0, such as 60s");
-    }
+    BadArguments.unless(!budget.isZero(), "--budget 0s: must be longer than 0, such as 60s");
     ShrinkDeadline deadline = new ShrinkDeadline(clock, budget);
     RecordedRun recorded = RecordedRun.in(folder());
     Test test = recorded.info().test();

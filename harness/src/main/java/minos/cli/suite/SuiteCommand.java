@@ -160,9 +160,8 @@ public final class SuiteCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadArguments, FileAccessException {
-    if (parallel != null && parallel < 1) {
-      throw new BadArguments("--parallel " + parallel + ": must be at least 1");
-    }
+    BadArguments.unless(
+        parallel == null || parallel >= 1, "--parallel " + parallel + ": must be at least 1");
     requireEngines();
     CaseParser options = new CaseParser(catalogue);
     SuiteLoader.Loaded loaded = SuiteLoader.load(file, night, options, store.override(options));

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import minos.cli.BadArguments;
-import minos.cli.run.WorldChoice.WorldUnavailable;
 import minos.cluster.Cluster;
+import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.time.Time;
@@ -65,15 +65,14 @@ class WorldChoiceTest {
   void is_never_another_than_the_one_asked_for() {
     SystemUnderTest system = system(BOTH, Optional.of("no engine"));
 
-    assertThrows(WorldUnavailable.class, () -> WorldChoice.of(system, World.DOCKER));
+    assertThrows(ClusterFailed.class, () -> WorldChoice.of(system, World.DOCKER));
   }
 
   @Test
   void is_none_where_the_only_one_cannot_be_had() {
     SystemUnderTest system = system(Set.of(World.DOCKER), Optional.of("no engine"));
 
-    WorldUnavailable refusal =
-        assertThrows(WorldUnavailable.class, () -> WorldChoice.of(system, null));
+    ClusterFailed refusal = assertThrows(ClusterFailed.class, () -> WorldChoice.of(system, null));
 
     assertTrue(String.valueOf(refusal.getMessage()).endsWith("no engine"));
   }
