@@ -94,13 +94,12 @@ final class CourseReport {
                 "%s (%d) %d".formatted(tier.words(), tier.number(), tiers.getOrDefault(tier, 0)))
             .collect(Collectors.joining(", "));
     console.say("scores: " + graded);
-    int finished = counts.values().stream().mapToInt(Integer::intValue).sum();
     console.say(
         "%s: %d passed, %d not linearizable, %d unknown"
             .formatted(
-                finished == asked
+                finished() == asked
                     ? count(asked)
-                    : "stopped after " + finished + " of " + count(asked),
+                    : "stopped after " + finished() + " of " + count(asked),
                 counts.getOrDefault(Validity.VALID, 0),
                 counts.getOrDefault(Validity.INVALID, 0),
                 counts.getOrDefault(Validity.UNKNOWN, 0)));
@@ -108,8 +107,11 @@ final class CourseReport {
 
   /** The worst verdict of all planned tests; a test that did not run counts as unknown. */
   Validity worst(int asked) {
-    int finished = counts.values().stream().mapToInt(Integer::intValue).sum();
     Validity seen = counts.keySet().stream().reduce(Validity.VALID, Validity::and);
-    return finished == asked ? seen : seen.and(Validity.UNKNOWN);
+    return finished() == asked ? seen : seen.and(Validity.UNKNOWN);
+  }
+
+  private int finished() {
+    return counts.values().stream().mapToInt(Integer::intValue).sum();
   }
 }

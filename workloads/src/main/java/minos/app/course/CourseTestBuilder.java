@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import minos.app.course.CourseTestConfiguration.Event;
 import minos.app.course.CourseTestConfiguration.Kind;
+import minos.app.course.CourseTestConfiguration.Load;
 import minos.cluster.Deployment;
 import minos.cluster.World;
 import minos.fault.Fault;
@@ -47,16 +48,16 @@ final class CourseTestBuilder {
    */
   static Test test(CourseTestConfiguration course, long seed, List<String> program) {
     Optional<FaultScript> script = faults(course);
-    int keys = Math.clamp(course.requests() / REQUESTS_PER_KEY, 1, KEYS_MAX);
+    int keys = Math.clamp(course.load().requests() / REQUESTS_PER_KEY, 1, KEYS_MAX);
     return new Test(
         new Deployment("cs3700", World.PROCESS, course.replicas(), List.of(), "")
             .running(program)
             .numberedFrom(Cs3700.FIRST_NODE),
         new ClientPlan("read-write", CLIENTS, 0, keys)
-            .doing(requests(course, keys, new Seed(seed).child("requests"))),
+            .doing(requests(course.load(), keys, new Seed(seed).child("requests"))),
         new FaultPlan(
             script.map(FaultScript::labels).orElse(List.of()), script, FaultTiming.DEFAULT),
-        Duration.ofNanos(end(course) + nanos(1)),
+        Duration.ofNanos(end(course.load()) + nanos(1)),
         seed);
   }
 
@@ -64,18 +65,18 @@ final class CourseTestBuilder {
    * Creates the requests; as in the course, no key is read before it is written, since some
    * replicas redirect such reads.
    */
-  private static OpScript requests(CourseTestConfiguration course, int keys, Seed seed) {
-    double each = course.lifetime() / course.requests();
+  private static OpScript requests(Load asked, int keys, Seed seed) {
+    double each = asked.lifetime() / asked.requests();
     List<Op> load = new ArrayList<>();
     Set<Long> written = new HashSet<>();
     Seed chance = seed;
-    for (int request = 0; request < course.requests(); request++) {
+    for (int request = 0; request < asked.requests(); request++) {
       long key = chance.child("key").below(keys);
-      boolean reads = !written.add(key) && chance.child("mix").uniform() < course.mix();
+      boolean reads = !written.add(key) && chance.child("mix").uniform() < asked.mix();
       load.add(
           new Op(
               request,
-              nanos(course.startWait() + request * each),
+              nanos(asked.startWait() + request * each),
               request % CLIENTS,
               Op.Type.INVOKE,
               reads ? "read" : "write",
@@ -85,7 +86,7 @@ final class CourseTestBuilder {
       chance = chance.next();
     }
     // Keeps the test running until its end; like the final reads, it does not count.
-    load.add(read(course.requests(), end(course), 0));
+    load.add(read(asked.requests(), end(asked), 0));
     List<Op> finals = LongStream.range(0, keys).mapToObj(key -> read(0, 0, key)).toList();
     return new OpScript(load, finals);
   }
@@ -95,20 +96,21 @@ final class CourseTestBuilder {
   }
 
   /** The time at which the test ends, in nanoseconds since its start; later events do not count. */
-  static long end(CourseTestConfiguration course) {
-    return nanos(course.startWait() + course.lifetime() + course.endWait());
+  static long end(Load load) {
+    return nanos(load.startWait() + load.lifetime() + load.endWait());
   }
 
   private static Optional<FaultScript> faults(CourseTestConfiguration course) {
     List<Entry> entries = new ArrayList<>();
-    if (course.drops() > 0) {
+    double drops = course.faults().drops();
+    if (drops > 0) {
       Map<String, Long> amounts = new TreeMap<>();
       Deployment.nodeNames(Cs3700.FIRST_NODE, course.replicas())
-          .forEach(node -> amounts.put(node, Math.round(PERMILLE * course.drops())));
+          .forEach(node -> amounts.put(node, Math.round(PERMILLE * drops)));
       Fault loss = new Fault.Resolved(named("packets-loss-all"), new FaultValue.Amounts(amounts));
       entries.add(new Entry(loss, 0, OptionalLong.empty()));
     }
-    List<Event> events = course.events();
+    List<Event> events = course.faults().events();
     for (int at = 0; at < events.size(); at++) {
       Event event = events.get(at);
       if (event.kind() != Kind.PART_END) {
@@ -133,7 +135,7 @@ final class CourseTestBuilder {
 
   /** End of a fault. The next partition replaces the current one, as in the course. */
   private static OptionalLong end(CourseTestConfiguration course, Kind kind, int at) {
-    List<Event> events = course.events();
+    List<Event> events = course.faults().events();
     return kind.isKill()
         ? OptionalLong.empty()
         : events.subList(at + 1, events.size()).stream()
@@ -144,7 +146,7 @@ final class CourseTestBuilder {
 
   /** Time since the start of the test. */
   private static long time(CourseTestConfiguration course, Event event) {
-    return nanos(course.startWait() + event.time());
+    return nanos(course.load().startWait() + event.time());
   }
 
   private static Fault named(String label) {

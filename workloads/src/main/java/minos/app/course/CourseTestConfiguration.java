@@ -6,34 +6,45 @@ import java.util.Map;
 /**
  * A test of the course, as its configuration file defines it.
  *
- * @param lifetime seconds in which clients send requests; the test also takes {@code startWait}
- *     before and {@code endWait} after that
- * @param requests number of requests of all clients, sent evenly during the lifetime
- * @param mix fraction of requests that are reads
- * @param drops fraction of messages between replicas that are lost
- * @param maxGetFail fraction of gets that may have no answer
- * @param maxPutFail fraction of puts that may have no answer
- * @param maxGenerationFail fraction of requests that clients may never send
  * @param benchmarks limits for scores
  */
 record CourseTestConfiguration(
     String name,
-    double lifetime,
     int replicas,
-    int requests,
     long seed,
-    double mix,
-    double startWait,
-    double endWait,
-    double drops,
-    List<Event> events,
-    double maxGetFail,
-    double maxPutFail,
-    double maxGenerationFail,
+    Load load,
+    Faults faults,
+    Tolerance tolerance,
     Map<CourseMetric, GradeLimits> benchmarks) {
-  CourseTestConfiguration {
-    events = List.copyOf(events);
+  /**
+   * The requests of the clients.
+   *
+   * @param requests number of requests of all clients, sent evenly during the lifetime
+   * @param mix fraction of requests that are reads
+   * @param lifetime seconds in which clients send requests; the test also takes {@code startWait}
+   *     before and {@code endWait} after that
+   */
+  record Load(int requests, double mix, double startWait, double lifetime, double endWait) {}
+
+  /**
+   * What goes wrong during the test.
+   *
+   * @param drops fraction of messages between replicas that are lost
+   */
+  record Faults(double drops, List<Event> events) {
+    Faults {
+      events = List.copyOf(events);
+    }
   }
+
+  /**
+   * How many requests may fail in a test that passes.
+   *
+   * @param maxGetFail fraction of gets that may have no answer
+   * @param maxPutFail fraction of puts that may have no answer
+   * @param maxGenerationFail fraction of requests that clients may never send
+   */
+  record Tolerance(double maxGetFail, double maxPutFail, double maxGenerationFail) {}
 
   /** A fault or its end, in seconds after the start of the requests. */
   record Event(Kind kind, double time) {}

@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.app.course.CourseTestConfiguration.Event;
+import minos.app.course.CourseTestConfiguration.Faults;
 import minos.app.course.CourseTestConfiguration.Kind;
+import minos.app.course.CourseTestConfiguration.Load;
+import minos.app.course.CourseTestConfiguration.Tolerance;
 
 /** Parses a configuration file of the course, and reports all mistakes together. */
 final class CourseTestConfigurationFile {
@@ -95,18 +98,14 @@ final class CourseTestConfigurationFile {
     CourseTestConfiguration configuration =
         new CourseTestConfiguration(
             name,
-            lifetime,
             replicas,
-            requests,
             root.path("seed").asLong(0),
-            number(root, "mix", 0.8, 0, 1),
-            startWait,
-            endWait,
-            number(root, "drops", 0, 0, 1),
-            events(lifetime, replicas),
-            number(tests, "maximum_get_fail_fraction", 0.5, 0, 1),
-            number(tests, "maximum_put_fail_fraction", 0.5, 0, 1),
-            number(tests, "maximum_get_generation_fail_fraction", 0.1, 0, 1),
+            new Load(requests, number(root, "mix", 0.8, 0, 1), startWait, lifetime, endWait),
+            new Faults(number(root, "drops", 0, 0, 1), events(lifetime, replicas)),
+            new Tolerance(
+                number(tests, "maximum_get_fail_fraction", 0.5, 0, 1),
+                number(tests, "maximum_put_fail_fraction", 0.5, 0, 1),
+                number(tests, "maximum_get_generation_fail_fraction", 0.1, 0, 1)),
             benchmarks(tests.path("benchmarks")));
     return new Read(
         mistakes.isEmpty() ? Optional.of(configuration) : Optional.empty(), List.copyOf(mistakes));

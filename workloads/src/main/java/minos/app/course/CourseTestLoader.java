@@ -1,15 +1,13 @@
 package minos.app.course;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import minos.cli.BadArguments;
+import minos.text.BundledText;
 import minos.text.ClosestMatch;
 
 /** Loads the 17 tests of the course, and configuration files of users. */
@@ -54,7 +52,7 @@ final class CourseTestLoader {
       }
     }
     if (!mistakes.isEmpty()) {
-      throw new BadArguments(mistakes.stream().collect(Collectors.joining("\n")));
+      throw new BadArguments(String.join("\n", mistakes));
     }
     return all;
   }
@@ -77,16 +75,8 @@ final class CourseTestLoader {
 
   /** Loads the configuration of a test that comes with Minos. */
   static Optional<String> shipped(String name) {
-    if (!NAMES.contains(name)) {
-      return Optional.empty();
-    }
-    try (InputStream in = CourseTestLoader.class.getResourceAsStream(name + SUFFIX)) {
-      if (in == null) {
-        throw new IllegalStateException("test " + name + " is missing in this build");
-      }
-      return Optional.of(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-    } catch (IOException e) {
-      throw new IllegalStateException(e);
-    }
+    return NAMES.contains(name)
+        ? Optional.of(BundledText.of(CourseTestLoader.class, name + SUFFIX))
+        : Optional.empty();
   }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import minos.check.Validity;
 import minos.history.Op;
+import minos.json.JsonTrees;
 import minos.results.FileAccessException;
 import minos.results.RunOutcome;
 import minos.schema.StoredJsonFormat;
@@ -65,7 +66,7 @@ record ScoredRun(
         outcome.history().ops().stream()
             .filter(op -> op.type() == Op.Type.INVOKE && !op.isByNemesis())
             .toList();
-    long over = CourseTestBuilder.end(course);
+    long over = CourseTestBuilder.end(course.load());
     int load = (int) begun.stream().filter(op -> op.time() < over).count();
     long end = nanosToFinalReads(begun, load);
     Scores.Count count = new Scores.Count(outcome.info().test().nodeNames());
@@ -115,6 +116,6 @@ record ScoredRun(
     ObjectNode grades = root.putObject("tiers");
     tiers.forEach((measure, tier) -> grades.put(measure.field(), tier.number()));
     shortfalls.forEach(root.putArray("shortfalls")::add);
-    return root.toPrettyString() + "\n";
+    return JsonTrees.text(root);
   }
 }

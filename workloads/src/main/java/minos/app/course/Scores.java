@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import minos.app.course.CourseTestConfiguration.Load;
 
 /**
  * The scores of a test, computed from the message log in the same way as the course does. The final
@@ -47,16 +48,16 @@ record Scores(
   /** Describes the requirements of the course that the test does not meet, one line each. */
   List<String> shortfalls(CourseTestConfiguration course) {
     List<String> lines = new ArrayList<>();
-    shortfall("get", course.maxGetFail(), lines);
-    shortfall("put", course.maxPutFail(), lines);
-    long never = course.requests() - begun;
-    if (never > course.maxGenerationFail() * course.requests()) {
+    Load load = course.load();
+    shortfall("get", course.tolerance().maxGetFail(), lines);
+    shortfall("put", course.tolerance().maxPutFail(), lines);
+    long never = load.requests() - begun;
+    if (never > course.tolerance().maxGenerationFail() * load.requests()) {
       lines.add(
           "%d of %d requests were not sent, since all clients were waiting for answers"
-              .formatted(never, course.requests()));
+              .formatted(never, load.requests()));
     }
-    double least =
-        course.requests() * course.replicas() * (1 - course.mix()) * MESSAGES_PER_PUT_MIN;
+    double least = load.requests() * course.replicas() * (1 - load.mix()) * MESSAGES_PER_PUT_MIN;
     if (messages < least) {
       lines.add(
           String.format(

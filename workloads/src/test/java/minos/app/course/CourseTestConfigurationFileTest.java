@@ -30,17 +30,18 @@ class CourseTestConfigurationFileTest {
                        "benchmarks": {"failures": [0, 2, 9]}}}
             """);
 
-    assertEquals(12, course.lifetime());
+    assertEquals(12, course.load().lifetime());
     assertEquals(7, course.replicas());
-    assertEquals(90, course.requests());
+    assertEquals(90, course.load().requests());
     assertEquals(4, course.seed());
-    assertEquals(0.25, course.mix());
-    assertEquals(3, course.startWait());
-    assertEquals(1, course.endWait());
-    assertEquals(0.1, course.drops());
+    assertEquals(0.25, course.load().mix());
+    assertEquals(3, course.load().startWait());
+    assertEquals(1, course.load().endWait());
+    assertEquals(0.1, course.faults().drops());
     assertEquals(
-        List.of(new Event(Kind.PART_HARD, 4), new Event(Kind.PART_END, 6.5)), course.events());
-    assertEquals(0.4, course.maxPutFail());
+        List.of(new Event(Kind.PART_HARD, 4), new Event(Kind.PART_END, 6.5)),
+        course.faults().events());
+    assertEquals(0.4, course.tolerance().maxPutFail());
     assertEquals(Set.of(CourseMetric.FAILURES), course.benchmarks().keySet());
     course.benchmarks().values().forEach(limits -> assertEquals(Grade.FULL_CREDIT, limits.tier(1)));
   }
@@ -49,12 +50,12 @@ class CourseTestConfigurationFileTest {
   void that_leaves_things_out_means_what_the_course_says() {
     CourseTestConfiguration course = read("{\"lifetime\": 30, \"replicas\": 5, \"requests\": 500}");
 
-    assertEquals(0.8, course.mix());
-    assertEquals(5, course.startWait());
-    assertEquals(2, course.endWait());
-    assertEquals(0, course.drops());
-    assertEquals(0.5, course.maxGetFail());
-    assertEquals(0.1, course.maxGenerationFail());
+    assertEquals(0.8, course.load().mix());
+    assertEquals(5, course.load().startWait());
+    assertEquals(2, course.load().endWait());
+    assertEquals(0, course.faults().drops());
+    assertEquals(0.5, course.tolerance().maxGetFail());
+    assertEquals(0.1, course.tolerance().maxGenerationFail());
   }
 
   @ParameterizedTest
@@ -63,7 +64,7 @@ class CourseTestConfigurationFileTest {
     CourseTestConfiguration course = read(CourseTestLoader.shipped(name).orElseThrow());
 
     assertEquals(4, course.benchmarks().size());
-    assertEquals(30, course.lifetime());
+    assertEquals(30, course.load().lifetime());
   }
 
   @ParameterizedTest
