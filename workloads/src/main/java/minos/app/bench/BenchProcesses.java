@@ -1,6 +1,7 @@
 package minos.app.bench;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -44,11 +45,15 @@ final class BenchProcesses implements AutoCloseable {
   }
 
   /** Kills a process with {@code kill -9}, and waits until it has ended. */
-  void kill(String name) throws InterruptedException {
+  void kill(String name) throws InterruptedIOException {
     Process process = running.remove(name);
     if (process != null) {
-      endedCpuNanos += cpuNanos(process);
-      process.destroyForcibly().waitFor();
+      endedCpuNanos += cpuNanos(process.toHandle());
+      try {
+        process.destroyForcibly().waitFor();
+      } catch (InterruptedException e) {
+        throw Retry.interrupted();
+      }
     }
   }
 
@@ -88,10 +93,12 @@ final class BenchProcesses implements AutoCloseable {
 
   /** The CPU time of all processes so far. */
   long cpuNanos() {
-    return endedCpuNanos + running.values().stream().mapToLong(BenchProcesses::cpuNanos).sum();
+    return endedCpuNanos
+        + running.values().stream().mapToLong(process -> cpuNanos(process.toHandle())).sum();
   }
 
-  private static long cpuNanos(Process process) {
+  /** The CPU time of a process so far; 0 once it has exited. */
+  static long cpuNanos(ProcessHandle process) {
     return process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
   }
 

@@ -1,7 +1,6 @@
 package minos.app.bench;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -47,11 +46,7 @@ final class FailoverBenchmark {
   private long killLeader(SocketClient client, int number) throws IOException {
     NodeId leader = pause.until("a leader", LIMIT, servers::leader);
     long begun = clock.getAsLong();
-    try {
-      servers.kill(leader);
-    } catch (InterruptedException e) {
-      throw interrupted();
-    }
+    servers.kill(leader);
     write(client, number);
     long nanos = clock.getAsLong() - begun;
     servers.start(leader);
@@ -68,14 +63,9 @@ final class FailoverBenchmark {
         throw new IOException("a write after a kill failed: " + known);
       }
     } catch (InterruptedException e) {
-      throw interrupted();
+      throw Retry.interrupted();
     } catch (ExecutionException | TimeoutException e) {
       throw new IOException("a write after a kill had no answer", e);
     }
-  }
-
-  private static InterruptedIOException interrupted() {
-    Thread.currentThread().interrupt();
-    return new InterruptedIOException("interrupted");
   }
 }

@@ -1,7 +1,6 @@
 package minos.app.bench;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,14 +75,13 @@ final class H2loadClient {
     try {
       for (long waited = 0; !process.waitFor(100, TimeUnit.MILLISECONDS); waited += 100) {
         // Not available once the process has exited.
-        cpuNanos = process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
+        cpuNanos = BenchProcesses.cpuNanos(process.toHandle());
         if (waited > limit.toMillis()) {
           throw new IOException("h2load did not exit in time");
         }
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted");
+      throw Retry.interrupted();
     } finally {
       process.destroyForcibly();
     }

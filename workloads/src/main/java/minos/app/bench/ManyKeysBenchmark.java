@@ -1,7 +1,6 @@
 package minos.app.bench;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -119,12 +118,7 @@ final class ManyKeysBenchmark {
   private void reportRestart(int count) throws IOException {
     long peak = servers.peakBytes();
     NodeId leader = servers.leader();
-    try {
-      servers.kill(leader);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted");
-    }
+    servers.kill(leader);
     Retry pause = new Retry(clock);
     NodeId next = pause.until("a leader", PATIENCE, servers::leader);
     long term = servers.term(next);

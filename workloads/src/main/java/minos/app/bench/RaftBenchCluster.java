@@ -63,7 +63,6 @@ final class RaftBenchCluster implements BenchCluster {
 
   /** CPU time of the servers and of this process, which is the client. */
   private long cpuNanos() {
-    return servers.cpuNanos()
-        + ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
+    return servers.cpuNanos() + BenchProcesses.cpuNanos(ProcessHandle.current());
   }
 }

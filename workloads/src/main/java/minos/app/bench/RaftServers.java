@@ -11,14 +11,13 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLConnection;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import minos.local.LocalProgram;
 import minos.raft.NodeId;
 
 /** Starts three server processes of the reference store, which write with fsync. */
@@ -62,13 +61,14 @@ final class RaftServers implements AutoCloseable {
   }
 
   void start(NodeId server) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(JAVA_OPTIONS);
-    command.addAll(List.of("-cp", classPath(), "minos.node.NodeMain", "--id", server.name()));
-    command.addAll(List.of("--peers", peers(), "--data", folder.resolve(server.name()).toString()));
-    command.addAll(List.of("--admin", text(of(admin, server))));
-    processes.start(server.name(), command);
+    processes.start(
+        server.name(),
+        LocalProgram.java()
+            .and(JAVA_OPTIONS)
+            .and("-cp", classPath(), "minos.node.NodeMain", "--id", server.name())
+            .and("--peers", peers(), "--data", folder.resolve(server.name()).toString())
+            .and("--admin", text(of(admin, server)))
+            .words());
   }
 
   private static String classPath() {
@@ -88,12 +88,8 @@ final class RaftServers implements AutoCloseable {
     return address.getAddress().getHostAddress() + ":" + address.getPort();
   }
 
-  void kill(NodeId server) throws InterruptedException {
+  void kill(NodeId server) throws IOException {
     processes.kill(server.name());
-  }
-
-  void check() throws IOException {
-    processes.check();
   }
 
   long peakBytes() throws IOException {
@@ -102,10 +98,6 @@ final class RaftServers implements AutoCloseable {
 
   long cpuNanos() {
     return processes.cpuNanos();
-  }
-
-  Set<NodeId> ids() {
-    return addresses.keySet();
   }
 
   InetSocketAddress address(NodeId server) {
@@ -118,9 +110,9 @@ final class RaftServers implements AutoCloseable {
 
   /** Finds the leader in the status of the servers. */
   NodeId leader() throws IOException {
-    check();
+    processes.check();
     StringBuilder silent = new StringBuilder();
-    for (NodeId server : ids()) {
+    for (NodeId server : addresses.keySet()) {
       try {
         if (status(server).path("role").asText().equalsIgnoreCase("leader")) {
           return server;
@@ -134,7 +126,7 @@ final class RaftServers implements AutoCloseable {
 
   /** Whether any server is taking a snapshot. */
   boolean takeSnapshot() throws IOException {
-    for (NodeId server : ids()) {
+    for (NodeId server : addresses.keySet()) {
       if (status(server).path("takesSnapshot").asBoolean()) {
         return true;
       }
@@ -163,7 +155,7 @@ final class RaftServers implements AutoCloseable {
   }
 
   /** The status of a server. */
-  JsonNode status(NodeId server) throws IOException {
+  private JsonNode status(NodeId server) throws IOException {
     URLConnection connection =
         URI.create("http://" + text(of(admin, server)) + "/status").toURL().openConnection();
     connection.setConnectTimeout(STATUS_MILLIS);

@@ -51,8 +51,13 @@ final class Retry {
     try {
       boolean ignored = new CountDownLatch(1).await(STEP_MILLIS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted");
+      throw interrupted();
     }
+  }
+
+  /** Sets the interrupt flag again, and creates the failure of a wait that was interrupted. */
+  static InterruptedIOException interrupted() {
+    Thread.currentThread().interrupt();
+    return new InterruptedIOException("interrupted");
   }
 }

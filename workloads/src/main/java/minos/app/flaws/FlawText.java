@@ -1,20 +1,16 @@
 package minos.app.flaws;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import minos.json.JsonTrees;
 import minos.raft.flaw.Flaw.Card;
 import minos.raft.flaw.ViolatedProperty;
 import minos.report.WordWrap;
 
 /** Prints the catalogue of flaws as text or JSON. */
 final class FlawText {
-  private static final JsonMapper MAPPER =
-      JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
   private static final String CARD_INDENT = " ".repeat(8);
   private static final int LABEL = 12;
 
@@ -59,7 +55,7 @@ final class FlawText {
   }
 
   static String json(List<Card> cards) {
-    ArrayNode array = MAPPER.createArrayNode();
+    ArrayNode array = JsonTrees.JSON.createArrayNode();
     for (Card card : cards) {
       array
           .addObject()
@@ -69,11 +65,7 @@ final class FlawText {
           .put("citation", card.citation())
           .put("schedule", card.schedule());
     }
-    try {
-      return MAPPER.writeValueAsString(array);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("internal error: cannot write the flaws as JSON", e);
-    }
+    return array.toPrettyString();
   }
 
   private static String label(String text) {

@@ -11,17 +11,12 @@ import minos.text.MinosCommandName;
  */
 final class ReproductionCommandFinder {
   /** Flaws that {@code minos run} finds within four seeds of 60 s each. */
-  private static final Set<String> BY_RUN =
+  static final Set<String> BY_RUN =
       Set.of(
           "CL01", "CL03", "CL06", "CL08", "CL09", "CM07", "EL18", "RD01", "RD02", "RD12", "RP01",
           "SM01", "SN01");
 
   private ReproductionCommandFinder() {}
-
-  /** The number of flaws that {@code minos run} finds quickly. */
-  static int runs() {
-    return BY_RUN.size();
-  }
 
   /** The command that shows a flaw. */
   static String command(String flaw) {

@@ -170,32 +170,26 @@ final class MaelstromTestCommand implements Callable<Integer> {
     List<String> words = new ArrayList<>(List.of("run", "--system", "maelstrom"));
     add(words, "--workload", workload);
     add(words, "--program", ProgramCommandLine.of(bin, arguments));
-    add(words, "--nodes", Integer.toString(nodes));
+    add(words, "--nodes", nodes);
     add(words, "--time", millis("--time-limit", 1000 * timeLimit));
     BadArguments.unless(rate > 0, "--rate " + rate + ": must be greater than 0");
     add(words, "--rate", Double.toString(rate).replaceFirst("\\.0$", ""));
-    add(words, "--concurrency", Integer.toString(clients(nodes)));
+    add(words, "--concurrency", clients(nodes));
     add(words, "--latency", latencyWord());
     add(words, "--faults", nemesis);
     if (nemesisInterval != null && !nemesis.equals("none")) {
       add(words, "--fault-interval", millis("--nemesis-interval", 1000 * nemesisInterval));
     }
-    if (keyCount != null) {
-      add(words, "--keys", keyCount.toString());
-    }
+    add(words, "--keys", keyCount);
     String settings = workloadOptions.settings(workload, notes);
     if (!settings.isEmpty()) {
       add(words, "--set", settings);
     }
     if (testCount != 1) {
-      add(words, "--runs", Integer.toString(testCount));
+      add(words, "--runs", testCount);
     }
-    if (seed != null) {
-      add(words, "--seed", seed.toString());
-    }
-    if (results != null) {
-      add(words, "--results", results);
-    }
+    add(words, "--seed", seed);
+    add(words, "--results", results);
     return words;
   }
 
@@ -212,9 +206,12 @@ final class MaelstromTestCommand implements Callable<Integer> {
     }
   }
 
-  private static void add(List<String> words, String option, String value) {
-    words.add(option);
-    words.add(value);
+  /** Adds an option, unless it has no value. */
+  private static void add(List<String> words, String option, @Nullable Object value) {
+    if (value != null) {
+      words.add(option);
+      words.add(value.toString());
+    }
   }
 
   /**

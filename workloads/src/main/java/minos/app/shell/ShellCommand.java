@@ -180,11 +180,10 @@ final class ShellCommand implements Callable<Integer> {
   }
 
   private int prompt(ShellCluster cluster) throws IOException {
-    try (Prompt prompt = Prompt.open(cluster)) {
-      try (ShellSession session = new ShellSession(cluster, prompt::say, true)) {
-        prompt.say(greeting(cluster));
-        prompt.run(session);
-      }
+    try (Prompt prompt = Prompt.open(cluster);
+        ShellSession session = new ShellSession(cluster, prompt::say, true)) {
+      prompt.say(greeting(cluster));
+      prompt.run(session);
     }
     return ExitCode.VALID;
   }

@@ -31,9 +31,7 @@ final class ShellInterpreter {
     VerbResult result;
     try {
       result = attempt(ShellWords.split(line));
-    } catch (IllegalArgumentException e) {
-      result = new VerbResult.Failed(String.valueOf(e.getMessage()));
-    } catch (ClusterFailed | IOException e) {
+    } catch (IllegalArgumentException | ClusterFailed | IOException e) {
       result = new VerbResult.Failed(String.valueOf(e.getMessage()));
     } catch (IllegalStateException e) {
       if (!Thread.interrupted()) {

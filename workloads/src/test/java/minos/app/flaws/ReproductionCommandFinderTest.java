@@ -44,7 +44,7 @@ class ReproductionCommandFinderTest {
 
   @Test
   void is_a_run_or_a_scene_only_for_flaws_of_the_catalogue() {
-    assertEquals(ReproductionCommandFinder.runs(), promisedRuns().count());
+    assertEquals(ReproductionCommandFinder.BY_RUN.size(), promisedRuns().count());
     assertEquals(
         List.of("SM02"),
         Flaws.all().stream()

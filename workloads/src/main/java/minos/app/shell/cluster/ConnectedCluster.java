@@ -90,8 +90,8 @@ public final class ConnectedCluster implements ShellCluster {
     addresses.put(node, address.resolve());
   }
 
-  /** Removes the address of a server that is not a member. */
-  public void forget(NodeId node) {
+  @Override
+  public void leave(NodeId node) {
     addresses.remove(node);
   }
 

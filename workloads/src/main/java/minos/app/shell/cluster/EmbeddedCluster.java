@@ -161,11 +161,7 @@ public final class EmbeddedCluster implements ShellCluster {
     return roster.address(node);
   }
 
-  /**
-   * Stops a server that is not a member, and removes it from the list. Its data stays.
-   *
-   * @throws ClusterFailed with a one-line message
-   */
+  @Override
   public synchronized void leave(NodeId node) throws ClusterFailed {
     kill(node);
     try {

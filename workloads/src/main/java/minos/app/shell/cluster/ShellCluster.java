@@ -30,6 +30,13 @@ public sealed interface ShellCluster extends AutoCloseable
    */
   void follow(Membership now) throws ClusterFailed;
 
+  /**
+   * Forgets a server that is not a member, and stops it if the shell started it. Its data stays.
+   *
+   * @throws ClusterFailed with a one-line message
+   */
+  void leave(NodeId node) throws ClusterFailed;
+
   /** Stops the servers, if this shell has started them. */
   @Override
   void close() throws ClusterFailed;

@@ -3,7 +3,6 @@ package minos.app.shell.verb;
 import java.util.Optional;
 import minos.app.shell.cluster.ConnectedCluster;
 import minos.app.shell.cluster.EmbeddedCluster;
-import minos.app.shell.cluster.ShellCluster;
 import minos.client.CallOutcome;
 import minos.client.ClusterView;
 import minos.client.socket.SocketClient;
@@ -64,13 +63,5 @@ record JoiningServer(NodeId node, Optional<HostPort> address) {
             instanceof CallOutcome.Administered(ClusterView now)
         ? Optional.ofNullable(now.membership().members().get(node)).map(Member::address)
         : Optional.empty();
-  }
-
-  /** Stops or removes the server, because the cluster has rejected it. */
-  static void undoJoin(ShellCluster from, NodeId node) throws ClusterFailed {
-    switch (from) {
-      case EmbeddedCluster cluster -> cluster.leave(node);
-      case ConnectedCluster cluster -> cluster.forget(node);
-    }
   }
 }

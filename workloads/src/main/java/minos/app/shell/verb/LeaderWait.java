@@ -1,7 +1,6 @@
 package minos.app.shell.verb;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -104,9 +103,9 @@ final class LeaderWait {
 
   /** Whether the leader has the newest term; one of an older term steps down soon. */
   private static boolean isNewest(ServerStatus leader, ClusterStatus survey) {
-    List<ServerStatus> attached =
-        survey.known().values().stream().filter(status -> !status.detached()).toList();
-    return attached.stream().allMatch(status -> status.term() <= leader.term());
+    return survey.known().values().stream()
+        .filter(status -> !status.detached())
+        .allMatch(status -> status.term() <= leader.term());
   }
 
   private static int connected(ClusterStatus survey, Set<NodeId> voters, NodeId gone) {

@@ -143,7 +143,7 @@ final class MemberVerbs {
     } finally {
       if (!taken) {
         for (NodeId server : started) {
-          JoiningServer.undoJoin(session.cluster(), server);
+          session.cluster().leave(server);
         }
       }
     }

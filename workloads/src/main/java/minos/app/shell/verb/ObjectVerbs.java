@@ -3,6 +3,7 @@ package minos.app.shell.verb;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import minos.kv.Command.Change;
 import minos.kv.ListTransaction;
 import minos.kv.StateQuery;
@@ -19,13 +20,9 @@ final class ObjectVerbs {
   private ObjectVerbs() {}
 
   static List<Verb> all() {
-    List<Verb> verbs = new ArrayList<>();
-    verbs.addAll(registers());
-    verbs.addAll(countersAndSets());
-    verbs.addAll(listsAndTransactions());
-    verbs.addAll(queues());
-    verbs.addAll(locks());
-    return verbs;
+    return Stream.of(registers(), countersAndSets(), listsAndTransactions(), queues(), locks())
+        .flatMap(List::stream)
+        .toList();
   }
 
   private static List<Verb> registers() {

@@ -86,24 +86,18 @@ public final class ShellSession implements AutoCloseable {
   }
 
   CallOutcome change(Command.Change change) {
-    CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
-    client.change(change, outcome::complete);
-    return await(outcome, new CallOutcome.Indeterminate("interrupted"));
+    return call(done -> client.change(change, done), new CallOutcome.Indeterminate("interrupted"));
   }
 
   CallOutcome ask(StateQuery query) {
-    CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
-    client.ask(query, outcome::complete);
-    return await(outcome, new CallOutcome.Rejected("interrupted"));
+    return call(done -> client.ask(query, done), new CallOutcome.Rejected("interrupted"));
   }
 
   /**
    * Sends an operator's request, for example to change the membership, and waits for the outcome.
    */
   CallOutcome administer(BiConsumer<SocketClient, Consumer<CallOutcome>> request) {
-    CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
-    request.accept(client, outcome::complete);
-    return await(outcome, new CallOutcome.Indeterminate("interrupted"));
+    return call(done -> request.accept(client, done), new CallOutcome.Indeterminate("interrupted"));
   }
 
   /**
@@ -121,8 +115,10 @@ public final class ShellSession implements AutoCloseable {
     }
   }
 
-  private static CallOutcome await(
-      CompletableFuture<CallOutcome> outcome, CallOutcome interrupted) {
+  private static CallOutcome call(
+      Consumer<Consumer<CallOutcome>> request, CallOutcome interrupted) {
+    CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
+    request.accept(outcome::complete);
     try {
       return outcome.get();
     } catch (InterruptedException e) {
