@@ -125,7 +125,6 @@ public final class RepeatedRuns {
   private Result one(Test test) throws FileAccessException, ClusterFailed {
     long begun = clock.nanos();
     RunOutcome outcome = runs.execute(first.with(test), listener);
-
     Validity validity = outcome.verdict().validity();
     boolean brief = validity == Validity.VALID && isSimulated();
     RunReport report =

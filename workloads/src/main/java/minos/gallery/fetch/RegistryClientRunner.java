@@ -110,8 +110,7 @@ record RegistryClientRunner(String path, StartProgress progress) {
       }
       return lines;
     } finally {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
-      process.destroyForcibly();
+      LocalProgram.kill(process);
     }
   }
 

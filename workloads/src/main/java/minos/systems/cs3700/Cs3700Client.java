@@ -1,6 +1,5 @@
 package minos.systems.cs3700;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import java.util.Optional;
@@ -80,7 +79,10 @@ final class Cs3700Client implements Client {
     Optional<String> leader = dialect.node(lastLeader);
     String type = message.path("type").asText();
     switch (type) {
-      case "ok" -> end(now, Op.Type.OK, now.isRead() ? value(message.get("value")) : value(now));
+      case "ok" -> {
+        Object value = now.isRead() ? value(message.path("value").asText()) : now.op.value();
+        now.done.accept(new Completion(Op.Type.OK, value, Map.of("node", now.node)));
+      }
       case "redirect" -> {
         if (now.isRead() && leader.isPresent() && now.redirects < REDIRECTS_MAX) {
           ask(now.op, leader.get(), now.redirects + 1, now.done);
@@ -93,16 +95,11 @@ final class Cs3700Client implements Client {
     }
   }
 
-  private static @Nullable Object value(Asked asked) {
-    return asked.op.value();
-  }
-
   /**
    * Converts a value to a number if possible; returns any other text unchanged, and null if it is
    * empty.
    */
-  private static @Nullable Object value(@Nullable JsonNode said) {
-    String text = said == null ? "" : said.asText();
+  private static @Nullable Object value(String text) {
     if (text.isEmpty()) {
       return null;
     }
@@ -119,10 +116,6 @@ final class Cs3700Client implements Client {
             now.isRead() ? Op.Type.FAIL : Op.Type.INFO,
             now.op.value(),
             Map.of("error", why, "node", now.node)));
-  }
-
-  private static void end(Asked now, Op.Type type, @Nullable Object value) {
-    now.done.accept(new Completion(type, value, Map.of("node", now.node)));
   }
 
   @Override

@@ -1,6 +1,5 @@
 package minos.systems.cs3700;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,6 +13,7 @@ import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import minos.cluster.Client;
+import minos.json.JsonTrees;
 import minos.process.message.MessageNetwork;
 import minos.process.message.MessageProtocol;
 
@@ -152,8 +152,7 @@ final class Cs3700Protocol implements MessageProtocol {
   }
 
   ObjectNode message(String source, String target, String type) {
-    return JsonNodeFactory.instance
-        .objectNode()
+    return JsonTrees.object()
         .put("src", source)
         .put("dst", target)
         .put("leader", leader())

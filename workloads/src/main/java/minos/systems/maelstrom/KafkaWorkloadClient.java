@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import minos.history.Op;
+import minos.json.JsonTrees;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,11 +120,10 @@ final class KafkaWorkloadClient {
    */
   private void assign(Op op, JsonNode committed) {
     Map<String, Long> assigned = new TreeMap<>();
-    JSON.valueToTree(op.value())
-        .forEach(log ->
-            assigned.put(
-                log.asText(),
-                positions.getOrDefault(log.asText(), committed.path(log.asText()).asLong())));
+    for (JsonNode each : JsonTrees.tree(op.value())) {
+      String log = each.asText();
+      assigned.put(log, positions.getOrDefault(log, committed.path(log).asLong()));
+    }
     positions.clear();
     positions.putAll(assigned);
   }
@@ -131,20 +131,18 @@ final class KafkaWorkloadClient {
   /** Takes the messages of a poll; returns the last offset of each log that has advanced. */
   private Map<String, Long> take(JsonNode messages) {
     Map<String, Long> polled = new TreeMap<>();
-    messages
-        .properties()
-        .forEach(log -> {
-          for (JsonNode pair : log.getValue()) {
-            received
-                .computeIfAbsent(log.getKey(), none -> new ArrayList<>())
-                .add(JSON.convertValue(pair, Object.class));
-            long offset = pair.path(0).asLong();
-            if (offset >= reached.getOrDefault(log.getKey(), 0L)) {
-              reached.put(log.getKey(), offset + 1);
-              polled.put(log.getKey(), offset);
-            }
-          }
-        });
+    for (Map.Entry<String, JsonNode> log : messages.properties()) {
+      for (JsonNode pair : log.getValue()) {
+        received
+            .computeIfAbsent(log.getKey(), none -> new ArrayList<>())
+            .add(JSON.convertValue(pair, Object.class));
+        long offset = pair.path(0).asLong();
+        if (offset >= reached.getOrDefault(log.getKey(), 0L)) {
+          reached.put(log.getKey(), offset + 1);
+          polled.put(log.getKey(), offset);
+        }
+      }
+    }
     return polled;
   }
 

@@ -1,12 +1,12 @@
 package minos.systems.maelstrom;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Objects;
 import java.util.Optional;
+import minos.json.JsonTrees;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +67,6 @@ record KvService(KvConsistency states) implements MaelstromServices.Service {
   }
 
   private static ObjectNode ok(String type) {
-    return JsonNodeFactory.instance.objectNode().put("type", type + "_ok");
+    return JsonTrees.object().put("type", type + "_ok");
   }
 }

@@ -1,12 +1,12 @@
 package minos.systems.maelstrom;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import minos.json.JsonTrees;
 
 /** Creates the error replies of services, with the codes of Maelstrom's doc/protocol.md. */
 final class MaelstromErrors {
-  private static final int KEY_DOES_NOT_EXIST = 20;
+  static final int KEY_DOES_NOT_EXIST = 20;
   private static final int PRECONDITION_FAILED = 22;
 
   private MaelstromErrors() {}
@@ -20,10 +20,6 @@ final class MaelstromErrors {
   }
 
   private static ObjectNode error(int code, String text) {
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("type", "error")
-        .put("code", code)
-        .put("text", text);
+    return JsonTrees.object().put("type", "error").put("code", code).put("text", text);
   }
 }

@@ -1,7 +1,5 @@
 package minos.systems.maelstrom;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +11,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import minos.cluster.Client;
+import minos.json.JsonTrees;
 import minos.process.message.MessageNetwork;
 import minos.process.message.MessageProtocol;
 import minos.workload.maelstrom.BroadcastTopology;
@@ -88,23 +87,17 @@ final class MaelstromProtocol implements MessageProtocol {
 
   private ObjectNode topology(String node) {
     ObjectNode body = body("topology", TOPOLOGY);
-    ObjectNode all = body.putObject("topology");
-    neighbors
-        .neighbors(nodes)
-        .forEach((each, neighbours) -> {
-          ArrayNode names = all.putArray(each);
-          neighbours.forEach(names::add);
-        });
+    body.set("topology", JsonTrees.tree(neighbors.neighbors(nodes)));
     return message(MINOS, node, body);
   }
 
   private static ObjectNode body(String type, long id) {
-    return JsonNodeFactory.instance.objectNode().put("type", type).put("msg_id", id);
+    return JsonTrees.object().put("type", type).put("msg_id", id);
   }
 
   /** Creates a message with a new id, which some programs need. */
   ObjectNode message(String source, String target, ObjectNode body) {
-    ObjectNode message = JsonNodeFactory.instance.objectNode();
+    ObjectNode message = JsonTrees.object();
     message
         .put("id", messages.getAndIncrement())
         .put("src", source)

@@ -1,9 +1,9 @@
 package minos.systems.maelstrom;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
+import minos.json.JsonTrees;
 
 /** Maelstrom's service {@code lin-tso}: returns a greater number for each request. */
 final class TimestampService implements MaelstromServices.Service {
@@ -12,7 +12,7 @@ final class TimestampService implements MaelstromServices.Service {
   @Override
   public Optional<ObjectNode> answer(String client, JsonNode request) {
     return request.path("type").asText().equals("ts")
-        ? Optional.of(JsonNodeFactory.instance.objectNode().put("type", "ts_ok").put("ts", next++))
+        ? Optional.of(JsonTrees.object().put("type", "ts_ok").put("ts", next++))
         : Optional.empty();
   }
 }

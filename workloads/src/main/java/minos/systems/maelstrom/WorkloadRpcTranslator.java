@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import minos.cluster.Client.Completion;
 import minos.history.Op;
+import minos.json.JsonTrees;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,8 +49,6 @@ record WorkloadRpcTranslator(String workload) {
 
   /** Operations that change no data, so that they have failed after any error. */
   private static final Set<String> READS = Set.of(READ, READ_ALL, "assign", "poll", "poll-all");
-
-  private static final int KEY_DOES_NOT_EXIST = 20;
 
   /**
    * Error codes that mean "had no effect", from doc/protocol.md. Any other code leaves that open.
@@ -101,10 +100,12 @@ record WorkloadRpcTranslator(String workload) {
   /** Returns the result of a successful operation. */
   @Nullable Object result(Op op, JsonNode body) {
     return switch (op.f()) {
-      case "echo" -> plain(body.get("echo"));
-      case "generate" -> plain(body.get("id"));
-      case READ, READ_ALL -> plain(body.get(workload.equals(BROADCAST) ? "messages" : "value"));
-      case "txn" -> plain(readsZero(body) ? withNullForZero(body.get("txn")) : body.get("txn"));
+      case "echo" -> JsonTrees.value(body.path("echo"));
+      case "generate" -> JsonTrees.value(body.path("id"));
+      case READ, READ_ALL ->
+          JsonTrees.value(body.path(workload.equals(BROADCAST) ? "messages" : "value"));
+      case "txn" ->
+          JsonTrees.value(readsZero(body) ? withNullForZero(body.path("txn")) : body.path("txn"));
       default -> op.value();
     };
   }
@@ -151,16 +152,14 @@ record WorkloadRpcTranslator(String workload) {
       return new Completion(Op.Type.OK, result(op, body), Map.of("node", node));
     }
     int code = body.path("code").asInt();
-    if (workload.equals(LIN_KV) && op.f().equals(READ) && code == KEY_DOES_NOT_EXIST) {
+    if (workload.equals(LIN_KV)
+        && op.f().equals(READ)
+        && code == MaelstromErrors.KEY_DOES_NOT_EXIST) {
       return new Completion(Op.Type.OK, null, Map.of("node", node));
     }
     String error = (code + " " + body.path("text").asText()).strip();
     boolean certain = READS.contains(op.f()) || DEFINITE.contains(code);
     return new Completion(
         certain ? Op.Type.FAIL : Op.Type.INFO, op.value(), Map.of("error", error, "node", node));
-  }
-
-  private static @Nullable Object plain(@Nullable JsonNode node) {
-    return node == null ? null : JSON.convertValue(node, Object.class);
   }
 }
