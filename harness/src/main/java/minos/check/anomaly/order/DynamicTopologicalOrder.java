@@ -41,9 +41,6 @@ final class DynamicTopologicalOrder {
   private final int[] stack;
   private int searches;
 
-  /** Number of states visited by searches. */
-  private long steps;
-
   /**
    * @param view without a cycle
    * @param wish preferred position of each transaction; joints have none
@@ -147,7 +144,6 @@ final class DynamicTopologicalOrder {
       put(stack[at], next++);
       moved.accept(stack[at]);
     }
-    steps += to - from;
   }
 
   private void put(int state, int place) {
@@ -166,7 +162,7 @@ final class DynamicTopologicalOrder {
     stack[size++] = from;
     while (size > 0) {
       int state = stack[--size];
-      steps++;
+
       if (state == goal) {
         return true;
       }
