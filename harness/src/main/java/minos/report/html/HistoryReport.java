@@ -26,10 +26,17 @@ public record HistoryReport(
   private static final int DRAWN_MAX = 500_000;
 
   public static HistoryReport of(Summary summary, Columns history) {
+    return of(summary, history, DRAWN_MAX);
+  }
+
+  /**
+   * @param drawnMax the most operations that the charts show
+   */
+  static HistoryReport of(Summary summary, Columns history, int drawnMax) {
     RecordedTimes times = RecordedTimes.drawn(history);
     Optional<Contradiction> found = Contradiction.of(summary.verdict()).map(times::of);
-    int first = found.isPresent() ? firstDrawn(history, found.get()) : 0;
-    int end = Math.min(history.size(), first + DRAWN_MAX);
+    int first = found.isPresent() ? firstDrawn(history, found.get(), drawnMax) : 0;
+    int end = Math.min(history.size(), first + drawnMax);
     List<OperationSpan> spans =
         IntStream.range(first, end)
             .mapToObj(operation -> times.of(OperationSpan.of(history.operation(operation))))
@@ -43,13 +50,13 @@ public record HistoryReport(
   }
 
   /** Puts the contradiction in the middle if the page cannot hold the whole history. */
-  private static int firstDrawn(Columns history, Contradiction found) {
+  private static int firstDrawn(Columns history, Contradiction found, int drawnMax) {
     long index = found.core().getFirst().index();
     int operation = 0;
     while (history.operation(operation).invocation().index() != index) {
       operation++;
     }
-    return Math.clamp(operation - DRAWN_MAX / 2, 0, Math.max(0, history.size() - DRAWN_MAX));
+    return Math.clamp(operation - drawnMax / 2, 0, Math.max(0, history.size() - drawnMax));
   }
 
   private static List<String> notes(Columns history, int first, int end) {

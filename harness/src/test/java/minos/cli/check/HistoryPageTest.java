@@ -13,6 +13,7 @@ import minos.cli.TestCommandLine;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -77,6 +78,7 @@ class HistoryPageTest {
   }
 
   @Test
+  @Tag("long")
   void holds_the_part_around_the_contradiction_if_a_history_is_long() throws IOException {
     StringBuilder reads = new StringBuilder();
     for (int i = 0; i < 300_000; i++) {

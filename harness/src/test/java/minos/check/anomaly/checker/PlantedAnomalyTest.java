@@ -12,6 +12,7 @@ import minos.check.Budget;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.anomaly.Isolation;
+import minos.history.Columns;
 import minos.history.Op;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PlantedAnomalyTest {
   private static final int TRANSACTIONS = 400;
   private static final int SEEDS = 5;
+  private static final int PLANTED_SEEDS = Boolean.getBoolean("minos.long") ? SEEDS : 2;
   private static final Budget AMPLE = new Budget(Duration.ofHours(1), () -> 0L);
 
   @ParameterizedTest(name = "lists: {0}")
@@ -49,14 +51,15 @@ class PlantedAnomalyTest {
         anomaly.play().acts().stream()
             .flatMap(act -> act.steps().stream())
             .anyMatch(step -> ((List<?>) step).get(0).equals("append"));
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (int seed = 0; seed < PLANTED_SEEDS; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       TransactionScript play =
           SerialStore.of(random, TRANSACTIONS, 5, lists)
               .with(anomaly.play(), 10 * random.nextInt(TRANSACTIONS));
 
+      Columns history = Columns.of(play.history(random));
       for (Isolation isolation : Isolation.all()) {
-        Verdict verdict = new IsolationChecker(isolation).check(play.history(random), AMPLE);
+        Verdict verdict = new IsolationChecker(isolation).check(history, AMPLE);
         assertEquals(
             anomaly.violates(isolation) ? Validity.INVALID : Validity.VALID,
             verdict.validity(),
@@ -84,13 +87,13 @@ class PlantedAnomalyTest {
       lossy.act(act.process(), act.begin(), act.end(), act.type(), steps);
     }
 
+    Columns whole = Columns.of(play.history());
+    Columns lacking = Columns.of(lossy.history());
     assertEquals(75, lost.size());
     for (Isolation isolation : Isolation.all()) {
+      assertEquals(Validity.VALID, new IsolationChecker(isolation).check(whole, AMPLE).validity());
       assertEquals(
-          Validity.VALID, new IsolationChecker(isolation).check(play.history(), AMPLE).validity());
-      assertEquals(
-          Validity.INVALID,
-          new IsolationChecker(isolation).check(lossy.history(), AMPLE).validity());
+          Validity.INVALID, new IsolationChecker(isolation).check(lacking, AMPLE).validity());
     }
   }
 
