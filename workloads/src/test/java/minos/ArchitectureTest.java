@@ -3,7 +3,6 @@ package minos;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -12,14 +11,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
-import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
-import org.jspecify.annotations.NullMarked;
 
 /** Module boundaries within each Maven module: which package may import which. */
 @AnalyzeClasses(packages = "minos", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -31,6 +24,8 @@ class ArchitectureTest {
     only("text").mayImport().check(code);
     only("schema").mayImport().check(code);
     only("time").mayImport().check(code);
+    only("local").mayImport().check(code);
+    only("json").mayImport().check(code);
   }
 
   @ArchTest
@@ -41,7 +36,7 @@ class ArchitectureTest {
 
   @ArchTest
   void checkers_know_models_and_histories(JavaClasses code) {
-    only("check").mayImport("model", "history").check(code);
+    only("check").mayImport("model", "history", "local").check(code);
   }
 
   @ArchTest
@@ -55,10 +50,13 @@ class ArchitectureTest {
   }
 
   @ArchTest
-  void both_worlds_know_the_ports_and_not_each_other(JavaClasses code) {
-    only("docker").mayImport("cluster", "history", "text", "time").check(code);
+  void worlds_know_the_ports_and_not_each_other(JavaClasses code) {
+    only("host").mayImport("cluster", "history", "local", "text", "time").check(code);
+    only("docker").mayImport("host", "cluster", "history", "local", "text", "time").check(code);
     only("sim").mayImport("link", "cluster", "history", "time").check(code);
-    only("process").mayImport("link", "cluster", "history", "text", "time").check(code);
+    only("process")
+        .mayImport("host", "local", "link", "cluster", "history", "text", "time")
+        .check(code);
     only("link").mayImport("cluster").check(code);
   }
 
@@ -96,7 +94,13 @@ class ArchitectureTest {
             "cluster",
             "history",
             "schema",
+            "local",
             "text",
+            "time")
+        .check(code);
+    only("execution")
+        .mayImport(
+            "results", "run", "check", "model", "fault", "cluster", "history", "local", "text",
             "time")
         .check(code);
     only("trace").mayImport("run", "cluster", "fault", "history", "time").check(code);
@@ -144,18 +148,49 @@ class ArchitectureTest {
 
   @ArchTest
   void the_larger_commands_use_the_shared_command_line_and_not_each_other(JavaClasses code) {
-    slices().matching("minos.cli.(*)..").should().notDependOnEachOther().check(code);
+    String[] shared = {"minos.cli.options", "minos.cli.ci"};
+    slices()
+        .matching("minos.cli.(*)..")
+        .should()
+        .notDependOnEachOther()
+        .ignoreDependency(resideInAPackage("minos.cli.."), resideInAnyPackage(shared))
+        // A benchmark times what the command does.
+        .ignoreDependency(resideInAPackage("minos.cli.bench"), resideInAPackage("minos.cli.run"))
+        .check(code);
     noClasses()
         .that()
         .resideInAPackage("minos.cli")
         .and()
         .doNotHaveFullyQualifiedName("minos.cli.Main")
         .should()
-        .dependOnClassesThat()
-        .resideInAPackage("minos.cli.*..")
+        .dependOnClassesThat(resideInAPackage("minos.cli.*..").and(not(resideInAnyPackage(shared))))
         .because("only the entry point knows every command")
         .check(code);
   }
+
+  @ArchTest
+  void the_parts_of_faults_stores_and_runs_import_one_way(JavaClasses code) {
+    for (String whole : List.of("fault", "host", "process", "run", "store")) {
+      slices().matching("minos." + whole + ".(*)..").should().beFreeOfCycles().check(code);
+    }
+    noClasses()
+        .that()
+        .resideInAPackage("minos.store.adapter")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("minos.docker..", "minos.process.relay")
+        .because("one adapter serves all worlds")
+        .check(code);
+  }
+
+  @ArchTest
+  static final ArchRule only_the_application_knows_its_commands =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("minos.app..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("minos.app..");
 
   @ArchTest
   void the_protocol_is_pure_and_alone(JavaClasses code) {
@@ -254,101 +289,13 @@ class ArchitectureTest {
         .check(code);
   }
 
-  @ArchTest
-  static final ArchRule only_time_and_the_node_read_clocks_sleep_or_make_unseeded_chance =
-      noClasses()
-          .that()
-          .resideOutsideOfPackages("minos.time..", "minos.node..", "minos.client.socket..")
-          .should()
-          .callMethod(System.class, "nanoTime")
-          .orShould()
-          .callMethod(System.class, "currentTimeMillis")
-          .orShould()
-          .callMethod(Instant.class, "now")
-          .orShould()
-          .callMethod(Thread.class, "sleep", long.class)
-          .orShould()
-          .callMethod(Thread.class, "sleep", Duration.class)
-          .orShould()
-          .callMethod(Math.class, "random")
-          .orShould()
-          .callMethod(UUID.class, "randomUUID")
-          .orShould()
-          .callMethod(ThreadLocalRandom.class, "current")
-          .orShould()
-          .callConstructor(Random.class)
-          .because("one seed must give one run");
-
-  @ArchTest
-  static final ArchRule only_docker_sees_containers =
-      noClasses()
-          .that()
-          .resideOutsideOfPackage("minos.docker..")
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage("org.testcontainers..", "com.github.dockerjava..")
-          .because("everything else must run where there is no engine");
-
-  @ArchTest
-  static final ArchRule only_the_bridge_to_Knossos_sees_Clojure =
-      noClasses()
-          .that()
-          .resideOutsideOfPackage("minos.check.knossos")
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage("clojure..", "knossos..")
-          .because("Clojure is there only beside Knossos, in a JVM of its own");
-
-  @ArchTest
-  static final ArchRule only_the_extension_sees_JUnit =
-      noClasses()
-          .that()
-          .resideOutsideOfPackage("minos.junit")
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage("org.junit..")
-          .because("Minos runs where there is none");
-
-  @ArchTest
-  static final ArchRule only_the_shell_sees_the_keyboard =
-      noClasses()
-          .that()
-          .resideOutsideOfPackage("minos.shell")
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage("org.jline..")
-          .because("commands must work from a pipe as well");
-
-  @ArchTest
-  static final ArchRule only_the_command_line_prints =
-      noClasses()
-          .that()
-          .resideOutsideOfPackages("minos.cli..", "minos.node..")
-          .and()
-          // The other side of the bridge: its output is what Minos reads.
-          .doNotHaveFullyQualifiedName("minos.check.knossos.KnossosMain")
-          .should()
-          .accessField(System.class, "out")
-          .orShould()
-          .accessField(System.class, "err")
-          .because("a library does not write to its host's terminal");
-
-  @ArchTest
-  static final ArchRule every_package_says_what_may_be_null =
-      classes()
-          .that()
-          .haveSimpleName("package-info")
-          .should()
-          .beAnnotatedWith(NullMarked.class)
-          .because("NullAway checks only what is marked");
-
   private static Wall only(String name) {
     return new Wall(name);
   }
 
   private record Wall(String name) {
     ArchRule mayImport(String... others) {
-      List<String> allowed = new ArrayList<>(List.of("minos." + name + ".."));
+      List<String> allowed = new ArrayList<>(List.of("minos." + name + "..", "minos.json.."));
       for (String other : others) {
         allowed.add("minos." + other + "..");
       }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.zip.GZIPOutputStream;
+import minos.cli.options.HistoryFieldsOption;
 import minos.history.Columns;
 import minos.history.convert.ExportTarget;
 import minos.history.convert.HistoryConverter;

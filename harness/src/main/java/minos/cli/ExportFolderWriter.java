@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import minos.check.Validity;
@@ -13,6 +12,7 @@ import minos.history.convert.ExportTarget;
 import minos.history.convert.JepsenFolderWriter;
 import minos.history.convert.KnossosFolderWriter;
 import minos.history.convert.NotRepresentableException;
+import minos.local.Folders;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import minos.results.VerdictJson;
@@ -44,7 +44,7 @@ final class ExportFolderWriter {
         Files.move(part, target, StandardCopyOption.REPLACE_EXISTING);
         return notes;
       } finally {
-        delete(part);
+        Folders.delete(part);
       }
     } catch (IOException e) {
       throw FileAccessException.writingNamed(target, e);
@@ -67,17 +67,6 @@ final class ExportFolderWriter {
     }
     try (Stream<Path> files = Files.list(path)) {
       return files.findAny().isEmpty();
-    }
-  }
-
-  private static void delete(Path part) throws IOException {
-    if (!Files.exists(part)) {
-      return;
-    }
-    try (Stream<Path> files = Files.walk(part)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
     }
   }
 

@@ -24,6 +24,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import minos.cluster.ClusterFailed;
 import minos.cluster.StartProgress;
+import minos.docker.engine.DockerLabels;
+import minos.docker.engine.TemporaryFolders;
+import minos.docker.image.BuildContextArchive;
+import minos.docker.image.BuildOutput;
+import minos.local.Folders;
 import minos.text.MinosCommandName;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -200,7 +205,7 @@ public final class Images {
       }
       throw e;
     } finally {
-      TemporaryFolders.delete(folder);
+      Folders.deleteTemporary(folder);
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
+import minos.docker.image.OneShotContainer;
 
 /**
  * Finds out which network faults are available, such as delayed or lost packets: that depends on
@@ -48,7 +49,7 @@ public record Kernel(String netem, String tbf, String relay) {
     }
   }
 
-  static Kernel read(String answer) {
+  public static Kernel read(String answer) {
     return new Kernel(said(answer, "netem"), said(answer, "tbf"), said(answer, "relay"));
   }
 

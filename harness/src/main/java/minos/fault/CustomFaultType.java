@@ -8,7 +8,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import minos.cluster.Capability;
 import minos.fault.Fault.Family;
-import minos.fault.TargetChooser.RequiredState;
+import minos.fault.target.AutomaticTargetNodes;
+import minos.fault.target.ExplicitTargetNodes;
+import minos.fault.target.TargetChooser.RequiredState;
 
 /**
  * A type of fault that the store under test defines itself; see {@link minos.cluster.CustomFaults}.

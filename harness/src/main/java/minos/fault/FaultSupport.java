@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import minos.cluster.Capability;
 import minos.cluster.Deployment;
-import minos.cluster.SystemUnderTest;
+import minos.cluster.capability.WorldSupport;
 
 /**
  * Which faults a cluster supports.
@@ -26,7 +26,7 @@ public record FaultSupport(int nodes, Map<Capability, String> lacks, Collection<
   /**
    * Finds out which faults a system supports in the {@link minos.cluster.World} of a deployment.
    */
-  public static FaultSupport of(SystemUnderTest system, Deployment deployment) {
+  public static FaultSupport of(WorldSupport system, Deployment deployment) {
     return new FaultSupport(
         deployment.nodes(), system.lacks(deployment.world()), system.customFaults().keySet());
   }

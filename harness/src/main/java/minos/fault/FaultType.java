@@ -8,8 +8,11 @@ import minos.cluster.Capability;
 import minos.cluster.Grudge.Manner;
 import minos.cluster.Trouble;
 import minos.fault.Fault.Family;
-import minos.fault.NodeProcessController.NodeAction;
-import minos.fault.TargetChooser.RequiredState;
+import minos.fault.target.AutomaticTargetNodes;
+import minos.fault.target.ExplicitTargetNodes;
+import minos.fault.target.FaultTarget;
+import minos.fault.target.NamedPartitionShape;
+import minos.fault.target.TargetChooser.RequiredState;
 import minos.generate.Seed;
 
 /**
@@ -57,9 +60,9 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     return node -> {};
   }
 
-  /** Draws the exact change of one node, as a text from which the fault can be repeated. */
-  default String drawAmount(Seed seed) {
-    return "";
+  /** Draws the change of one node, for the families whose values are {@link FaultValue.Changes}. */
+  default NodeChange drawChange(Seed seed) {
+    throw new IllegalStateException(label() + " has no change for each node");
   }
 
   /** How partitions of this type treat packets. */

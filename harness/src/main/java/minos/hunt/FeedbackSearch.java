@@ -5,7 +5,6 @@ import java.util.Deque;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Set;
-import minos.cluster.World;
 import minos.run.PartSeeds.Part;
 import minos.run.Test;
 
@@ -38,7 +37,7 @@ public final class FeedbackSearch {
    */
   public static Set<Part> variableParts(Test test) {
     Set<Part> parts = EnumSet.allOf(Part.class);
-    if (test.deployment().world() != World.SIM) {
+    if (!test.isSimulated()) {
       parts.remove(Part.NETWORK);
     }
     if (test.faults().kinds().isEmpty() || test.faults().script().isPresent()) {

@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import minos.cluster.ClusterFailed;
+import minos.local.Folders;
+import minos.local.LocalProgram;
 
 /**
  * The client programs of a run, and the folder with their output. They are killed with the cluster,
@@ -30,8 +32,7 @@ public final class ClientPrograms implements AutoCloseable {
    *     continues
    * @throws IOException if the program does not exist or cannot be started
    */
-  public ClientProgram start(
-      String name, ServerAdapter.Command command, ClientProgram.Listener listener)
+  public ClientProgram start(String name, LocalProgram command, ClientProgram.Listener listener)
       throws IOException {
     programs.removeIf(ClientProgram::hasEnded);
     ClientProgram program =
@@ -61,6 +62,6 @@ public final class ClientPrograms implements AutoCloseable {
   public void close() {
     programs.forEach(ClientProgram::close);
     watchdog.close();
-    ClusterPrograms.remove(folder);
+    Folders.deleteTemporary(folder);
   }
 }

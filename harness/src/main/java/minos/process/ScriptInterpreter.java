@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import minos.local.LocalProgram;
 
 /**
  * Finds out whether the interpreter of a script is missing, which the operating system reports as
@@ -24,7 +25,7 @@ final class ScriptInterpreter {
   private ScriptInterpreter() {}
 
   /** Why the command cannot be started, in one line; empty unless its interpreter is missing. */
-  static Optional<String> missing(ServerAdapter.Command command) {
+  static Optional<String> missing(LocalProgram command) {
     String program = command.words().getFirst();
     File folder = command.folder().toFile();
     return find(program, folder)

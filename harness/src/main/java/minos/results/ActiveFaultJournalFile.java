@@ -18,10 +18,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import minos.cluster.BrokenOff;
-import minos.cluster.OwnerProcess;
-import minos.fault.ActiveFaultJournal;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
+import minos.fault.inject.ActiveFaultJournal;
+import minos.json.JsonTrees;
+import minos.local.OwnerProcess;
 
 /**
  * Writes {@code in-force.jsonl}, the journal of active faults, so that the next start can heal them
@@ -52,7 +53,7 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
    *
    * @param keep whether the cluster outlives the run
    */
-  static ActiveFaultJournalFile begin(RunFolder folder, String run, boolean keep)
+  public static ActiveFaultJournalFile begin(RunFolder folder, String run, boolean keep)
       throws FileAccessException {
     Path path = folder.path().resolve(FILE);
     try {

@@ -13,6 +13,7 @@ import minos.history.Op;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.HistoryReader;
 import minos.history.write.JsonLines;
+import minos.json.JsonTrees;
 import minos.run.OpScript;
 
 /** Reads and writes the scripts of operations in {@code run.json}, in the format of the history. */

@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import minos.check.Validity;
+import minos.local.Folders;
 
 /**
  * The folder of one run: {@code results/<test>/<time in UTC>/}. The history and logs grow during
@@ -110,10 +111,6 @@ public record RunFolder(Path path) {
     return path.resolve("minos.log");
   }
 
-  public Path report() {
-    return path.resolve("report.html");
-  }
-
   public Path nodes() {
     return path.resolve("nodes");
   }
@@ -147,12 +144,9 @@ public record RunFolder(Path path) {
    * Deletes everything but the summary: for valid simulated runs, whose seed reproduces the rest.
    */
   public void keepSummary() throws FileAccessException {
-    try (Stream<Path> files = Files.walk(path)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        if (!file.equals(path) && !SUMMARY.contains(path.relativize(file).toString())) {
-          Files.delete(file);
-        }
-      }
+    try {
+      Folders.deleteUnless(
+          path, file -> file.equals(path) || SUMMARY.contains(path.relativize(file).toString()));
     } catch (IOException e) {
       throw FileAccessException.writing(path, e);
     }

@@ -19,6 +19,7 @@ import minos.fault.FaultRecord;
 import minos.history.Operation;
 import minos.history.read.event.MissingEventCounts;
 import minos.history.read.jepsen.JepsenResults;
+import minos.json.JsonTrees;
 import minos.run.Coverage;
 import minos.schema.StoredJsonFormat;
 import minos.schema.UnreadableJsonException;
@@ -32,12 +33,13 @@ public final class VerdictJson {
 
   private VerdictJson() {}
 
-  static String of(Verdict verdict, long checkNanos) {
+  public static String of(Verdict verdict, long checkNanos) {
     return JsonTrees.text(tree(verdict, checkNanos));
   }
 
   /** The verdict of a run, with what the run has tested. */
-  static String of(Verdict verdict, long checkNanos, Coverage coverage, List<FaultRecord> faults) {
+  public static String of(
+      Verdict verdict, long checkNanos, Coverage coverage, List<FaultRecord> faults) {
     ObjectNode root = tree(verdict, checkNanos);
     ObjectNode tested = root.putObject("tested");
     fill(tested, coverage.total());

@@ -9,6 +9,7 @@ import minos.check.proof.Witness;
 import minos.history.Columns;
 import minos.history.Op;
 import minos.history.Operation;
+import minos.json.JsonTrees;
 import org.jspecify.annotations.Nullable;
 
 /**

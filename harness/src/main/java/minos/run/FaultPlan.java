@@ -3,10 +3,10 @@ package minos.run;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import minos.fault.FaultScript;
 import minos.fault.FaultSupport;
-import minos.fault.FaultTiming;
 import minos.fault.NamedFaults;
+import minos.fault.schedule.FaultScript;
+import minos.fault.schedule.FaultTiming;
 
 /**
  * Which faults are injected during a run and when, and what has to be true after they are healed.
@@ -26,11 +26,6 @@ public record FaultPlan(
   /** Creates a plan without a promise that the store recovers. */
   public FaultPlan(List<String> kinds, Optional<FaultScript> script, FaultTiming timing) {
     this(kinds, script, timing, Optional.empty());
-  }
-
-  /** A copy in which the store has to recover within this time, if one is given. */
-  public FaultPlan promising(Optional<Duration> promised) {
-    return new FaultPlan(kinds, script, timing, promised);
   }
 
   /**

@@ -3,6 +3,7 @@ package minos.run;
 import java.time.Duration;
 import java.util.List;
 import minos.cluster.Deployment;
+import minos.generate.Seed;
 
 /**
  * Everything that is needed to repeat a run: the user's options with all defaults filled in.
@@ -47,6 +48,16 @@ public record Test(
   /** The names of the nodes: {@code n1, n2, ...}, or {@code n0, n1, ...}. */
   public List<String> nodeNames() {
     return deployment.nodeNames();
+  }
+
+  /** The options of the workload; later checks of the same history use the same ones. */
+  public Workload.Options workloadOptions() {
+    return clients.options(new Seed(seed(PartSeeds.Part.OPERATIONS)).child("workload").state());
+  }
+
+  /** Whether it runs in virtual time. */
+  public boolean isSimulated() {
+    return deployment.world().hasVirtualTime();
   }
 
   /** The name of the folder for runs of this test, made of system and workload. */

@@ -17,6 +17,7 @@ import minos.cluster.Grudge;
 import minos.cluster.Network;
 import minos.cluster.Node;
 import minos.cluster.SystemUnderTest;
+import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
 import minos.history.Op;
 import minos.time.Time;

@@ -8,11 +8,11 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.Traced;
 import minos.history.Op;
-import minos.run.RunAbortedException;
 import minos.run.RunResult;
-import minos.run.SimulatedRun;
 import minos.run.Test;
 import minos.run.Workload;
+import minos.run.loop.RunAbortedException;
+import minos.run.loop.SimulatedRun;
 
 /** Repeats a simulated run to see its messages, as far as a window needs them. */
 public final class SimulationTracer {

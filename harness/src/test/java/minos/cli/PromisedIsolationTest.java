@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.Optional;
 import java.util.Set;
 import minos.check.anomaly.Isolation;
+import minos.cli.options.TestOptions;
 import minos.cluster.Cluster;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;

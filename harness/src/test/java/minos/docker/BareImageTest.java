@@ -14,6 +14,7 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Grudge;
 import minos.cluster.Node;
 import minos.cluster.Resources;
+import minos.docker.image.ToolsImage;
 import minos.time.Polling;
 import minos.time.RealTime;
 import org.junit.jupiter.api.AfterAll;

@@ -10,6 +10,9 @@ import minos.cluster.ClockSetting;
 import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.NodeClock;
+import minos.docker.image.ToolsImage;
+import minos.docker.node.ContainerNode;
+import minos.host.clock.ServerClocks;
 import minos.time.RealTime;
 import minos.time.WallClock;
 import org.junit.jupiter.api.AfterAll;
@@ -89,7 +92,7 @@ class ClocksInAnyImageTest {
     n1.clock().set(new ClockSetting.Jump(3_600_000));
     n1.kill();
 
-    ContainerClock.rightForNextStart(n1);
+    ServerClocks.rightForNextStart(n1);
     n1.start();
 
     assertEquals(0.0, secondsAhead(), 5.0);

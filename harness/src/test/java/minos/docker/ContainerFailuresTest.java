@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
+import minos.docker.engine.EngineErrorExplainer;
 import minos.time.Polling;
 import minos.time.RealTime;
 import org.junit.jupiter.api.AfterEach;

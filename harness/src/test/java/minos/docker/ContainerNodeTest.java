@@ -14,6 +14,7 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.Node.State;
 import minos.cluster.StoredFiles;
+import minos.docker.engine.VolumeAccessCheck;
 import minos.time.Polling;
 import minos.time.RealTime;
 import org.junit.jupiter.api.AfterAll;

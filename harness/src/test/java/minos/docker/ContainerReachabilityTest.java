@@ -15,6 +15,10 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Grudge;
 import minos.cluster.Node;
 import minos.cluster.StartProgress;
+import minos.docker.network.ContainerAddressingProbe;
+import minos.docker.network.ContainerReachability;
+import minos.docker.node.NodeShell;
+import minos.local.LocalProgram;
 import minos.time.Polling;
 import minos.time.RealTime;
 import org.junit.jupiter.api.AfterAll;
@@ -36,8 +40,8 @@ class ContainerReachabilityTest {
     boolean root = "root".equals(System.getProperty("user.name"));
     assumeTrue(
         root
-            && LocalCommand.find("dockerd").isPresent()
-            && LocalCommand.find("unshare").isPresent(),
+            && LocalProgram.find("dockerd").isPresent()
+            && LocalProgram.find("unshare").isPresent(),
         "a second engine needs root, dockerd and unshare");
     engine = Engine.connect();
     elsewhere = RemoteEngine.start(engine);

@@ -21,6 +21,8 @@ import minos.cluster.LogArrivalTimes;
 import minos.cluster.Node;
 import minos.cluster.Node.State;
 import minos.cluster.StartProgress;
+import minos.docker.node.NodeShell;
+import minos.host.net.PartitionScripts;
 import minos.time.Polling;
 import minos.time.RealTime;
 import org.junit.jupiter.api.AfterAll;

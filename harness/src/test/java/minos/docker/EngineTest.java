@@ -19,6 +19,7 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.testcontainers.dockerclient.TransportConfig;
 
 @DisplayName("An engine that does not answer")
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -87,7 +88,9 @@ class EngineTest {
 
   private static String lastErrorLine(URI endpoint) {
     ClusterFailed failure =
-        assertThrows(ClusterFailed.class, () -> Engine.connect(List.of(endpoint)));
+        assertThrows(
+            ClusterFailed.class,
+            () -> Engine.connect(List.of(TransportConfig.builder().dockerHost(endpoint).build())));
     return String.valueOf(failure.getMessage());
   }
 }

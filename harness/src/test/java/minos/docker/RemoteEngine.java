@@ -10,7 +10,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import minos.cluster.ClusterFailed;
+import minos.docker.engine.EnginePing;
+import minos.local.LocalProgram;
 import minos.time.Polling;
+import org.testcontainers.dockerclient.TransportConfig;
 
 /**
  * A second engine, in a network of its own, as Docker Desktop and rootless engines have it: nothing
@@ -71,7 +74,11 @@ record RemoteEngine(Path folder, Process daemon, Engine engine) implements AutoC
       if (!answers) {
         throw new IOException("no answer: " + Files.readString(folder.resolve("log")));
       }
-      RemoteEngine started = new RemoteEngine(folder, daemon, Engine.connect(List.of(socket)));
+      RemoteEngine started =
+          new RemoteEngine(
+              folder,
+              daemon,
+              Engine.connect(List.of(TransportConfig.builder().dockerHost(socket).build())));
       try (InputStream image = other.client().saveImageCmd(Images.BASE).exec()) {
         started.engine().client().loadImageCmd(image).exec();
       }
@@ -117,6 +124,6 @@ record RemoteEngine(Path folder, Process daemon, Engine engine) implements AutoC
   private static void end(Process daemon, Path folder) throws IOException {
     daemon.destroy();
     daemon.onExit().completeOnTimeout(daemon, START_LIMIT.toSeconds(), TimeUnit.SECONDS).join();
-    LocalCommand.of(START_LIMIT, "rm", "-rf", "--one-file-system", folder.toString()).run("");
+    LocalProgram.of("rm", "-rf", "--one-file-system", folder.toString()).run(START_LIMIT);
   }
 }

@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import minos.cluster.Node.State;
+import minos.local.LocalProgram;
 import minos.time.Polling;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -67,7 +69,7 @@ class ProcessNodeTest {
     Script(String node, String script, ProgramOutput output) throws IOException {
       program =
           ProcessTree.start(
-              new ServerAdapter.Command(List.of("sh", "-c", script), folder), output, node, true);
+              new LocalProgram(List.of("sh", "-c", script), folder, Map.of()), output, node, true);
     }
 
     @Override

@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import minos.local.LocalProgram;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -30,7 +32,7 @@ class ProcessTreeTest {
     String children = "while :; do /bin/true & /bin/true & /bin/true; done";
     ProcessTree program =
         ProcessTree.start(
-            new ServerAdapter.Command(List.of("sh", "-c", children), folder),
+            new LocalProgram(List.of("sh", "-c", children), folder, Map.of()),
             new ProgramOutput(folder),
             "n1",
             false);
@@ -65,7 +67,7 @@ class ProcessTreeTest {
 
   private String failureOfScript(String text) throws IOException {
     assertTrue(Files.writeString(folder.resolve("node"), text).toFile().setExecutable(true));
-    ServerAdapter.Command command = new ServerAdapter.Command(List.of("./node"), folder);
+    LocalProgram command = new LocalProgram(List.of("./node"), folder, Map.of());
     ProgramOutput output = new ProgramOutput(folder);
     IOException failure =
         assertThrows(IOException.class, () -> ProcessTree.start(command, output, "n1", false));

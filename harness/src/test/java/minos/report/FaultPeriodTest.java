@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import minos.fault.Fault;
 import minos.fault.FaultExposure;
-import minos.fault.FaultRecord;
+import minos.fault.StoredFaults;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -80,7 +80,7 @@ class FaultPeriodTest {
 
   private static String label(String fault, Object value) {
     return FaultPeriod.of(
-            new FaultRecord(
+            StoredFaults.record(
                 Fault.byLabel(fault).orElseThrow(),
                 value,
                 1,

@@ -13,6 +13,8 @@ import minos.fault.FaultRecord;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.history.Op;
+import minos.run.loop.Runner;
+import minos.run.trust.RunTrustCheck;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -131,7 +133,7 @@ class FaultExposureTest {
 
     FaultRecord fault = runs.run().faults().getFirst();
 
-    assertEquals(List.of("n4"), fault.value());
+    assertEquals(List.of("n4"), fault.storedValue());
     assertTrue(fault.effective());
   }
 

@@ -8,6 +8,7 @@ import java.util.Optional;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.run.MapSystem.Vice;
+import minos.run.loop.Runner;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;

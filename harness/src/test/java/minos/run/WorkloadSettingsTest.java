@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import minos.check.Validity;
 import minos.check.Verdict;
+import minos.run.trust.AvailabilityCheck;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;

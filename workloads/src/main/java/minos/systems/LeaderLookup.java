@@ -1,8 +1,9 @@
 package minos.systems;
 
+import static minos.json.JsonTrees.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -23,8 +24,6 @@ import minos.cluster.FaultNotInjected;
 public final class LeaderLookup implements AutoCloseable {
   /** A node that takes longer is down or paused. */
   private static final Duration PATIENCE = Duration.ofMillis(400);
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Map<String, InetSocketAddress> endpoints;
   private final StatusRequest status;

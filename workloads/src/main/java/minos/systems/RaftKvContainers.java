@@ -26,10 +26,14 @@ import minos.raft.NodeId;
 import minos.raft.RaftRules;
 import minos.raft.flaw.Flaws;
 import minos.secure.Credentials;
+import minos.systems.kv.RaftKvFileClassifier;
+import minos.systems.kv.RaftKvMembers;
+import minos.systems.kv.SocketKvClient;
+import minos.systems.simulated.RaftKvSimulation;
 import minos.time.Time;
 
 /** Runs the reference store in containers. */
-final class RaftKvContainers implements ContainerCluster.Service {
+public final class RaftKvContainers implements ContainerCluster.Service {
   private static final int PORT = 7000;
   private static final int ADMIN_PORT = 7001;
 
@@ -38,12 +42,6 @@ final class RaftKvContainers implements ContainerCluster.Service {
    * since that disk may fail.
    */
   private static final String EVENTS = "/opt/minos/events.jsonl";
-
-  /**
-   * The clock drift that leases tolerate: one clock may run almost twice as fast as another, which
-   * is more than any clock fault causes.
-   */
-  static final double LEASE_DRIFT = 0.99;
 
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(1);
 
@@ -176,7 +174,8 @@ final class RaftKvContainers implements ContainerCluster.Service {
       words.addAll(List.of("--disk", torn ? "torn" : "volatile"));
     }
     if (setup.needsAny(Capability.CLOCK_RATE, Capability.CLOCK_WALL)) {
-      words.addAll(List.of("--lease-reads", String.valueOf(Math.round(LEASE_DRIFT * 100))));
+      words.addAll(
+          List.of("--lease-reads", String.valueOf(Math.round(RaftKvSimulation.LEASE_DRIFT * 100))));
     }
     if (setup.needsAny(
         Capability.CRASH_POINT,

@@ -10,9 +10,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.app.shell.verb.Verbs;
 import minos.cli.OfferedCommands;
 import minos.node.config.ServerOptions;
-import minos.shell.verb.Verbs;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -65,9 +65,7 @@ class CompatibilityTest {
   @Test
   void released_Java_types() throws IOException {
     String name = "Java types";
-    List<String> types =
-        ReleasedList.section(name).stream().filter(line -> line.matches("[\\w.$]+")).toList();
-    ReleasedList.assertKept(name, JavaTypes.lines(types));
+    ReleasedList.assertKept(name, JavaTypes.lines(ReleasedList.section(name)));
   }
 
   private static Set<String> found(String pattern, String text) {

@@ -5,15 +5,18 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists the public and protected members of some types, one line each. */
+/**
+ * Lists the public and protected members of some types, one line each. What a type inherits stands
+ * in for what it once declared, but is not released by that.
+ */
 final class JavaTypes {
   /** The proof of a verdict: user code can pass it on, so only the names of the types are kept. */
   private static final String NAME_ONLY = "minos.check.proof.";
@@ -35,14 +38,18 @@ final class JavaTypes {
 
   private final Set<String> lines = new TreeSet<>();
 
-  private JavaTypes() {}
+  private final Set<String> released;
+
+  private JavaTypes(Set<String> released) {
+    this.released = released;
+  }
 
   /**
-   * @param names of the types; those that do not exist or are not public are left out
+   * @param released the lines so far; types that do not exist or are not public are left out
    */
-  static Set<String> lines(Collection<String> names) {
-    JavaTypes types = new JavaTypes();
-    for (String name : names) {
+  static Set<String> lines(Set<String> released) {
+    JavaTypes types = new JavaTypes(released);
+    for (String name : released.stream().filter(line -> line.matches("[\\w.$]+")).toList()) {
       try {
         Class<?> type = Class.forName(name, false, JavaTypes.class.getClassLoader());
         if (isUsable(type.getModifiers())) {
@@ -61,54 +68,69 @@ final class JavaTypes {
     if (name.startsWith(NAME_ONLY)) {
       return;
     }
-    Stream.concat(
-            Stream.ofNullable(type.getGenericSuperclass()), Stream.of(type.getGenericInterfaces()))
-        .map(JavaTypes::text)
-        .filter(above -> !above.matches("Object|Record|Enum<.*"))
-        .forEach(above -> lines.add(name + " is a " + above));
-
+    addSupertypes(name, type, true);
     for (Constructor<?> each : type.getDeclaredConstructors()) {
       if (isUsable(each.getModifiers())) {
         lines.add(name + "#new" + parameters(each));
       }
     }
-    for (Field each : type.getDeclaredFields()) {
+    for (Field each :
+        Stream.of(type.getFields(), type.getDeclaredFields()).flatMap(Stream::of).toList()) {
       if (isUsable(each.getModifiers())) {
 
-        lines.add(name + "#" + each.getName() + ": " + text(each.getGenericType()));
+        add(
+            name + "#" + each.getName() + ": " + text(each.getGenericType()),
+            each.getDeclaringClass() == type);
       }
     }
     Stream.concat(Stream.of(type.getMethods()), Stream.of(type.getDeclaredMethods()))
         .filter(method -> isUsable(method.getModifiers()) && !method.isSynthetic())
-        .filter(method -> isOwn(method, type))
+        .filter(method -> !OF_EVERY_OBJECT.contains(method.getName()))
         .forEach(method -> add(method, type));
   }
 
-  /** Whether a method is declared in the type itself or in a supertype that is not public. */
-  private static boolean isOwn(Method method, Class<?> type) {
-    if (OF_EVERY_OBJECT.contains(method.getName())) {
-      return false;
+  private void addSupertypes(String name, Class<?> type, boolean isDirect) {
+    Stream.concat(
+            Stream.ofNullable(type.getGenericSuperclass()), Stream.of(type.getGenericInterfaces()))
+        .forEach(above -> {
+          Class<?> raw =
+              (Class<?>)
+                  (above instanceof ParameterizedType generic ? generic.getRawType() : above);
+
+          if (!text(above).matches("Object|Record|Enum<.*")) {
+            add(name + " is a " + text(above), isDirect && !isInternal(raw));
+            addSupertypes(name, raw, false);
+          }
+        });
+  }
+
+  private boolean isInternal(Class<?> type) {
+    return type.getName().startsWith("minos.") && !released.contains(type.getName());
+  }
+
+  private void add(String line, boolean isDeclared) {
+    if (isDeclared || released.contains(line)) {
+      lines.add(line);
     }
-    Class<?> declaring = method.getDeclaringClass();
-    return declaring == type
-        || (declaring.getName().startsWith("minos.") && !isUsable(declaring.getModifiers()));
   }
 
   private void add(Method method, Class<?> type) {
     String signature = method.getName() + parameters(method);
 
-    lines.add(
+    add(
         "%s#%s: %s%s%s"
             .formatted(
                 type.getName(),
                 signature,
                 Modifier.isStatic(method.getModifiers()) ? "static " : "",
                 text(method.getGenericReturnType()),
-                defaultValue(method)));
+                defaultValue(method)),
+        method.getDeclaringClass() == type);
     boolean isForUsers = !type.isSealed() && !IMPLEMENTED_BY_MINOS.contains(type.getSimpleName());
     if (Modifier.isAbstract(method.getModifiers())
         && method.getDefaultValue() == null
-        && isForUsers) {
+        && isForUsers
+        && (method.getDeclaringClass() == type || isInternal(method.getDeclaringClass()))) {
       lines.add(type.getName() + ReleasedList.NEEDS + signature);
     }
   }

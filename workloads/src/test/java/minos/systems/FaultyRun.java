@@ -16,16 +16,15 @@ import minos.cluster.Deployment;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
 import minos.fault.FaultRecord;
-import minos.fault.FaultSupport;
-import minos.fault.FaultTiming;
+import minos.fault.schedule.FaultTiming;
 import minos.history.History;
 import minos.history.Op;
 import minos.run.ClientPlan;
 import minos.run.FaultPlan;
-import minos.run.RunPlan;
 import minos.run.RunResult;
-import minos.run.Runner;
+import minos.run.RunnableTest;
 import minos.run.Workload;
+import minos.run.loop.Runner;
 import minos.time.Time;
 import minos.workload.RegisterWorkload;
 
@@ -55,23 +54,17 @@ record FaultyRun(RunResult result, Verdict verdict) {
             length,
             seed);
     RaftKv system = new RaftKv();
-    Setup setup =
-        RunPlan.setup(test, system, "faulty-" + fault + "-" + System.nanoTime(), false, false);
-    Workload workload = new RegisterWorkload();
+    RunnableTest run = new RunnableTest(test, new RegisterWorkload(), system);
+    Setup setup = run.setup("faulty-" + fault + "-" + System.nanoTime(), false, false);
+
     List<Op> history = new ArrayList<>();
     try (Cluster cluster = system.start(setup, time)) {
       RunResult result =
-          new Runner(
-                  RunPlan.of(test, workload, FaultSupport.of(system, test.deployment()))
-                      .adaptedTo(system, test),
-                  cluster,
-                  time,
-                  history::add,
-                  status -> {})
-              .run();
+          new Runner(run.plan(cluster), cluster, time, history::add, status -> {}).run();
       Workload.Options options = new Workload.Options(5, 10, seed);
       Budget budget = new Budget(Duration.ofMinutes(1), System::nanoTime);
-      return new FaultyRun(result, workload.checker(options).check(new History(history), budget));
+      return new FaultyRun(
+          result, run.workload().checker(options).check(new History(history), budget));
     }
   }
 

@@ -5,14 +5,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import minos.local.CommandResult;
+import minos.local.LocalProgram;
 
 /**
  * Installs Knossos, which Minos does not include, and the libraries that it needs into a folder of
@@ -99,34 +101,19 @@ public final class KnossosInstaller {
                 "-Dmaven.wagon.http.connectionTimeout=" + CONNECT_MILLIS,
                 "-Daether.connector.connectTimeout=" + CONNECT_MILLIS));
     properties.forEach(property -> words.add("-D" + property));
-    Process maven;
-    try {
-      maven =
-          new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(log.toFile()).start();
-    } catch (IOException e) {
+    CommandResult maven = LocalProgram.of(words).runInto(Duration.ofMinutes(LIMIT_MINUTES), log);
+    if (maven.lacksProgram()) {
       throw new KnossosMissingException("Knossos is fetched with Maven, which is not installed");
     }
-    if (!hasEnded(maven)) {
+    if (maven.exit() == CommandResult.TIMED_OUT) {
       throw new KnossosMissingException(
           "Knossos was not fetched from %s within %d minutes".formatted(repository, LIMIT_MINUTES));
     }
-    if (maven.exitValue() != 0) {
+    if (!maven.succeeded()) {
       throw new KnossosMissingException(
           "Knossos cannot be fetched from "
               + repository
               + firstError(log).map(": "::concat).orElse(""));
-    }
-  }
-
-  private static boolean hasEnded(Process maven) {
-    try {
-      return maven.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    } finally {
-      maven.descendants().forEach(ProcessHandle::destroyForcibly);
-      maven.destroyForcibly();
     }
   }
 

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import minos.local.LocalProgram;
 
 /** Runs Knossos in a JVM of its own, and exchanges one line per request and answer. */
 final class KnossosProcess implements AutoCloseable {
@@ -41,13 +42,14 @@ final class KnossosProcess implements AutoCloseable {
   KnossosProcess(String classPath, long heapBytes) throws IOException {
     errors = Files.createTempFile("minos-knossos-", ".log");
     process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        LocalProgram.java()
+            .and(
                 "-Xmx" + (heapBytes >> 10) + "k",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-cp",
                 ownClasses() + File.pathSeparator + classPath,
                 KnossosMain.class.getName())
+            .builder()
             .redirectError(errors.toFile())
             .start();
     Thread.ofVirtual().start(this::listen);

@@ -12,6 +12,7 @@ import minos.check.hard.HardTransactionGenerator.Kind;
 import minos.history.Columns;
 import minos.history.convert.HistoryConverter;
 import minos.history.convert.NotRepresentableException;
+import minos.local.LocalProgram;
 
 /**
  * Measures Elle in a JVM of its own.
@@ -37,8 +38,8 @@ record ElleBenchmark(String classPath) {
         throw new IllegalStateException(e);
       }
       Process elle =
-          new ProcessBuilder(
-                  Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+          LocalProgram.java()
+              .and(
                   "-cp",
                   classPath,
                   "clojure.main",
@@ -46,6 +47,7 @@ record ElleBenchmark(String classPath) {
                   kind.name().toLowerCase(Locale.ROOT),
                   file.toString(),
                   String.valueOf(rounds))
+              .builder()
               .redirectError(errors.toFile())
               .start();
       String[] words =

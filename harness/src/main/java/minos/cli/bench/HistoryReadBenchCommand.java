@@ -21,6 +21,7 @@ import minos.history.convert.JepsenFolderWriter;
 import minos.history.convert.NotRepresentableException;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.HistoryReader;
+import minos.local.LocalProgram;
 import minos.time.RealTime;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -142,14 +143,13 @@ public final class HistoryReadBenchCommand implements Callable<Integer> {
   private void check(Path folder) throws IOException, InterruptedException {
     long begin = clock.nanos();
     Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        LocalProgram.java()
+            .and(
                 "-cp",
                 System.getProperty("java.class.path"),
                 entryPoint.getName(),
                 "check",
                 folder.toString())
-            .redirectErrorStream(true)
             .start();
     String answer;
     try (BufferedReader lines = process.inputReader()) {

@@ -23,6 +23,7 @@ import minos.history.convert.NotRepresentableException;
 import minos.history.format.HistoryFormat;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.HistoryReader;
+import minos.local.LocalProgram;
 import minos.time.RealTime;
 
 /** Checks the same files with Minos and with another checker, a program that the user provides. */
@@ -143,7 +144,8 @@ final class PeerBenchmark {
   private static Validity byPeer(String command, Path file)
       throws IOException, BadArguments, InterruptedException {
     Process process =
-        new ProcessBuilder("sh", "-c", command.replace("{}", "\"$1\""), "sh", file.toString())
+        LocalProgram.of("sh", "-c", command.replace("{}", "\"$1\""), "sh", file.toString())
+            .builder()
             .redirectOutput(Redirect.DISCARD)
             .redirectError(Redirect.DISCARD)
             .start();

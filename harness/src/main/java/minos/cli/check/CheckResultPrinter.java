@@ -16,7 +16,7 @@ import minos.report.statistics.OperationCounts;
 import minos.report.terminal.CheckReportText;
 import minos.report.terminal.VerdictLine;
 import minos.results.FileAccessException;
-import minos.results.RunExecution;
+import minos.results.RunVerdicts;
 import minos.results.VerdictJson;
 
 /**
@@ -42,11 +42,11 @@ record CheckResultPrinter(
       HistoryChecker.CheckResult checkResult)
       throws FileAccessException {
     Verdict verdict = checkResult.verdict();
-    boolean ofRun = verdict.checker().equals(RunExecution.RUN);
+    boolean ofRun = verdict.checker().equals(RunVerdicts.RUN);
     CheckReportText.Summary summary =
         new CheckReportText.Summary(
             name,
-            ofRun ? VerdictLine.property(RunExecution.RUN) : choice.property(),
+            ofRun ? VerdictLine.property(RunVerdicts.RUN) : choice.property(),
             choice.model().label() + checkResult.notes(),
             counts,
             omissions,

@@ -19,7 +19,7 @@ import minos.history.read.OpStream;
 import minos.model.Model;
 import minos.report.statistics.OperationCounts;
 import minos.run.RunResult;
-import minos.run.SuccessRate;
+import minos.run.trust.SuccessRate;
 import minos.time.RealTime;
 import picocli.CommandLine.Option;
 

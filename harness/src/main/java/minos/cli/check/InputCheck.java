@@ -10,7 +10,6 @@ import minos.check.Verdict;
 import minos.check.anomaly.transaction.TransactionSteps;
 import minos.cli.BadArguments;
 import minos.cli.InstalledExtensions;
-import minos.cli.ResultsOption;
 import minos.cli.check.choice.AssumedModel;
 import minos.cli.check.choice.ChosenChecker;
 import minos.cli.check.infer.JepsenTest;
@@ -22,19 +21,19 @@ import minos.cli.check.verdict.AmbiguousModelCheck;
 import minos.cli.check.verdict.HistoryChecker;
 import minos.cli.check.verdict.HistoryTrustCheck;
 import minos.cli.check.verdict.ViolationHints;
+import minos.cli.options.ResultsOption;
+import minos.execution.TimedCheck;
 import minos.history.Columns;
 import minos.history.read.LoadedHistory;
 import minos.report.statistics.OperationCounts;
 import minos.results.FileAccessException;
-import minos.results.RunExecution;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
 import minos.results.RunVerdicts;
-import minos.results.TimedCheck;
 import minos.results.VerdictJson;
 import minos.run.RunChecker;
-import minos.run.SuccessRate;
 import minos.run.Workload;
+import minos.run.trust.SuccessRate;
 
 /** Checks one input of {@code minos check}, a recorded history or a run, and prints the verdict. */
 record InputCheck(
@@ -136,7 +135,7 @@ record InputCheck(
     printer.warn(loaded.warnings());
     String name = folder.path().toString();
     Workload workload = catalogue.workload(info.test().clients().workload());
-    Checker own = RunChecker.of(workload, RunExecution.options(info.test()));
+    Checker own = RunChecker.of(workload, info.test().workloadOptions());
     ChosenChecker choice = ChosenChecker.ofRun(workload, own);
     HistoryChecker.CheckResult checkResult;
     if (checkers.options().overridesRun() || checkers.usesKnossos()) {
@@ -151,10 +150,10 @@ record InputCheck(
     }
     writeWitness(loaded.columns(), choice.checker(), checkResult.verdict());
     Verdict ofRun =
-        VerdictJson.ofRun(folder, RunExecution.RUN)
+        VerdictJson.ofRun(folder, RunVerdicts.RUN)
             .orElseGet(() ->
                 Verdict.unknown(
-                    RunExecution.RUN,
+                    RunVerdicts.RUN,
                     "The run was aborted before its verdict, so it is unknown whether its faults "
                         + "took effect."));
     HistoryChecker.CheckResult whole =

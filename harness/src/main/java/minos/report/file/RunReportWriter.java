@@ -23,8 +23,8 @@ import minos.report.run.NodeActivity;
 import minos.report.run.RunReport;
 import minos.report.terminal.TerminalReport;
 import minos.results.FileAccessException;
-import minos.results.RunExecution;
 import minos.results.RunFolder;
+import minos.results.RunOutcome;
 
 /** Writes the reports of a run into its folder. */
 public final class RunReportWriter {
@@ -37,7 +37,7 @@ public final class RunReportWriter {
    * Writes {@code report.html} and {@code figures.json}, and {@code counterexample.*} for a
    * contradiction.
    */
-  public static RunReport write(RunExecution.Outcome outcome) throws FileAccessException {
+  public static RunReport write(RunOutcome outcome) throws FileAccessException {
     RunFolder folder = outcome.folder();
     RunReport outside = report(outcome);
     RunReport report =
@@ -56,14 +56,14 @@ public final class RunReportWriter {
   }
 
   /** Writes only {@code figures.json}, for runs that can be reproduced from their seed. */
-  public static RunReport writeFigures(RunExecution.Outcome outcome) throws FileAccessException {
+  public static RunReport writeFigures(RunOutcome outcome) throws FileAccessException {
     RunReport report = report(outcome);
     outcome.folder().write(FIGURES, StatisticsJson.of(report));
     return report;
   }
 
   /** Creates the report without writing a file. */
-  public static RunReport report(RunExecution.Outcome outcome) {
+  public static RunReport report(RunOutcome outcome) {
     return RunReport.of(
         outcome.info(),
         outcome.folder().path().toString(),

@@ -3,13 +3,13 @@ package minos.report.file;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.OptionalDouble;
+import minos.json.JsonTrees;
 import minos.report.Contradiction;
 import minos.report.FaultPeriod;
 import minos.report.run.RunReport;
 import minos.report.statistics.FaultImpact;
 import minos.report.statistics.OperationStatistics;
 import minos.report.statistics.ReplicationStatistics;
-import minos.results.JsonTrees;
 import minos.schema.StoredJsonFormat;
 
 /** Writes {@code figures.json}: the statistics of a run. */

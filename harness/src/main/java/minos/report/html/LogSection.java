@@ -3,7 +3,7 @@ package minos.report.html;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.run.NodeActivity;
 import minos.report.run.RunReport;
-import minos.results.NodeLogMerger;
+import minos.results.logs.NodeLogMerger;
 
 /** Shows the log lines of all nodes around the contradiction or the end of the run. */
 final class LogSection {

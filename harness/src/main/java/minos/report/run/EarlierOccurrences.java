@@ -2,7 +2,7 @@ package minos.report.run;
 
 import java.util.List;
 import minos.results.FileAccessException;
-import minos.results.RunExecution;
+import minos.results.RunOutcome;
 import minos.results.runs.EarlierRuns;
 import minos.results.runs.RunSummary;
 
@@ -18,7 +18,7 @@ public record EarlierOccurrences(int examined, List<RunSummary> matching) {
   private static final int RUNS_MAX = 200;
 
   /** Searches earlier runs for the anomaly of this run; returns nothing if this run has none. */
-  public static EarlierOccurrences of(RunExecution.Outcome outcome, RunReport run)
+  public static EarlierOccurrences of(RunOutcome outcome, RunReport run)
       throws FileAccessException {
     if (run.contradiction().isEmpty()) {
       return NONE;

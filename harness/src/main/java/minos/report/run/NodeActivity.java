@@ -5,13 +5,13 @@ import java.util.OptionalLong;
 import minos.check.Validity;
 import minos.history.History;
 import minos.report.Contradiction;
-import minos.results.ClockOffsetCorrection;
 import minos.results.FileAccessException;
-import minos.results.LeadershipReader;
-import minos.results.NodeLogMerger;
-import minos.results.RunExecution;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
+import minos.results.RunOutcome;
+import minos.results.logs.ClockOffsetCorrection;
+import minos.results.logs.LeadershipReader;
+import minos.results.logs.NodeLogMerger;
 import minos.trace.RunTrace;
 
 /**
@@ -32,8 +32,7 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogMerger.Line> log,
   /**
    * @param run the report so far
    */
-  public static NodeActivity of(RunExecution.Outcome outcome, RunReport run)
-      throws FileAccessException {
+  public static NodeActivity of(RunOutcome outcome, RunReport run) throws FileAccessException {
     List<String> names = run.test().nodeNames();
     RunTrace timeline =
         new RunTrace(
@@ -57,8 +56,8 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogMerger.Line> log,
     return new NodeActivity(nodes, shown, lines.size() - shown.size());
   }
 
-  private static List<NodeLogMerger.Line> linesBetween(
-      RunExecution.Outcome outcome, long from, long to) throws FileAccessException {
+  private static List<NodeLogMerger.Line> linesBetween(RunOutcome outcome, long from, long to)
+      throws FileAccessException {
     return NodeLogMerger.between(
         outcome.folder(),
         outcome.info(),

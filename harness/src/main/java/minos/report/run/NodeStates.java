@@ -1,7 +1,6 @@
 package minos.report.run;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +8,6 @@ import java.util.Set;
 import minos.fault.Fault.Family;
 import minos.fault.FaultRecord;
 import minos.trace.TracedNodeEvent;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The periods of a run in which one node was leader, down or paused.
@@ -96,7 +94,7 @@ public record NodeStates(String node, List<StatePeriod> periods) {
     boolean pauses = family == Family.PAUSE;
     if ((pauses || ENDING.contains(family))
         && fault.appliedNanos() != null
-        && names(fault.value(), node)) {
+        && fault.nodes().contains(node)) {
       long to = fault.healedNanos() == null ? end : fault.healedNanos();
       periods.add(
           new StatePeriod(
@@ -105,13 +103,5 @@ public record NodeStates(String node, List<StatePeriod> periods) {
               Math.max(to, fault.appliedNanos()),
               node + (pauses ? " is paused: " : " is down: ") + fault.fault().label()));
     }
-  }
-
-  private static boolean names(@Nullable Object victims, String node) {
-    return switch (victims) {
-      case Collection<?> nodes -> nodes.contains(node);
-      case Map<?, ?> byNode -> byNode.containsKey(node);
-      case null, default -> node.equals(victims);
-    };
   }
 }

@@ -20,8 +20,8 @@ import minos.report.statistics.Availability;
 import minos.report.statistics.ClockOffsets;
 import minos.report.statistics.OperationStatistics;
 import minos.report.statistics.ReplicationStatistics;
-import minos.results.RunExecution;
 import minos.results.RunInfo;
+import minos.results.RunVerdicts;
 import minos.run.Coverage;
 import minos.run.Test;
 
@@ -163,7 +163,7 @@ public record RunReport(
     }
     Set<String> ofRun =
         verdict().parts().stream()
-            .filter(part -> part.checker().equals(RunExecution.RUN))
+            .filter(part -> part.checker().equals(RunVerdicts.RUN))
             .filter(part -> part.validity() == Validity.UNKNOWN)
             .flatMap(part -> part.reasons().stream())
             .map(Paint::harmless)

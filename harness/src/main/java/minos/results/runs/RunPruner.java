@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import minos.local.Folders;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 
@@ -126,10 +127,8 @@ public final class RunPruner {
   public void remove(List<Removed> removed) throws FileAccessException {
     for (Removed each : removed) {
       Path folder = results.resolve(each.run().path());
-      try (Stream<Path> files = Files.walk(folder)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
+      try {
+        Folders.delete(folder);
       } catch (IOException e) {
         throw FileAccessException.writing(folder, e);
       }

@@ -21,6 +21,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import minos.check.Verdict;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
+import minos.fault.StoredFaults;
 import minos.history.History;
 import minos.history.Op;
 import minos.report.FaultPeriod;
@@ -32,7 +33,7 @@ import minos.report.run.NodeActivity;
 import minos.report.run.NodeStates;
 import minos.report.run.RunReport;
 import minos.report.run.SampleReports;
-import minos.results.NodeLogMerger;
+import minos.results.logs.NodeLogMerger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -301,9 +302,9 @@ class HtmlReportTest {
                 new Op(3, 12_000, 1, Op.Type.OK, ATTACK, ATTACK, ATTACK, Map.of())));
 
     FaultRecord fault =
-        new FaultRecord(
+        StoredFaults.record(
             Fault.byLabel("kill-one").orElseThrow(),
-            ATTACK,
+            List.of(ATTACK),
             0,
             1L,
             List.of(ATTACK),

@@ -7,6 +7,7 @@ import java.util.Map;
 import minos.cluster.Traced;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
+import minos.fault.StoredFaults;
 import minos.history.History;
 import minos.report.run.NodeStates.State;
 import minos.report.run.NodeStates.StatePeriod;
@@ -85,7 +86,7 @@ class NodeStatesTest {
 
   private static FaultRecord fault(
       String label, Object value, @Nullable Long applied, @Nullable Long healed) {
-    return new FaultRecord(
+    return StoredFaults.record(
         Fault.recorded(label).orElseThrow(),
         value,
         0,

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import minos.cluster.StartProgress;
+import minos.local.LocalProgram;
 
 /**
  * Runs the command-line clients of package registries, such as {@code npm}.
@@ -71,15 +72,14 @@ record RegistryClientRunner(String path, StartProgress progress) {
     if (missing.isPresent()) {
       throw new PackagesUnavailableException(missing.get());
     }
-    List<String> words = new ArrayList<>();
-    words.add(find(client.program()).orElseThrow().toString());
-    words.addAll(arguments);
-    ProcessBuilder builder =
-        new ProcessBuilder(words).directory(folder.toFile()).redirectErrorStream(true);
-    builder.environment().put("PATH", path);
-    builder.environment().put("LC_ALL", "C.UTF-8");
+    LocalProgram program =
+        LocalProgram.of(find(client.program()).orElseThrow().toString())
+            .and(arguments)
+            .in(folder)
+            .with("PATH", path)
+            .with("LC_ALL", "C.UTF-8");
     try {
-      return output(client, builder.start());
+      return output(client, program.start());
     } catch (IOException e) {
       throw new PackagesUnavailableException(
           "cannot run " + client.program() + ": " + e.getMessage());

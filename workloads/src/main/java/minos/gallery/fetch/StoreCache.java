@@ -5,12 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import minos.cluster.StartProgress;
+import minos.local.Folders;
 
 /**
  * The stores that were fetched, each version in a folder of its own: its packages, and the files of
@@ -124,12 +124,12 @@ public record StoreCache(Path root, String path) {
   /** Fetches packages. The folder is complete, and will be used, once it has its checksums. */
   private void fetch(StorePackages packages, Path folder, RegistryClientRunner clients)
       throws IOException, PackagesUnavailableException {
-    delete(folder);
+    Folders.delete(folder);
     Files.createDirectory(folder);
     try {
       fetchInto(folder, packages, clients);
     } catch (IOException | PackagesUnavailableException e) {
-      delete(folder);
+      Folders.delete(folder);
       throw e;
     }
     Path sums = folder.resolveSibling(folder.getFileName() + "." + CHECKSUMS);
@@ -197,15 +197,5 @@ public record StoreCache(Path root, String path) {
   private static boolean isCompiled(Path folder, String source) {
     Path compiled = folder.resolve(LIBRARIES).resolve(source.replace(JAVA, ".class"));
     return compiled.toFile().lastModified() > folder.resolve(source).toFile().lastModified();
-  }
-
-  private static void delete(Path folder) throws IOException {
-    if (Files.exists(folder)) {
-      try (Stream<Path> files = Files.walk(folder)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      }
-    }
   }
 }

@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import minos.cli.BadArguments;
+import minos.execution.TimedCheck;
 import minos.history.format.FieldNames;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.HistoryReader;
 import minos.history.read.LoadedHistory;
 import minos.results.FileAccessException;
-import minos.results.TimedCheck;
 
 /**
  * Loads the inputs of {@code minos check}.

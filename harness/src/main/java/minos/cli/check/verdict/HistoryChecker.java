@@ -11,14 +11,14 @@ import minos.check.knossos.KnossosMissingException;
 import minos.check.knossos.SecondOpinion;
 import minos.cli.BadArguments;
 import minos.cli.JepsenRunFolder;
-import minos.cli.KnossosOptions;
 import minos.cli.check.choice.CheckOptions;
 import minos.cli.check.choice.ChosenChecker;
+import minos.cli.options.KnossosOptions;
+import minos.execution.TimedCheck;
 import minos.history.Columns;
 import minos.history.read.LoadedHistory;
 import minos.history.read.jepsen.JepsenResults;
 import minos.report.terminal.VerdictLine;
-import minos.results.TimedCheck;
 
 /**
  * Checks histories with Minos, Knossos, or both.

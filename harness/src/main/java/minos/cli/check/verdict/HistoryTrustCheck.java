@@ -5,7 +5,7 @@ import minos.check.Verdict;
 import minos.check.anomaly.transaction.TransactionSteps;
 import minos.history.read.event.MissingEventCounts;
 import minos.results.RunVerdicts;
-import minos.run.SuccessRate;
+import minos.run.trust.SuccessRate;
 
 /**
  * Makes the verdict on a recorded history unknown if hardly any operation succeeded, or if skipped

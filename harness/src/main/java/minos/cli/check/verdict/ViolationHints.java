@@ -17,11 +17,11 @@ import minos.check.linear.Linearizability;
 import minos.cli.check.choice.AssumedModel;
 import minos.cli.check.choice.ChosenChecker;
 import minos.cli.check.infer.JepsenTest;
+import minos.execution.TimedCheck;
 import minos.history.Columns;
 import minos.model.Models;
 import minos.model.NilReads;
 import minos.model.OneValue;
-import minos.results.TimedCheck;
 
 /**
  * Names the option that makes a violation disappear, if it rests on something that Minos assumed:

@@ -8,7 +8,7 @@ import minos.report.FaultPeriod;
 import minos.report.OperationSpan;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.run.RunReport;
-import minos.results.NodeLogMerger;
+import minos.results.logs.NodeLogMerger;
 import minos.trace.RunTrace;
 import minos.trace.TracedNodeEvent;
 

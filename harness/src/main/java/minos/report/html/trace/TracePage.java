@@ -8,7 +8,7 @@ import minos.report.html.markup.MarkupWriter;
 import minos.report.html.markup.PageScript;
 import minos.report.html.markup.StyleSheet;
 import minos.report.run.RunReport;
-import minos.results.NodeLogMerger;
+import minos.results.logs.NodeLogMerger;
 import minos.trace.RunTrace;
 
 /**
