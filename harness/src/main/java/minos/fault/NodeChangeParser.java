@@ -34,7 +34,8 @@ final class NodeChangeParser {
           disk()
               .orElse(
                   unknown(
-                      "a disk fault is 'slow 100', 'full', 'fail', 'flip FILE at OFFSET bit N' or 'cut FILE to SIZE'"));
+                      "a disk fault is 'slow 100', 'full', 'fail', 'flip FILE at OFFSET bit N' or"
+                          + " 'cut FILE to SIZE'"));
       case CRASH ->
           among(Stream.of(CrashPoint.values()).map(NodeChange.Crash::new))
               .orElse(unknown("a crash point is a name such as before-log-force"));

@@ -21,6 +21,7 @@ import minos.check.hard.HardTransactionGenerator;
 import minos.check.hard.HistoryShape;
 import minos.check.hard.HistoryShape.Kind;
 import minos.check.linear.Linearizability;
+import minos.check.weaker.SequentialConsistency;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ExitCode;
@@ -127,6 +128,7 @@ public final class CheckBenchCommand implements Callable<Integer> {
       Linearizability checker = Linearizability.ofRecorded(shape.kind().model());
       measure(name(shape), checker, HardHistoryGenerator.of(shape));
     }
+    measureSequential();
     measureTransactions();
     new RepeatedValueBenchmark(console).measure(seeds);
     new OnlineCheckBenchmark(console, clock).measure(ops);
@@ -167,6 +169,8 @@ public final class CheckBenchCommand implements Callable<Integer> {
     shapes.add(HistoryShape.of(Kind.GROWING_TEXT, many, 10).keys(manyKeys));
     shapes.add(HistoryShape.of(Kind.GROWING_TEXT, some, 10));
     shapes.add(HistoryShape.of(Kind.GROWING_TEXT, some / 10, 10).falsified());
+    shapes.add(HistoryShape.of(Kind.GROWING_TEXT, Math.min(ops, OPERATIONS_A_KEY), 50));
+    shapes.add(HistoryShape.of(Kind.GROWING_TEXT, some, 500));
     shapes.add(HistoryShape.of(Kind.TEXT, some, 50));
     return shapes;
   }
@@ -185,6 +189,16 @@ public final class CheckBenchCommand implements Callable<Integer> {
             shape.values() > 0 ? ", " + shape.values() + " values" : "",
             shape.crashRate() > 0 ? ", " + shape.crashRate() * 100 + " % crashed" : "",
             shape.isFalsified() ? ", invalid" : "");
+  }
+
+  private void measureSequential() {
+    HistoryShape valid = HistoryShape.of(Kind.REGISTER, Math.min(ops, 10_000), 10);
+    for (HistoryShape shape : List.of(valid, valid.falsified())) {
+      measure(
+          "sequential: " + name(shape),
+          new SequentialConsistency(shape.kind().model()),
+          HardHistoryGenerator.of(shape));
+    }
   }
 
   private void measureTransactions() throws IOException {
