@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  * @param refused index of the operation that fits no order of the others, if there is a single one
  * @param rule name of the anomaly: {@code stale read}
  * @param sentence describes the anomaly in this history
- * @param explanation step by step, one sentence each; computed on demand
- * @param order the longest legal order: indices of its operations, with the state after each
  */
 public record Contradiction(
     @Nullable Object key,
@@ -30,8 +28,16 @@ public record Contradiction(
     OptionalLong refused,
     String rule,
     String sentence,
-    Supplier<List<String>> explanation,
-    Supplier<SequencedMap<Long, String>> order) {
+    Details details) {
+
+  /**
+   * What is computed only if a report shows it.
+   *
+   * @param explanation step by step, one sentence each
+   * @param order the longest legal order: indices of its operations, with the state after each
+   */
+  public record Details(
+      Supplier<List<String>> explanation, Supplier<SequencedMap<Long, String>> order) {}
 
   /** The contradiction with the fewest operations, in a verdict or its parts. */
   public static Optional<Contradiction> of(Verdict verdict) {
@@ -96,8 +102,7 @@ public record Contradiction(
         OptionalLong.of(counterexample.refused().invocation().index()),
         counterexample.certificate().rule(),
         counterexample.sentence(),
-        counterexample.explanation(),
-        () -> inOrder(counterexample.order().get()));
+        new Details(counterexample.explanation(), () -> inOrder(counterexample.order().get())));
   }
 
   private static SequencedMap<Long, String> inOrder(List<Step> steps) {

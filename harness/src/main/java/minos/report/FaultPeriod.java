@@ -26,20 +26,19 @@ import org.jspecify.annotations.Nullable;
  * @param label kind and target in a few words: {@code partition-halves n1 | n2 n3}
  * @param from when it was proven or else requested, in nanoseconds since the run began
  * @param to when it was healed; the end of the run if it never was
- * @param proven whether there is evidence that it took effect
- * @param healed whether there is evidence that it was undone
- * @param evidence what was observed, one line each
  * @param exposure what kept it from testing the store
  */
 public record FaultPeriod(
-    String kind,
-    String label,
-    long from,
-    long to,
-    boolean proven,
-    boolean healed,
-    List<String> evidence,
-    FaultExposure exposure) {
+    String kind, String label, long from, long to, Proof proof, FaultExposure exposure) {
+
+  /**
+   * What shows that a fault happened.
+   *
+   * @param proven whether there is evidence that it took effect
+   * @param healed whether there is evidence that it was undone
+   * @param lines what was observed
+   */
+  public record Proof(boolean proven, boolean healed, List<String> lines) {}
 
   private static final String POWER_LOSS = "power-loss";
 
@@ -57,20 +56,18 @@ public record FaultPeriod(
         (fault.label() + " " + target(fault)).strip(),
         Objects.requireNonNullElse(fault.appliedNanos(), fault.askedNanos()),
         Objects.requireNonNullElse(fault.healedNanos(), Math.max(end, fault.askedNanos())),
-        fault.proven(),
-        fault.healed(),
-        evidence,
+        new Proof(fault.proven(), fault.healed(), evidence),
         fault.exposure());
   }
 
   /** Whether it hit what it was aimed at. */
   public boolean effective() {
-    return proven && exposure.missed().isEmpty();
+    return proof.proven() && exposure.missed().isEmpty();
   }
 
   /** Whether clients could have seen its harm. */
   public boolean observed() {
-    return proven && exposure.unobserved().isEmpty();
+    return proof.proven() && exposure.unobserved().isEmpty();
   }
 
   /**

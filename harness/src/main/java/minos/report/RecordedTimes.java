@@ -39,8 +39,7 @@ public record RecordedTimes(long zero, long apart) {
         recorded.refused(),
         recorded.rule(),
         recorded.sentence(),
-        recorded.explanation(),
-        recorded.order());
+        recorded.details());
   }
 
   public OperationSpan of(OperationSpan recorded) {

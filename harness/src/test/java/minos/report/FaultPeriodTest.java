@@ -59,7 +59,9 @@ class FaultPeriodTest {
   }
 
   private static String family(String kind) {
-    return new FaultPeriod(kind, kind, 0, 1, true, true, List.of(), FaultExposure.FULL).family();
+    return new FaultPeriod(
+            kind, kind, 0, 1, new FaultPeriod.Proof(true, true, List.of()), FaultExposure.FULL)
+        .family();
   }
 
   @Test

@@ -61,7 +61,7 @@ final class StatisticsJson {
     node.put("fault", fault.kind())
         .put("fromNanos", fault.from())
         .put("toNanos", fault.to())
-        .put("proven", fault.proven())
+        .put("proven", fault.proof().proven())
         .put("okDuring", recovery.okDuring());
     put(node, recovery.availability());
     recovery

@@ -24,7 +24,7 @@ final class ContradictionSection {
   static void write(
       MarkupWriter markup, Timeline timeline, Contradiction found, Optional<String> file) {
     markup.leaf("h2", "The smallest contradiction" + HtmlReport.ofKey(found.key()));
-    SequencedMap<Long, String> order = found.order().get();
+    SequencedMap<Long, String> order = found.details().order().get();
     table(markup, found, order, file);
     faults(markup, timeline, found);
     new ContradictionChart(
@@ -35,7 +35,11 @@ final class ContradictionSection {
             timeline.faultPeriods())
         .draw(markup);
     markup.leaf("h3", "Why no order is legal").open("ul");
-    found.explanation().get().forEach(sentence -> markup.leaf("li", timeline.timed(sentence)));
+    found
+        .details()
+        .explanation()
+        .get()
+        .forEach(sentence -> markup.leaf("li", timeline.timed(sentence)));
     markup.close();
     file.ifPresent(name -> markup.open("p").leaf("a", name, "href", "./" + name).close());
   }

@@ -51,24 +51,24 @@ final class FaultSection {
     markup.leaf("td", RunReport.seconds(fault.from()), "class", "number");
     markup.leaf("td", RunReport.seconds(fault.to()), "class", "number");
     markup.leaf("td", fault.label());
-    markup.leaf("td", fault.proven() ? "yes" : "NO");
-    markup.leaf("td", fault.healed() ? "yes" : "NO");
+    markup.leaf("td", fault.proof().proven() ? "yes" : "NO");
+    markup.leaf("td", fault.proof().healed() ? "yes" : "NO");
     markup.leaf("td", fault.effective() ? "yes" : "NO");
     markup.leaf("td", fault.observed() ? "yes" : "NO");
     markup.leaf("td", recovery.okDuring(), "class", "number");
     markup.leaf("td", FaultImpact.percent(recovery.availability()), "class", "number");
     markup.leaf("td", recovery.recovery(), "class", "number");
     markup.open("td");
-    if (fault.effective() && fault.observed() && fault.healed()) {
+    if (fault.effective() && fault.observed() && fault.proof().healed()) {
       markup.open("details");
     } else {
       markup.open("details", "open", "open");
     }
-    markup.leaf("summary", fault.evidence().size() + " lines");
-    fault.evidence().stream()
+    markup.leaf("summary", fault.proof().lines().size() + " lines");
+    fault.proof().lines().stream()
         .limit(EVIDENCE_LINES_MAX)
         .forEach(line -> markup.leaf("div", line, "class", "note"));
-    int more = fault.evidence().size() - EVIDENCE_LINES_MAX;
+    int more = fault.proof().lines().size() - EVIDENCE_LINES_MAX;
     if (more > 0) {
       markup.leaf("div", more + " more in faults.json", "class", "note");
     }

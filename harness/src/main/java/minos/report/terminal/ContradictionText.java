@@ -83,7 +83,7 @@ final class ContradictionText {
    */
   static List<String> explained(Contradiction found, UnaryOperator<String> timed, int columns) {
     List<String> lines = new ArrayList<>(List.of("why no order is legal"));
-    for (String sentence : found.explanation().get()) {
+    for (String sentence : found.details().explanation().get()) {
       lines.addAll(WordWrap.hanging(STEP, Paint.harmless(timed.apply(sentence)), columns));
     }
     return lines;

@@ -54,7 +54,7 @@ public final class CoverageText {
   }
 
   private static Optional<String> faults(List<FaultPeriod> all) {
-    List<FaultPeriod> proven = all.stream().filter(FaultPeriod::proven).toList();
+    List<FaultPeriod> proven = all.stream().filter(fault -> fault.proof().proven()).toList();
     List<FaultPeriod> weak =
         proven.stream().filter(fault -> !fault.effective() || !fault.observed()).toList();
     if (proven.isEmpty()) {

@@ -57,8 +57,8 @@ public final class StatisticsText {
   }
 
   private static String family(String family, List<FaultPeriod> faults, Availability progress) {
-    long proven = faults.stream().filter(FaultPeriod::proven).count();
-    long healed = faults.stream().filter(FaultPeriod::healed).count();
+    long proven = faults.stream().filter(fault -> fault.proof().proven()).count();
+    long healed = faults.stream().filter(fault -> fault.proof().healed()).count();
     long nanos = faults.stream().mapToLong(fault -> fault.to() - fault.from()).sum();
     return String.format(
         Locale.ROOT,

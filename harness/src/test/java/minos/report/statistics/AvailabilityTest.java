@@ -101,6 +101,11 @@ class AvailabilityTest {
 
   private static FaultPeriod fault(long from, long to) {
     return new FaultPeriod(
-        "kill", "kill n1", from * MILLI, to * MILLI, true, true, List.of(), FaultExposure.FULL);
+        "kill",
+        "kill n1",
+        from * MILLI,
+        to * MILLI,
+        new FaultPeriod.Proof(true, true, List.of()),
+        FaultExposure.FULL);
   }
 }

@@ -100,13 +100,7 @@ class IndexToTimeReplacerTest {
 
   private static Contradiction withCore(Contradiction found, List<OperationSpan> core) {
     return new Contradiction(
-        found.key(),
-        core,
-        found.refused(),
-        found.rule(),
-        found.sentence(),
-        found.explanation(),
-        found.order());
+        found.key(), core, found.refused(), found.rule(), found.sentence(), found.details());
   }
 
   private static String timed(Contradiction found, String words) {

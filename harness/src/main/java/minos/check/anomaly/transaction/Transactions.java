@@ -195,10 +195,6 @@ public final class Transactions {
     return Objects.requireNonNull(columns.values().get((int) source.keys().key(number)));
   }
 
-  Columns columns() {
-    return columns;
-  }
-
   /** The number of a register's initial value; {@link Values#NONE} if it does not occur. */
   public int initial(int key) {
     return values.find(source.beginning().of(key(key)));

@@ -55,20 +55,19 @@ final class RealTimeOrderCheck {
    *
    * @param early the call with the earlier place, which began after the other one had returned
    */
-  record Inversion(int early, int earlyPlace, int late, int latePlace) {}
+  record Inversion(int early, int late) {}
 
   Optional<Inversion> inversion() {
     int early = NONE;
-    int earlyPlace = NONE;
+
     for (int place = 0; place < begunLast.length; place++) {
       int late = returnedFirst[place];
       if (late != NONE && early != NONE && calls.precedes(late, early)) {
-        return Optional.of(new Inversion(early, earlyPlace, late, place));
+        return Optional.of(new Inversion(early, late));
       }
       int last = begunLast[place];
       if (last != NONE && (early == NONE || calls.invoked()[last] > calls.invoked()[early])) {
         early = last;
-        earlyPlace = place;
       }
     }
     return Optional.empty();

@@ -41,7 +41,6 @@ final class CsvRowReader {
    * @param quoted whether it was quoted
    */
   record Cell(String text, long column, boolean quoted) {
-    static final Cell NONE = new Cell("", 1, false);
 
     boolean isBlank() {
       return !quoted && text.isBlank();

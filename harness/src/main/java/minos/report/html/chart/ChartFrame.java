@@ -25,7 +25,7 @@ public final class ChartFrame {
       }
       double left = axis.x(fault.from());
       double width = Math.max(1, axis.x(fault.to()) - left);
-      markup.open("g", "class", fault.proven() ? "band" : "band unproven");
+      markup.open("g", "class", fault.proof().proven() ? "band" : "band unproven");
       markup.leaf("title", fault.label());
       markup.empty("rect", "x", left, "y", top, "width", width, "height", bottom - top);
       double textLeft = Math.max(left + 3, labelled);

@@ -17,7 +17,7 @@ public final class ContradictionImage {
     return new ContradictionChart(
             spans,
             spans.stream().map(OperationSpan::index).collect(Collectors.toSet()),
-            found.order().get(),
+            found.details().order().get(),
             found.refused().orElse(-1),
             run.faultPeriods())
         .file();

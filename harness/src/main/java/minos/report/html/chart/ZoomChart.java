@@ -141,7 +141,8 @@ public final class ZoomChart {
   }
 
   private void band(FaultPeriod fault) {
-    item(fault.proven() ? "band" : "band unproven", fault.from(), fault.to(), fault.label());
+    item(
+        fault.proof().proven() ? "band" : "band unproven", fault.from(), fault.to(), fault.label());
     markup.leaf("title", fault.label());
     bar(fault.from(), fault.to(), 0, bottom);
     String label = BarLabel.ofFault(fault.label(), room(fault.from(), fault.to()));

@@ -62,7 +62,7 @@ final class SpaceTimeDiagram {
     lanes = TraceLanes.of(part, LEFT);
     faults = trace.faults().stream().map(fault -> FaultPeriod.of(fault, trace.end())).toList();
     states = NodeStates.of(part.nodes(), trace.faults(), trace.nodeEvents(), trace.end());
-    axis = new TraceLayout(marks(), part.cuts(), TOP);
+    axis = new TraceLayout(marks(), part.period().cuts(), TOP);
   }
 
   void draw() {
@@ -87,7 +87,7 @@ final class SpaceTimeDiagram {
     arrowHead();
     grid(width);
     states.forEach(this::states);
-    part.cuts().forEach(cut -> cut(cut, width));
+    part.period().cuts().forEach(cut -> cut(cut, width));
     part.messages().forEach(this::lines);
     if (part.messages().stream().noneMatch(message -> TraceLanes.isClient(message.sent().from()))) {
       part.operations().forEach(this::answered);
@@ -135,7 +135,7 @@ final class SpaceTimeDiagram {
 
   private List<TraceLayout.Mark> marks() {
     List<TraceLayout.Mark> marks = new ArrayList<>();
-    marks.add(new TraceLayout.Mark(part.from(), TraceLayout.NONE));
+    marks.add(new TraceLayout.Mark(part.period().from(), TraceLayout.NONE));
     for (Message message : part.messages()) {
       int column = lanes.column(message.sent().from(), message.sent().to());
       marks.add(new TraceLayout.Mark(message.sent().nanos(), TraceLayout.NONE));
@@ -182,7 +182,7 @@ final class SpaceTimeDiagram {
 
   private void states(NodeStates node) {
     for (NodeStates.StatePeriod period : node.periods()) {
-      if (period.from() <= part.to() && period.to() >= part.from()) {
+      if (period.from() <= part.period().to() && period.to() >= part.period().from()) {
         double top = axis.y(period.from());
         markup.open("g", "class", "node " + period.state().name().toLowerCase(Locale.ROOT));
         markup.leaf("title", period.words());
@@ -372,7 +372,7 @@ final class SpaceTimeDiagram {
     if (part.shows(fault.from())) {
       edge(fault.label(), axis.y(fault.from()), width);
     }
-    if (fault.healed() && part.shows(fault.to())) {
+    if (fault.proof().healed() && part.shows(fault.to())) {
       edge("end of " + fault.label(), axis.y(fault.to()), width);
     }
   }

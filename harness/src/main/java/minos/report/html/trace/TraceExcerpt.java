@@ -28,9 +28,6 @@ import minos.trace.TracedNodeEvent;
  * @param messages ordered by the time at which they were sent
  * @param operations of these clients
  * @param notes events of these nodes
- * @param cuts periods that were left out
- * @param from the first drawn moment, in nanoseconds since the run began
- * @param to the last one
  */
 record TraceExcerpt(
     List<Integer> clients,
@@ -38,9 +35,17 @@ record TraceExcerpt(
     List<Message> messages,
     List<OperationSpan> operations,
     List<TracedNodeEvent> notes,
-    List<Cut> cuts,
-    long from,
-    long to) {
+    Period period) {
+
+  /**
+   * The time that is drawn.
+   *
+   * @param cuts periods that were left out
+   * @param from the first drawn moment, in nanoseconds since the run began
+   * @param to the last one
+   */
+  record Period(List<Cut> cuts, long from, long to) {}
+
   static final String CLIENT = "client-";
 
   private static final int MESSAGES_MAX = 120;
@@ -122,16 +127,17 @@ record TraceExcerpt(
             .limit(NOTES_MAX)
             .sorted(Comparator.comparingLong(TracedNodeEvent::nanos))
             .toList(),
-        cuts,
-        moments.isEmpty() ? focus.from() : moments.first(),
-        moments.isEmpty() ? focus.from() : moments.last());
+        new Period(
+            cuts,
+            moments.isEmpty() ? focus.from() : moments.first(),
+            moments.isEmpty() ? focus.from() : moments.last()));
   }
 
   /** Whether a moment is within the drawn part. */
   boolean shows(long nanos) {
-    return nanos >= from
-        && nanos <= to
-        && cuts.stream().noneMatch(cut -> nanos > cut.from() && nanos < cut.to());
+    return nanos >= period.from()
+        && nanos <= period.to()
+        && period.cuts().stream().noneMatch(cut -> nanos > cut.from() && nanos < cut.to());
   }
 
   /** When faults began or ended between the first and the last moment. */

@@ -82,7 +82,7 @@ public final class TracePage {
     List<String> active =
         trace.faults().stream()
             .map(fault -> FaultPeriod.of(fault, trace.end()))
-            .filter(fault -> fault.overlaps(part.from(), part.to()))
+            .filter(fault -> fault.overlaps(part.period().from(), part.period().to()))
             .map(fault ->
                 "%s (%s to %s)"
                     .formatted(
@@ -107,8 +107,8 @@ public final class TracePage {
     return "%,d messages between %s and %s"
             .formatted(
                 part.messages().size(),
-                RunReport.seconds(part.from()),
-                RunReport.seconds(part.to()))
+                RunReport.seconds(part.period().from()),
+                RunReport.seconds(part.period().to()))
         + (focus.core().isEmpty() ? "" : ", the nearest to the contradiction")
         + (nodes == 0 ? "" : "; %d nodes are not shown".formatted(nodes))
         + ". Bars: operations of clients"

@@ -32,9 +32,7 @@ class ChartFrameTest {
                   kind + " n1",
                   from,
                   from + 22_000_000_000L,
-                  true,
-                  true,
-                  List.of(),
+                  new FaultPeriod.Proof(true, true, List.of()),
                   FaultExposure.FULL);
             })
             .toList();
