@@ -52,7 +52,10 @@ public sealed interface FaultValue {
     }
   }
 
-  /** How much the packets of each node are disturbed, in the unit of the {@link Trouble}. */
+  /**
+   * How much the packets of each node are disturbed, in the unit of the {@link
+   * minos.cluster.Trouble}.
+   */
   record Amounts(Map<String, Long> byNode) implements FaultValue {
     @Override
     public Set<String> nodes() {

@@ -12,8 +12,8 @@ import minos.model.Model;
 /**
  * Checks operations as they arrive, with the same result as a check of the whole history. Only the
  * whole history shows whether keys initially hold the empty text (see {@link
- * ModelInference#beginsWithEmptyText}), so a stream of key-values is checked both ways until it
- * shows.
+ * minos.cli.check.infer.ModelInference#beginsWithEmptyText}), so a stream of key-values is checked
+ * both ways until it shows.
  */
 final class StreamChecker {
   private static final Set<String> READS = Set.of("get", "read");

@@ -49,9 +49,9 @@ public final class ResultsCommand implements Callable<Integer> {
       paramLabel = "FIELD",
       defaultValue = "",
       description =
-          "Sort by started, verdict, test, in, seed, flaws, ops, availability, p99, recovery, seen"
-              + " or rule; with a leading dash (--sort=-p99) in descending order (default:"
-              + " -started).")
+          "Sort by started, verdict, test, in, seed, faults, flaws, ops, availability, p99,"
+              + " recovery, seen or rule; with a leading dash (--sort=-p99) in descending order"
+              + " (default: -started).")
   private String sort = "";
 
   @Option(

@@ -14,8 +14,8 @@ public interface ClientRouting {
   }
 
   /**
-   * Whether the run chooses the node of each operation, and names it in {@link Client#CONTINUE_AT}.
-   * If not, clients find their nodes themselves.
+   * Whether the run chooses the node of each operation, and names it in {@link
+   * minos.cluster.Client#CONTINUE_AT}. If not, clients find their nodes themselves.
    */
   default boolean clientsSwitchNodes() {
     return false;

@@ -10,7 +10,7 @@ import minos.cluster.NodeVersions;
 public interface StoreFaults {
   /**
    * Capabilities that the running servers turned out to lack, and why, in addition to {@link
-   * SystemUnderTest#lacks}; only among those that the faults of the run need.
+   * minos.cluster.SystemUnderTest#lacks}; only among those that the faults of the run need.
    */
   default Map<Capability, String> lacks() {
     return Map.of();

@@ -61,10 +61,10 @@ public interface Servers extends ServerHealth, AutoCloseable {
   /** Addresses, versions and settings, for run.json. */
   Map<String, String> description();
 
-  /** See {@link Cluster#collectLogs}. */
+  /** See {@link minos.cluster.Cluster#collectLogs}. */
   void collectLogs(Path folder) throws IOException;
 
-  /** See {@link Cluster#howToReach}. */
+  /** See {@link minos.cluster.Cluster#howToReach}. */
   default List<String> howToReach() {
     return List.of();
   }

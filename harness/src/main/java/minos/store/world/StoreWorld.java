@@ -51,7 +51,7 @@ public interface StoreWorld {
 
   World world();
 
-  /** See {@link WorldSupport#unavailable}. */
+  /** See {@link minos.cluster.capability.WorldSupport#unavailable}. */
   default Optional<String> unavailable() {
     return Optional.empty();
   }
@@ -69,12 +69,12 @@ public interface StoreWorld {
    */
   Map<Capability, String> lacks(Optional<StoreDescription> store);
 
-  /** See {@link WorldSupport#means}. */
+  /** See {@link minos.cluster.capability.WorldSupport#means}. */
   default Map<Capability, String> means() {
     return Map.of();
   }
 
-  /** See {@link WorldSupport#removeLeftovers}. */
+  /** See {@link minos.cluster.capability.WorldSupport#removeLeftovers}. */
   List<String> removeLeftovers(List<BrokenOff> broken) throws ClusterFailed;
 
   /** Starts the servers, or throws after removing all that it has made. */

@@ -146,9 +146,7 @@ public final class HtmlSummary {
             add(
                 "<p><a href=\"%s\">Report: what the clients saw, and the faults</a></p>\n"
                     .formatted(escaped(runs + run + "/report.html"))));
-    add(
-        "<p class=\"soft\">To repeat it:</p>\n<pre>%s</pre>\n"
-            .formatted(escaped(each.testCase().command())));
+    add("<p class=\"soft\">To repeat it:</p>\n<pre>%s</pre>\n".formatted(escaped(each.command())));
     add("</section>\n");
   }
 
