@@ -53,7 +53,7 @@ public final class TimedCheck {
   }
 
   /** Ends the check as if its time limit had been reached. Thread-safe. */
-  public void cancel() {
+  void cancel() {
     givenUp = true;
   }
 

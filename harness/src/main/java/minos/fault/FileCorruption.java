@@ -25,7 +25,7 @@ public enum FileCorruption {
   }
 
   /** The name in the form that users write: {@code flip-log}. */
-  public String label() {
+  String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -57,7 +57,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
       return !detections.isEmpty();
     }
 
-    public Set<BugDetector> caughtBy() {
+    Set<BugDetector> caughtBy() {
       return detections.keySet();
     }
 
@@ -75,7 +75,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
      * The first detector that found something; of several at the same time, the first one in the
      * order of {@link BugDetector}.
      */
-    public BugDetector first() {
+    BugDetector first() {
       return detections.entrySet().stream()
           .min(
               Comparator.comparingLong(

@@ -29,8 +29,7 @@ public final class PartitionPacketFilter {
    * @param since begin of the partition, in nanoseconds
    * @throws FaultNotInjected if the grudge names a link that does not exist
    */
-  public PartitionPacketFilter(Grudge grudge, List<String> nodes, long since)
-      throws FaultNotInjected {
+  PartitionPacketFilter(Grudge grudge, List<String> nodes, long since) throws FaultNotInjected {
     this.grudge = grudge;
     this.nodes = nodes;
     this.since = since;
@@ -61,7 +60,7 @@ public final class PartitionPacketFilter {
   }
 
   /** Whether a packet gets through; also used for test packets. */
-  public boolean passes(int source, int target, long nanos) {
+  boolean passes(int source, int target, long nanos) {
     return !cut[row(source)][row(target)] || isWhole(nanos);
   }
 
@@ -70,17 +69,17 @@ public final class PartitionPacketFilter {
   }
 
   /** Counts a packet that did not get through. */
-  public void countDropped(int source, int target) {
+  void countDropped(int source, int target) {
     taken[row(source)][row(target)]++;
   }
 
   /** Whether the partition resets connections instead of dropping packets silently. */
-  public boolean rejects() {
+  boolean rejects() {
     return grudge.manner() == Grudge.Manner.REJECT;
   }
 
   /** Dropped packets by link, and how often a flapping partition was healed. */
-  public List<String> totals(long nanos) {
+  List<String> totals(long nanos) {
     List<String> lines = new ArrayList<>();
     for (int source = 0; source < cut.length; source++) {
       for (int target = 0; target < cut.length; target++) {
@@ -98,7 +97,7 @@ public final class PartitionPacketFilter {
   }
 
   /** Sends one test packet over each link. */
-  public List<String> probe(long nanos) throws FaultNotInjected {
+  List<String> probe(long nanos) throws FaultNotInjected {
     List<String> lines = new ArrayList<>();
     int open = 0;
     for (int source = 0; source < cut.length; source++) {

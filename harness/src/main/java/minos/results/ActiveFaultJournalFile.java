@@ -113,7 +113,7 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
    */
   public record Unfinished(Path file, String run, Map<String, Family> inForce) {
     /** Describes the run in one line. */
-    public String sentence() {
+    String sentence() {
       return inForce.isEmpty()
           ? run + " was killed without active faults"
           : run + " was killed with active faults: " + String.join(", ", inForce.keySet());

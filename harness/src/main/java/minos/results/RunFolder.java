@@ -28,7 +28,7 @@ public record RunFolder(Path path) {
   public static final String LATEST = "latest";
 
   /** The latest run with a violation. */
-  public static final String LATEST_FAILED = "latest-failed";
+  static final String LATEST_FAILED = "latest-failed";
 
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS").withZone(ZoneOffset.UTC);
@@ -115,7 +115,7 @@ public record RunFolder(Path path) {
     return path.resolve("nodes");
   }
 
-  public Path runJson() {
+  Path runJson() {
     return path.resolve("run.json");
   }
 

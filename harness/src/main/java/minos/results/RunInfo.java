@@ -151,7 +151,7 @@ public record RunInfo(
   /**
    * @param folder of the run, as the user would type it
    */
-  public String toJson(String folder) {
+  String toJson(String folder) {
     ObjectNode root = StoredJsonFormat.RUN.newObject();
     root.put("name", test.name())
         .put("started", started.toString())

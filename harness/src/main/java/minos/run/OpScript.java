@@ -21,7 +21,7 @@ public record OpScript(List<Op> load, List<Op> finals) {
   }
 
   /** The number of clients. */
-  public int places() {
+  int places() {
     return load.stream().mapToInt(Op::process).max().orElse(0) + 1;
   }
 

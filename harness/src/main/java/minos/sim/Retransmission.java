@@ -12,17 +12,17 @@ import minos.link.Fractions;
  * @param retried fraction of the messages between nodes that a partition delays instead of dropping
  *     them: TCP repeats them, after a pause that doubles each time, until they arrive
  */
-public record Retransmission(double resent, DelayDistribution resend, double retried) {
+record Retransmission(double resent, DelayDistribution resend, double retried) {
   public Retransmission {
     Fractions.require("resent", resent);
     Fractions.require("retried", retried);
   }
 
-  public Retransmission withResent(double share) {
+  Retransmission withResent(double share) {
     return new Retransmission(share, resend, retried);
   }
 
-  public Retransmission withRetried(double share) {
+  Retransmission withRetried(double share) {
     return new Retransmission(resent, resend, share);
   }
 }

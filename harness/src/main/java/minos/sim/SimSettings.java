@@ -59,29 +59,29 @@ public record SimSettings(
     Fractions.require("powerLoss", powerLoss);
   }
 
-  public SimSettings withNetwork(DelayDistribution delay) {
+  SimSettings withNetwork(DelayDistribution delay) {
     return new SimSettings(delay, tcp, loss, resets, duplication, force, powerLoss, bias);
   }
 
-  public SimSettings withResent(double share) {
+  SimSettings withResent(double share) {
     return new SimSettings(
         network, tcp.withResent(share), loss, resets, duplication, force, powerLoss, bias);
   }
 
-  public SimSettings withRetried(double share) {
+  SimSettings withRetried(double share) {
     return new SimSettings(
         network, tcp.withRetried(share), loss, resets, duplication, force, powerLoss, bias);
   }
 
-  public SimSettings withLoss(double share) {
+  SimSettings withLoss(double share) {
     return new SimSettings(network, tcp, share, resets, duplication, force, powerLoss, bias);
   }
 
-  public SimSettings withResets(double share) {
+  SimSettings withResets(double share) {
     return new SimSettings(network, tcp, loss, share, duplication, force, powerLoss, bias);
   }
 
-  public SimSettings withDuplication(double share) {
+  SimSettings withDuplication(double share) {
     return new SimSettings(network, tcp, loss, resets, share, force, powerLoss, bias);
   }
 
@@ -93,12 +93,12 @@ public record SimSettings(
     return new SimSettings(network, tcp, loss, resets, duplication, force, share, bias);
   }
 
-  public SimSettings withBias(ExtraDelayRule wanted) {
+  SimSettings withBias(ExtraDelayRule wanted) {
     return new SimSettings(network, tcp, loss, resets, duplication, force, powerLoss, wanted);
   }
 
   /** Describes the settings in words, for the report of a run. */
-  public Map<String, String> description() {
+  Map<String, String> description() {
     Map<String, String> description = new TreeMap<>();
     description.put(
         "simulated-network",

@@ -69,8 +69,7 @@ public record CaseRunResult(
       OptionalLong p99Micros,
       Faults faults,
       Map<String, Long> recoveryMillis) {
-    public static final Figures NONE =
-        new Figures(0, 0, 0, OptionalLong.empty(), Faults.NONE, Map.of());
+    static final Figures NONE = new Figures(0, 0, 0, OptionalLong.empty(), Faults.NONE, Map.of());
 
     public long ops() {
       return ok + fail + info;

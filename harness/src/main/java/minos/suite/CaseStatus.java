@@ -37,7 +37,7 @@ public enum CaseStatus {
   }
 
   /** Whether a case with this status makes the suite fail. */
-  public boolean isBad() {
+  boolean isBad() {
     return switch (this) {
       case VIOLATION, MISSED, UNKNOWN, ERROR -> true;
       case PASSED, QUARANTINED, UNAVAILABLE, NOT_RUN -> false;

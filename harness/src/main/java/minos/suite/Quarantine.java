@@ -26,7 +26,7 @@ public record Quarantine(
    * Describes the quarantine for reports: {@code quarantined until 2026-12-31 for anna: #123 lease
    * reads}.
    */
-  public String sentence() {
+  String sentence() {
     return "quarantined until " + expires + " for " + owner + ": " + reason;
   }
 }

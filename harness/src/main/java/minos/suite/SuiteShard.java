@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  */
 public record SuiteShard(int index, int count) {
   /** The option value that reads the shard from variables of the CI system. */
-  public static final String AUTO = "auto";
+  static final String AUTO = "auto";
 
   private static final Pattern FORM = Pattern.compile("(\\d{1,4})/(\\d{1,4})");
 

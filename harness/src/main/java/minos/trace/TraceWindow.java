@@ -67,7 +67,7 @@ public record TraceWindow(NavigableMap<Long, Long> periods) {
   }
 
   /** The last moment that it has. */
-  public long end() {
+  long end() {
     return periods.lastEntry().getValue();
   }
 

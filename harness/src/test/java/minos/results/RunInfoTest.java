@@ -140,14 +140,7 @@ class RunInfoTest {
                 new Op(0, 7, 6, Op.Type.INVOKE, "cas", 1L, List.of(1L, 2L), Map.of("a", "b")),
                 new Op(1, 7, 6, Op.Type.INVOKE, "read", null, null, Map.of())),
             List.of(new Op(2, 0, 0, Op.Type.INVOKE, "read", "x", null, Map.of())));
-    minos.run.Test usual = test("partition-halves", Optional.empty());
-    minos.run.Test test =
-        new minos.run.Test(
-            usual.deployment(),
-            usual.clients().doing(script),
-            usual.faults(),
-            usual.time(),
-            usual.seed());
+    minos.run.Test test = replaying(script);
     RunInfo info =
         new RunInfo(test, false, INFO.limits(), INFO.started(), INFO.versions(), INFO.cluster());
     RunFolder folder = RunFolder.create(results, "t", info.started());
@@ -172,9 +165,7 @@ class RunInfoTest {
         new OpScript(
             List.of(new Op(0, 7, 7, Op.Type.INVOKE, "read", 1L, null, Map.of())), List.of());
 
-    assertThrows(
-        IllegalArgumentException.class,
-        () -> test("partition-halves", Optional.empty()).with(script));
+    assertThrows(IllegalArgumentException.class, () -> replaying(script));
   }
 
   @Test
@@ -243,5 +234,15 @@ class RunInfoTest {
         new FaultPlan(List.of(fault), script, FaultTiming.DEFAULT),
         Duration.ofMillis(1_500),
         -9);
+  }
+
+  private static minos.run.Test replaying(OpScript script) {
+    minos.run.Test usual = test("partition-halves", Optional.empty());
+    return new minos.run.Test(
+        usual.deployment(),
+        usual.clients().doing(script),
+        usual.faults(),
+        usual.time(),
+        usual.seed());
   }
 }

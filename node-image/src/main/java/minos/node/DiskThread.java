@@ -8,7 +8,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import minos.node.disk.DurableLog;
+import minos.node.storage.DurableLog;
 import minos.raft.DiskSpace;
 import minos.raft.Effect;
 import minos.raft.Entry;

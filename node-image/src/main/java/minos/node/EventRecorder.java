@@ -13,6 +13,7 @@ import minos.node.events.EventFile;
 import minos.node.events.NodeEvent;
 import minos.node.events.NodeEvent.Kind;
 import minos.node.events.NodeEventEmitter;
+import minos.node.replica.ReplicaListener;
 import minos.raft.DiskSpace;
 import minos.raft.Effect;
 import minos.raft.Entry;

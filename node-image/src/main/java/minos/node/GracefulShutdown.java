@@ -12,6 +12,7 @@ import minos.client.ClientResponse;
 import minos.client.ClusterAdminRequest;
 import minos.client.ClusterView;
 import minos.node.net.ConnectionAcceptor;
+import minos.node.replica.Replica;
 import minos.raft.NodeId;
 import minos.raft.Role;
 

@@ -22,6 +22,7 @@ import minos.node.net.NetworkIsolationSwitch;
 import minos.node.net.NetworkResources;
 import minos.node.net.PeerLinks;
 import minos.node.net.Reactor;
+import minos.node.replica.Replica;
 import minos.raft.RaftConfig;
 import minos.raft.RaftCore;
 import minos.raft.RaftRules;

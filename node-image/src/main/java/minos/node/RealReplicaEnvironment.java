@@ -1,7 +1,11 @@
 package minos.node;
 
-import minos.node.disk.SnapshotStore;
 import minos.node.net.PeerLinks;
+import minos.node.replica.QueuedSnapshotOperations;
+import minos.node.replica.ReplicaEnvironment;
+import minos.node.replica.ReplicaListener;
+import minos.node.replica.SnapshotOperations;
+import minos.node.storage.SnapshotStore;
 import minos.raft.Effect;
 import minos.raft.EntryId;
 import minos.raft.Membership;

@@ -13,8 +13,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import minos.node.disk.ServerStorage;
 import minos.node.net.FlushBatcher;
+import minos.node.replica.Replica;
+import minos.node.storage.ServerStorage;
 
 /**
  * The event loop of a {@link Replica}, run by one thread at a time. Other threads post tasks

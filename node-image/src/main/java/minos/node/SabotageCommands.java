@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import minos.node.disk.Disk;
-import minos.node.disk.DiskCrashPoint;
-import minos.node.disk.SabotagedDisk;
 import minos.node.json.JsonFormatter;
+import minos.node.sabotage.DiskCrashPoint;
+import minos.node.sabotage.SabotagedDisk;
 
 /** Carries out commands that make a server fail, for tests; requires {@code --sabotage obeyed}. */
 final class SabotageCommands {

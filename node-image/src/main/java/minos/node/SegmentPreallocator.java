@@ -6,7 +6,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import minos.node.disk.DurableLog;
+import minos.node.storage.DurableLog;
 
 /**
  * Allocates the log's next segment ahead of time, on a thread of its own, so that the disk thread

@@ -8,6 +8,7 @@ import minos.client.ServerAdminResponse;
 import minos.node.net.HostPort;
 import minos.node.net.NetworkIsolationSwitch;
 import minos.node.net.PeerLinks;
+import minos.node.replica.Replica;
 import minos.raft.NodeId;
 import minos.raft.RaftCore;
 

@@ -9,6 +9,7 @@ import minos.node.admin.ServerCounters;
 import minos.node.net.ConnectionAcceptor;
 import minos.node.net.OutboundPeerLink;
 import minos.node.net.PeerLinks;
+import minos.node.replica.Replica;
 import minos.raft.NodeId;
 import minos.raft.RaftCore;
 import minos.raft.Role;

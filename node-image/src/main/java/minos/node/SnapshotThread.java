@@ -6,7 +6,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
-import minos.node.disk.SnapshotStore;
+import minos.node.replica.QueuedSnapshotOperations;
+import minos.node.storage.SnapshotStore;
 
 /**
  * Carries out snapshot operations on a thread of their own, so that neither the loop nor the log's

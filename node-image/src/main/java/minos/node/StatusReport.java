@@ -13,6 +13,7 @@ import java.util.function.Function;
 import minos.node.config.ServerOptions;
 import minos.node.json.JsonFormatter;
 import minos.node.net.PeerLinks;
+import minos.node.replica.Replica;
 import minos.raft.RaftCore;
 
 /**

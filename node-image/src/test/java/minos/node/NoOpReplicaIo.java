@@ -1,5 +1,7 @@
 package minos.node;
 
+import minos.node.replica.ReplicaEnvironment;
+import minos.node.replica.SnapshotOperations;
 import minos.raft.Effect;
 import minos.raft.EntryId;
 import minos.raft.Message;

@@ -21,6 +21,7 @@ import minos.client.ClientCore;
 import minos.kv.Command.Change;
 import minos.kv.StateMachine;
 import minos.kv.StateQuery;
+import minos.node.replica.Replica;
 import minos.raft.Effect;
 import minos.raft.Entry;
 import minos.raft.Member;

@@ -20,7 +20,7 @@ import minos.kv.StateMachine;
 import minos.kv.StateQuery;
 import minos.kv.StoredQueue;
 import minos.node.NoOpReplicaIo;
-import minos.node.Replica;
+import minos.node.replica.Replica;
 
 /** Scenarios for flaws of sessions, outcomes and the state machine. */
 final class ServiceFlawScenarios {

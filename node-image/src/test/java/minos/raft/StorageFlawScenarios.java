@@ -13,11 +13,11 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import minos.node.disk.Disk;
-import minos.node.disk.DurableLog;
-import minos.node.disk.FailingDisk;
-import minos.node.disk.FailingDisk.Operation;
 import minos.node.disk.MemoryDisk;
 import minos.node.disk.VolatileDisk;
+import minos.node.sabotage.FailingDisk;
+import minos.node.sabotage.FailingDisk.Operation;
+import minos.node.storage.DurableLog;
 
 /** Scenarios for flaws of a server's storage. */
 final class StorageFlawScenarios {

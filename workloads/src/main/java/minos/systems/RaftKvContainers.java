@@ -33,7 +33,7 @@ import minos.systems.simulated.RaftKvSimulation;
 import minos.time.Time;
 
 /** Runs the reference store in containers. */
-public final class RaftKvContainers implements ContainerCluster.Service {
+final class RaftKvContainers implements ContainerCluster.Service {
   private static final int PORT = 7000;
   private static final int ADMIN_PORT = 7001;
 

@@ -9,9 +9,9 @@ import minos.docker.Engine;
 import minos.docker.Images;
 import minos.docker.image.ImagePuller;
 import minos.docker.image.OneShotContainer;
-import minos.node.HostJavaRuntime;
-import minos.node.ImageBuildContext;
-import minos.node.ImageJavaRuntime;
+import minos.node.image.HostJavaRuntime;
+import minos.node.image.ImageBuildContext;
+import minos.node.image.ImageJavaRuntime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -35,7 +35,7 @@ public final class CheckFindings {
   /**
    * @param sentence a whole sentence
    */
-  public void wrong(String sentence) {
+  void wrong(String sentence) {
     wrong.add(sentence);
   }
 
@@ -43,7 +43,7 @@ public final class CheckFindings {
    * @param refused the operation that cannot be right beside the others
    * @param core all operations that contradict each other, in order of invocation
    */
-  public void wrong(String sentence, Operation refused, List<Operation> core) {
+  void wrong(String sentence, Operation refused, List<Operation> core) {
     if (shown.isEmpty()) {
       shown =
           Optional.of(

@@ -69,7 +69,7 @@ public record ObjectHistory(Columns columns, int[] events) {
   }
 
   /** Whether the history contains the end of the operation: ok, fail or info. */
-  public boolean hasEnded(int operation) {
+  boolean hasEnded(int operation) {
     return completed(operation) != Columns.NEVER;
   }
 

@@ -32,7 +32,7 @@ public final class KnossosInstaller {
   /**
    * @param folder that the libraries are in, and nothing else
    */
-  public KnossosInstaller(Path folder) {
+  KnossosInstaller(Path folder) {
     this.folder = folder;
   }
 
@@ -44,7 +44,7 @@ public final class KnossosInstaller {
     return new KnossosInstaller(root.resolve("minos").resolve("knossos"));
   }
 
-  public Path folder() {
+  Path folder() {
     return folder;
   }
 

@@ -16,7 +16,7 @@ public record LinearizabilityViolation(Operation refused, List<String> possible,
   private static final double NANOS_PER_SECOND = 1e9;
 
   /** The time at which the operation returned, in nanoseconds since the run began. */
-  public long nanos() {
+  long nanos() {
     return refused.completion().orElse(refused.invocation()).time();
   }
 

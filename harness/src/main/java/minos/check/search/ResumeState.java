@@ -14,7 +14,7 @@ import java.util.BitSet;
 public record ResumeState(int state, BitSet settled, BitSet used) {
 
   /** Creates a state without open calls. */
-  public static ResumeState idle(int state) {
+  static ResumeState idle(int state) {
     return new ResumeState(state, new BitSet(), new BitSet());
   }
 }

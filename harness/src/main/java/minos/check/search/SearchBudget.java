@@ -68,7 +68,7 @@ public final class SearchBudget {
   }
 
   /** Describes which limit was reached and which option raises it. */
-  public String stopReason() {
+  String stopReason() {
     return timeIsUp
         ? "The check ran out of time (" + seconds() + " s); raise --check-budget"
         : "The check ran out of memory (" + (memoryBytes >> 10) + " KiB); raise --check-memory";

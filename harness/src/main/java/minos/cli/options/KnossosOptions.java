@@ -72,7 +72,7 @@ public final class KnossosOptions {
   }
 
   /** The options that give another process of Minos the same Knossos. */
-  public List<String> arguments() throws BadArguments {
+  List<String> arguments() throws BadArguments {
     return List.of(
         "--knossos-cp", classPath(System.getenv()), "--knossos-heap", (heap.bytes() >> 10) + "k");
   }

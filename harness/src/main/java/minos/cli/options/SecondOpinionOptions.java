@@ -34,7 +34,7 @@ public final class SecondOpinionOptions {
     BOTH
   }
 
-  public boolean isAsked() {
+  boolean isAsked() {
     return algorithm == Algorithm.BOTH;
   }
 

@@ -83,14 +83,14 @@ public record DockerSettings(Map<String, String> environment) {
   }
 
   /** The folder with the TLS certificates. */
-  public String certificates() {
+  String certificates() {
     return variable("DOCKER_CERT_PATH").isEmpty()
         ? folder().toString()
         : variable("DOCKER_CERT_PATH");
   }
 
   /** Adds Docker's default port to a TCP endpoint without a port. */
-  public URI complete(URI endpoint) {
+  URI complete(URI endpoint) {
     if (!"tcp".equals(endpoint.getScheme()) || endpoint.getPort() >= 0) {
       return endpoint;
     }

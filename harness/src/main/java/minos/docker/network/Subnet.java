@@ -19,7 +19,7 @@ public record Subnet(long bits, int prefix) {
   private static final int PREFIX = 24;
 
   /** Parses an IPv4 subnet such as {@code 10.1.2.0/24}; empty for anything else. */
-  public static Optional<Subnet> parse(String text) {
+  static Optional<Subnet> parse(String text) {
     if (!text.matches("\\d{1,3}(\\.\\d{1,3}){3}/\\d{1,2}")) {
       return Optional.empty();
     }
@@ -36,7 +36,7 @@ public record Subnet(long bits, int prefix) {
    * The subnets that are not in use, out of 256 with 254 addresses each, in a part of 10.0.0.0/8
    * that neither Docker nor common routers use by default.
    */
-  public static List<Subnet> free(List<Subnet> taken) {
+  static List<Subnet> free(List<Subnet> taken) {
     List<Subnet> free = new ArrayList<>();
     for (int third = 0; third < CANDIDATES; third++) {
       Subnet candidate = new Subnet(10L << 24 | 213L << 16 | (long) third << 8, PREFIX);
@@ -60,7 +60,7 @@ public record Subnet(long bits, int prefix) {
     return Stream.iterate(FIRST_NODE, i -> i + 1).limit(count).map(this::address).toList();
   }
 
-  public String gateway() {
+  String gateway() {
     return address(1);
   }
 

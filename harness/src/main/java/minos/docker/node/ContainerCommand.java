@@ -11,7 +11,7 @@ import minos.docker.Engine;
 import minos.local.CommandResult;
 
 /** Runs a command in a running container with the tools of its image, as docker exec does. */
-public final class ContainerCommand {
+final class ContainerCommand {
   /**
    * The exit code of docker exec if the engine refuses the command, for example because the
    * container is down.
@@ -26,8 +26,7 @@ public final class ContainerCommand {
    * @param container id
    * @return its exit code, and its output and errors
    */
-  public static CommandResult run(
-      Engine engine, String container, Duration limit, String... words) {
+  static CommandResult run(Engine engine, String container, Duration limit, String... words) {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     try {
       String exec =

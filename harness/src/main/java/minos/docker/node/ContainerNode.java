@@ -24,7 +24,7 @@ public final class ContainerNode extends HostNode {
     this.spec = spec;
   }
 
-  public String id() {
+  String id() {
     return processes.id();
   }
 

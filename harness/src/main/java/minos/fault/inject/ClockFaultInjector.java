@@ -8,7 +8,7 @@ import minos.cluster.Node;
 import minos.fault.NodeChange;
 
 /** Makes the clocks of a node jump or run at another rate. */
-public final class ClockFaultInjector implements SingleNodeFaultInjector {
+final class ClockFaultInjector implements SingleNodeFaultInjector {
   @Override
   public Injected inject(Node node, NodeChange how) throws FaultNotInjected {
     if (!(how instanceof NodeChange.Clock(ClockSetting setting))) {

@@ -21,7 +21,7 @@ import minos.generate.Seed;
  * Kills a node, corrupts one of its files, and starts it again. The node may refuse to start; then
  * the file is restored when the fault is healed.
  */
-public final class FileCorruptor {
+final class FileCorruptor {
   /**
    * The number of bytes at the end of a log in which no bit is flipped, because a store cannot
    * distinguish such damage from a torn last write that it never acknowledged.

@@ -12,7 +12,7 @@ import minos.cluster.Resources;
 import minos.fault.NodeChange;
 
 /** Limits the CPU or memory of a node. */
-public final class ResourceLimitInjector implements SingleNodeFaultInjector {
+final class ResourceLimitInjector implements SingleNodeFaultInjector {
   @Override
   public Injected inject(Node node, NodeChange how) throws FaultNotInjected {
     Evidence evidence;

@@ -11,7 +11,7 @@ import minos.fault.NodeChange;
  * Deletes all files of a node. It has lost its votes and its log, so it rejoins as a new member:
  * the old member is removed, then the node is added.
  */
-public record WipeInjector(MembershipChangeRequester requests) implements SingleNodeFaultInjector {
+record WipeInjector(MembershipChangeRequester requests) implements SingleNodeFaultInjector {
 
   @Override
   public Injected inject(Node node, NodeChange how) throws FaultNotInjected {

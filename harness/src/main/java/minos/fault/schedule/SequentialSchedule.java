@@ -30,7 +30,7 @@ public final class SequentialSchedule {
      * The default pace: the first fault begins after 2 s; each lasts 3 to 6 s, with pauses of 2 to
      * 4 s.
      */
-    public static final Pace DEFAULT =
+    static final Pace DEFAULT =
         new Pace(2 * SECOND, Long.MAX_VALUE, 3 * SECOND, 6 * SECOND, 2 * SECOND, 4 * SECOND);
 
     /**

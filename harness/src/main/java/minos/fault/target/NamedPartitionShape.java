@@ -51,7 +51,7 @@ public enum NamedPartitionShape implements PartitionShape {
   }
 
   /** The smallest number of nodes for which the shape has an effect. */
-  public int nodesMin() {
+  int nodesMin() {
     return nodesMin;
   }
 

@@ -15,7 +15,7 @@ public enum ExportTarget {
   JEPSEN;
 
   /** The name for options. */
-  public String label() {
+  String label() {
     return name().toLowerCase(Locale.ROOT);
   }
 

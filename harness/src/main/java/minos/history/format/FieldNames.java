@@ -23,7 +23,7 @@ public record FieldNames(Map<String, String> theirs) {
   public static final FieldNames USUAL = new FieldNames(Map.of());
 
   /** The names of all parts of an event. */
-  public static final List<String> PARTS = CsvSyntax.COLUMNS;
+  static final List<String> PARTS = CsvSyntax.COLUMNS;
 
   /** What an operation returned, if it is stored beside its argument. */
   public static final String RESULT = "result";

@@ -101,7 +101,7 @@ public final class HistoryReader {
    *
    * @param lenient whether to skip malformed lines
    */
-  public static LoadedHistory load(Path file, boolean lenient)
+  static LoadedHistory load(Path file, boolean lenient)
       throws IOException, MalformedHistoryException {
     return load(file, lenient, FieldNames.USUAL);
   }

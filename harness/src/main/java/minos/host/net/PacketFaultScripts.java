@@ -16,7 +16,7 @@ import minos.cluster.Trouble;
  * dropped at the sender. Everything else affects sent packets, by a tc(8) queue for these peers
  * only.
  */
-public final class PacketFaultScripts {
+final class PacketFaultScripts {
   static final String CHAIN = "MINOS-LOSS";
   private static final String QUEUE = "20:";
 
@@ -131,7 +131,7 @@ public final class PacketFaultScripts {
   }
 
   /** Removes everything of Minos, then prints the remaining rules and queues. */
-  public static String remove() {
+  static String remove() {
     return """
     while iptables -w -D INPUT -j %1$s 2>/dev/null; do :; done
     iptables -w -F %1$s 2>/dev/null && iptables -w -X %1$s
@@ -142,7 +142,7 @@ public final class PacketFaultScripts {
         .formatted(CHAIN, DEVICE);
   }
 
-  public static boolean isLeft(String printed) {
+  static boolean isLeft(String printed) {
     return printed.contains(CHAIN) || printed.contains("htb 1:");
   }
 

@@ -133,14 +133,14 @@ public final class PartitionScripts {
   }
 
   /** Removes the chains, then prints all remaining rules. */
-  public static String remove() {
+  static String remove() {
     return unhook()
         + eachChain("iptables -w -F $2 2>/dev/null && iptables -w -X $2\n")
         + "iptables -w -S\n";
   }
 
   /** Whether the output of {@link #remove()} still has a rule of Minos. */
-  public static boolean isLeft(String printed) {
+  static boolean isLeft(String printed) {
     return printed.contains(CHAIN) || printed.contains(CHAIN_OUT);
   }
 

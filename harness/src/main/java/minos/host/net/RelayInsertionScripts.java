@@ -19,7 +19,7 @@ import minos.cluster.Trouble;
  * still apply to them. New connections to these peers are redirected to it; older ones are reset,
  * so that they are opened again.
  */
-public final class RelayInsertionScripts {
+final class RelayInsertionScripts {
   static final String CHAIN = "MINOS-RELAY";
 
   /**
@@ -173,7 +173,7 @@ public final class RelayInsertionScripts {
   }
 
   /** Ends the relay and removes its rules, then prints all remaining rules. */
-  public static String remove() {
+  static String remove() {
     return """
     for table in nat filter; do
       while iptables -w -t $table -D OUTPUT -j %1$s 2>/dev/null; do :; done
@@ -196,7 +196,7 @@ public final class RelayInsertionScripts {
         .formatted(ORDERS_PORT, word.toLowerCase(Locale.ROOT));
   }
 
-  public static boolean isLeft(String printed) {
+  static boolean isLeft(String printed) {
     return printed.contains(CHAIN);
   }
 

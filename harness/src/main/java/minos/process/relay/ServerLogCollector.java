@@ -15,7 +15,7 @@ import minos.host.cluster.FileGlob;
  * Copies the log files of servers that run as processes. A server may rename and remove its logs
  * meanwhile; what has vanished is left out.
  */
-public final class ServerLogCollector extends SimpleFileVisitor<Path> {
+final class ServerLogCollector extends SimpleFileVisitor<Path> {
   private final FileGlob pattern;
   private final Path target;
 
@@ -27,7 +27,7 @@ public final class ServerLogCollector extends SimpleFileVisitor<Path> {
   /**
    * @param target folder for them
    */
-  public static void copy(List<FileGlob> patterns, Path target) throws IOException {
+  static void copy(List<FileGlob> patterns, Path target) throws IOException {
     for (FileGlob pattern : patterns) {
       Files.walkFileTree(pattern.root(), new ServerLogCollector(pattern, target));
     }

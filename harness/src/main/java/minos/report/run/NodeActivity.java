@@ -23,7 +23,7 @@ import minos.trace.RunTrace;
  * @param omittedLines number of lines in that period that were left out
  */
 public record NodeActivity(List<NodeStates> nodes, List<NodeLogMerger.Line> log, int omittedLines) {
-  public static final NodeActivity NONE = new NodeActivity(List.of(), List.of(), 0);
+  static final NodeActivity NONE = new NodeActivity(List.of(), List.of(), 0);
 
   private static final long AROUND_NANOS = 2_000_000_000L;
   private static final long BEFORE_MAX_NANOS = 10_000_000_000L;

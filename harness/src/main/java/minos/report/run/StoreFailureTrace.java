@@ -33,7 +33,7 @@ public final class StoreFailureTrace {
    * Since when the store has failed, in nanoseconds since the run began; empty if it did not, or if
    * that is unknown.
    */
-  public static OptionalLong startNanos(RunReport run) {
+  static OptionalLong startNanos(RunReport run) {
     return StoreFailure.in(run.verdict())
         .map(failure ->
             switch (failure) {

@@ -25,7 +25,7 @@ public final class VerdictLine {
 
   private VerdictLine() {}
 
-  public static String of(RunReport run) {
+  static String of(RunReport run) {
     return verdict(run) + details(run);
   }
 
@@ -118,7 +118,7 @@ public final class VerdictLine {
     return shown.isEmpty() ? deployment.system() : deployment.system() + " " + shown;
   }
 
-  public static String counts(OperationStatistics figures) {
+  static String counts(OperationStatistics figures) {
     return String.format(
         Locale.ROOT,
         "%,d ops (%,d ok, %,d fail, %,d info)",

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record RunQuery(List<String> words, String sort, boolean descending) {
   /** The names of the fields to sort by. */
-  public static final List<String> SORTS =
+  static final List<String> SORTS =
       List.of(
           "started",
           "verdict",

@@ -18,7 +18,7 @@ import minos.time.Polling;
  * Injects faults with the commands of a store description, and keeps the output of the commands as
  * evidence.
  */
-public record FaultCommandInjector(Map<String, FaultCommand> faults, ServerShell shell)
+record FaultCommandInjector(Map<String, FaultCommand> faults, ServerShell shell)
     implements CustomFaults {
   /**
    * The time limit for the proof of a fault, since many stores confirm a request at once and carry

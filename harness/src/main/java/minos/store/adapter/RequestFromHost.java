@@ -12,13 +12,13 @@ import minos.store.request.RequestResult;
 import minos.store.request.RequestTemplate;
 
 /** Sends an HTTP request to a server from its own host. */
-public record RequestFromHost(Host host, RequestTemplate.Http request) {
+record RequestFromHost(Host host, RequestTemplate.Http request) {
   private static final Duration PATIENCE = Duration.ofMillis(400);
 
   /**
    * @param server under the name and ports that it has for other servers
    */
-  public RequestResult ask(ServerLocation server) {
+  RequestResult ask(ServerLocation server) {
     Map<String, String> values = Placeholders.values(server);
     URI uri = URI.create(request.url().fill(values));
     String query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();

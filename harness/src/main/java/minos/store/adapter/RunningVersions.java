@@ -16,7 +16,7 @@ import minos.store.world.StoreWorld;
 import minos.time.Polling;
 
 /** The versions that the servers of one cluster run. */
-public final class RunningVersions implements NodeVersions {
+final class RunningVersions implements NodeVersions {
   private final StoreVersions versions;
   private final List<ServerLocation> servers;
   private final Predicate<ServerLocation> serves;
@@ -26,7 +26,7 @@ public final class RunningVersions implements NodeVersions {
   /**
    * @param serves whether a server answers now
    */
-  public RunningVersions(
+  RunningVersions(
       StoreVersions versions,
       List<ServerLocation> servers,
       Predicate<ServerLocation> serves,

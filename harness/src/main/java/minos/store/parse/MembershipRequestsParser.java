@@ -13,7 +13,7 @@ import minos.yaml.YamlNode;
  * Parses the key {@code members} of a store description: the requests that add and remove servers,
  * or {@code automatic}.
  */
-public final class MembershipRequestsParser {
+final class MembershipRequestsParser {
   static final String KEY = "members";
 
   private static final String AUTOMATIC = "automatic";

@@ -12,7 +12,7 @@ import minos.suite.SuiteReport;
  */
 public final class MarkdownSummary {
   /** The size limit in bytes, which leaves space for other steps of the same job. */
-  public static final int BYTES_MAX = 900_000;
+  static final int BYTES_MAX = 900_000;
 
   private static final int CELL_MAX = 300;
 

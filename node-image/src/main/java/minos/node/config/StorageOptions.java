@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import minos.node.disk.DurableLog;
+import minos.node.storage.DurableLog;
 import minos.raft.CompactionSettings;
 
 /**

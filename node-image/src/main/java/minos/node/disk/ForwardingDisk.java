@@ -5,10 +5,10 @@ import java.nio.ByteBuffer;
 import java.util.SortedSet;
 
 /** Forwards all operations to another disk; subclasses override what they change. */
-abstract class ForwardingDisk implements Disk {
-  final Disk below;
+public abstract class ForwardingDisk implements Disk {
+  public final Disk below;
 
-  ForwardingDisk(Disk below) {
+  public ForwardingDisk(Disk below) {
     this.below = below;
   }
 
@@ -17,7 +17,7 @@ abstract class ForwardingDisk implements Disk {
    *
    * @param file just opened
    */
-  abstract File filtered(String name, File file) throws IOException;
+  protected abstract File filtered(String name, File file) throws IOException;
 
   @Override
   public File open(String name) throws IOException {
@@ -45,10 +45,10 @@ abstract class ForwardingDisk implements Disk {
   }
 
   /** Forwards all operations to another file. */
-  abstract static class ForwardingFile implements File {
+  public abstract static class ForwardingFile implements File {
     private final File file;
 
-    ForwardingFile(File file) {
+    public ForwardingFile(File file) {
       this.file = file;
     }
 

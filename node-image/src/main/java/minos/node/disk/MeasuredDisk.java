@@ -24,7 +24,7 @@ public final class MeasuredDisk extends ForwardingDisk {
   }
 
   @Override
-  File filtered(String name, File file) {
+  protected File filtered(String name, File file) {
     return new MeasuredFile(file);
   }
 

@@ -19,7 +19,7 @@ import java.util.random.RandomGenerator;
  */
 public final class VolatileDisk implements Disk {
   /** The size of a sector, which a drive writes completely or not at all. */
-  static final int SECTOR_BYTES = 512;
+  public static final int SECTOR_BYTES = 512;
 
   private final Disk below;
   private final Map<String, VolatileFile> open = new TreeMap<>();
@@ -147,7 +147,7 @@ public final class VolatileDisk implements Disk {
   /**
    * Discards the writes to a file since its last successful fsync, because the current one fails.
    */
-  synchronized void loseUnforced(String name) throws IOException {
+  public synchronized void loseUnforced(String name) throws IOException {
     cached(name).loseUnforced();
   }
 

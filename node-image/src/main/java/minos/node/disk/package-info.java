@@ -1,6 +1,6 @@
 /**
- * The persistent state of a server: the log, term and vote, and snapshots, on top of {@link
- * minos.node.disk.Disk}, whose real and simulated implementations have the same contract.
+ * What a server needs of a file system. Read {@link minos.node.disk.Disk} first: its real and
+ * simulated implementations have the same contract.
  */
 @NullMarked
 package minos.node.disk;

@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that all implementations of {@link Disk} must pass. */
 @DisplayNameGeneration(ReplaceUnderscores.class)
-abstract class DiskContract {
-  abstract Disk disk() throws IOException;
+public abstract class DiskContract {
+  protected abstract Disk disk() throws IOException;
 
   /** The same disk after a restart of its server. */
-  abstract Disk restarted() throws IOException;
+  protected abstract Disk restarted() throws IOException;
 
   @Test
   void makes_an_empty_file_on_first_open() throws IOException {
@@ -192,7 +192,7 @@ abstract class DiskContract {
     }
   }
 
-  static byte[] bytes(String text) {
+  public static byte[] bytes(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -14,12 +14,12 @@ class FolderDiskTest extends DiskContract {
   @TempDir private Path folder;
 
   @Override
-  Disk disk() throws IOException {
+  protected Disk disk() throws IOException {
     return new FolderDisk(folder.resolve("new"));
   }
 
   @Override
-  Disk restarted() throws IOException {
+  protected Disk restarted() throws IOException {
     return disk();
   }
 

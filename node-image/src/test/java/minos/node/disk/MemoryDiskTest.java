@@ -7,12 +7,12 @@ class MemoryDiskTest extends DiskContract {
   private final MemoryDisk disk = new MemoryDisk();
 
   @Override
-  Disk disk() {
+  protected Disk disk() {
     return disk;
   }
 
   @Override
-  Disk restarted() {
+  protected Disk restarted() {
     return disk;
   }
 }

@@ -22,12 +22,12 @@ class VolatileDiskTest extends DiskContract {
   private final VolatileDisk disk = new VolatileDisk(new MemoryDisk());
 
   @Override
-  Disk disk() {
+  protected Disk disk() {
     return disk;
   }
 
   @Override
-  Disk restarted() throws IOException {
+  protected Disk restarted() throws IOException {
     disk.crash(new Random(1));
     return disk;
   }

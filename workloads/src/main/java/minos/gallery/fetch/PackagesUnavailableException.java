@@ -5,7 +5,7 @@ package minos.gallery.fetch;
  * do.
  */
 public final class PackagesUnavailableException extends Exception {
-  public PackagesUnavailableException(String message) {
+  PackagesUnavailableException(String message) {
     super(message);
   }
 }

@@ -14,7 +14,7 @@ import minos.cluster.Members;
 import minos.cluster.Sighting;
 import minos.invariant.DeviationCounter;
 import minos.invariant.TimingAssumptions;
-import minos.node.disk.SimulatedDisk;
+import minos.node.sabotage.SimulatedDisk;
 import minos.raft.NodeId;
 import minos.raft.RaftRules;
 import minos.raft.flaw.Flaw;

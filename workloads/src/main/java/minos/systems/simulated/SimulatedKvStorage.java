@@ -9,8 +9,8 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Saboteur;
 import minos.cluster.StoredFiles;
 import minos.node.disk.Disk;
-import minos.node.disk.SabotagedDisk;
-import minos.node.disk.SimulatedDisk;
+import minos.node.sabotage.SabotagedDisk;
+import minos.node.sabotage.SimulatedDisk;
 import minos.sim.SimStorage;
 import minos.systems.kv.RaftKvFileClassifier;
 

@@ -20,7 +20,7 @@ public final class DirtyReadCheck {
   private static final String STRONG_READ = "strong-read";
 
   /** The names of all operations. */
-  public static final List<String> OPERATIONS = List.of("write", "read", "refresh", STRONG_READ);
+  static final List<String> OPERATIONS = List.of("write", "read", "refresh", STRONG_READ);
 
   private DirtyReadCheck() {}
 

@@ -57,7 +57,7 @@ public final class ZoneCheck {
    *
    * @param last the rank of the event
    */
-  public Optional<BitSet> contradiction(int last) {
+  Optional<BitSet> contradiction(int last) {
     return values.unfounded(last).or(chains::contradiction).or(this::conflicting);
   }
 

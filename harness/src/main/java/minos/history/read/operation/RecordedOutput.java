@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param isUnknown whether the recorder marked the outcome as unknown
  * @param further all other fields that have no zero value
  */
-public record RecordedOutput(
+record RecordedOutput(
     @Nullable Object result,
     Optional<Boolean> flag,
     String error,
@@ -34,7 +34,7 @@ public record RecordedOutput(
       Set.of("ok", "nil", "<nil>", "null", "none", "success");
 
   /** Whether a field says how an operation ended, rather than what it returned. */
-  public static boolean isOutcome(String field) {
+  static boolean isOutcome(String field) {
     String name = field.toLowerCase(Locale.ROOT);
     return FLAGS.contains(name) || ERRORS.contains(name) || DOUBTS.contains(name);
   }
@@ -44,7 +44,7 @@ public record RecordedOutput(
    *
    * @param beside fields of the record itself for which {@link #isOutcome} is true
    */
-  public static RecordedOutput of(@Nullable Object output, Map<String, @Nullable Object> beside) {
+  static RecordedOutput of(@Nullable Object output, Map<String, @Nullable Object> beside) {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>(beside);
     if (output instanceof Map<?, ?> map) {
       map.forEach((name, value) -> fields.put(String.valueOf(name), value));
@@ -98,7 +98,7 @@ public record RecordedOutput(
   }
 
   /** The fields that hold something else than Go's zero values. */
-  public static Map<String, Object> withoutZeros(Map<String, @Nullable Object> fields) {
+  static Map<String, Object> withoutZeros(Map<String, @Nullable Object> fields) {
     Map<String, Object> set = new TreeMap<>();
     fields.forEach((name, value) -> {
       if (value != null && !isZero(value)) {

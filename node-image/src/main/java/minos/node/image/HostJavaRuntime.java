@@ -1,0 +1,200 @@
+package minos.node.image;
+
+import java.io.IOException;
+import java.lang.module.ModuleFinder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Copies the Java runtime of this process into the node's container image; reduces it with jlink if
+ * possible.
+ *
+ * @param home its folder
+ * @param withLibraries whether to copy this machine's C library, too, since the runtime needs a
+ *     newer one than the base image has
+ */
+public record HostJavaRuntime(Path home, boolean withLibraries) implements ImageJavaRuntime {
+  private static final Pattern VERSION = Pattern.compile("GLIBC_2\\.(\\d{1,3})");
+
+  /** Libraries of glibc, which must all be of the same version. */
+  private static final Pattern GLIBC =
+      Pattern.compile(
+          "ld-linux.*|lib(c|m|dl|pthread|rt|resolv|util|anl|mvec|thread_db|BrokenLocale"
+              + "|c_malloc_debug|nss_(files|dns|compat|hesiod))\\.so\\.\\d");
+
+  /** A library in the output of ldd. */
+  private static final Pattern LIBRARY = Pattern.compile("(/\\S+) \\(0x");
+
+  /** The names that Docker and uname use for each processor, by Java's name for it. */
+  private static final Map<String, Set<String>> PROCESSORS =
+      Map.of("amd64", Set.of("amd64", "x86_64"), "aarch64", Set.of("arm64", "aarch64"));
+
+  /** Large parts of a JDK that a server does not need. */
+  private static final Set<String> SUPERFLUOUS =
+      Set.of("jmods", "demo", "man", "include", "src.zip", "ct.sym");
+
+  /**
+   * The properties of a base image that decide whether a Java runtime can run in it.
+   *
+   * @param processor as named by uname or Docker
+   * @param glibc minor version of its C library: 36 for 2.36
+   */
+  public record Base(String processor, int glibc) {
+    /** A shell script that prints the properties of a base image. */
+    public static final String QUESTION = "uname -m; getconf GNU_LIBC_VERSION\n";
+
+    /** Parses the output of the script. */
+    public static Optional<Base> read(String answer) {
+      Matcher said = Pattern.compile("(\\w+)\\s+glibc 2\\.(\\d{1,3})").matcher(answer);
+      return said.find()
+          ? Optional.of(new Base(said.group(1), Integer.parseInt(said.group(2))))
+          : Optional.empty();
+    }
+  }
+
+  /** Checks that the Java runtime of this process can run in a base image, and returns it. */
+  public static HostJavaRuntime on(Base base) throws IOException {
+    Path home = Path.of(System.getProperty("java.home"));
+    String system = System.getProperty("os.name");
+    String processor = System.getProperty("os.arch");
+    return on(base, home, system, processor);
+  }
+
+  /**
+   * @throws IOException with the reason if it cannot run there
+   */
+  static HostJavaRuntime on(Base base, Path home, String system, String processor)
+      throws IOException {
+    if (!system.equals("Linux")) {
+      throw new IOException("the Java runtime in %s is for %s".formatted(home, system));
+    }
+    if (!PROCESSORS.getOrDefault(processor, Set.of(processor)).contains(base.processor())) {
+      throw new IOException(
+          "the Java runtime in %s is for %s, but Docker runs on %s"
+              .formatted(home, processor, base.processor()));
+    }
+    int needed = glibcNeededBy(home);
+    if (needed == 0) {
+      throw new IOException("the Java runtime in %s does not use glibc".formatted(home));
+    }
+    return new HostJavaRuntime(home, needed > base.glibc());
+  }
+
+  /**
+   * The newest minor version of glibc that the programs and libraries of the runtime need; 0 for
+   * none.
+   */
+  static int glibcNeededBy(Path home) throws IOException {
+    int newest = 0;
+    for (Path binary : binaries(home)) {
+      Matcher version =
+          VERSION.matcher(new String(Files.readAllBytes(binary), StandardCharsets.ISO_8859_1));
+      while (version.find()) {
+        newest = Math.max(newest, Integer.parseInt(version.group(1)));
+      }
+    }
+    return newest;
+  }
+
+  private static List<Path> binaries(Path home) throws IOException {
+    try (Stream<Path> files = Files.walk(home.resolve("lib"))) {
+      return Stream.concat(
+              Stream.of(home.resolve("bin/java")),
+              files.filter(file -> file.toString().endsWith(".so")))
+          .filter(Files::isRegularFile)
+          .toList();
+    }
+  }
+
+  @Override
+  public String name() {
+    return "the Java runtime in " + home;
+  }
+
+  @Override
+  public void write(Path root) throws IOException {
+    Path runtime = root.resolve(PLACE);
+    try {
+      Jlink.link(home, runtime);
+    } catch (IOException e) {
+      copyWhole(runtime, e);
+    }
+    if (withLibraries) {
+      copyLibraries(runtime, root);
+    }
+  }
+
+  /** Copies the runtime without jlink, which is missing or has failed. */
+  private void copyWhole(Path runtime, IOException why) throws IOException {
+    List<String> missing =
+        Arrays.stream(MODULES.split(",", -1))
+            .filter(module -> !module.equals("jdk.jcmd"))
+            .filter(module -> ModuleFinder.ofSystem().find(module).isEmpty())
+            .toList();
+    if (!missing.isEmpty()) {
+      throw new IOException(
+          "%s lacks %s, and %s".formatted(name(), String.join(", ", missing), why.getMessage()),
+          why);
+    }
+    ImageBuildContext.deleteAll(runtime);
+    try (Stream<Path> files = Files.walk(home, FileVisitOption.FOLLOW_LINKS)) {
+      for (Path file : files.filter(this::isNeeded).toList()) {
+        Path copy = runtime.resolve(home.relativize(file).toString());
+        Files.createDirectories(copy.getParent());
+        Files.copy(file, copy);
+      }
+    }
+  }
+
+  private boolean isNeeded(Path file) {
+    boolean superfluous = false;
+    for (Path part : home.relativize(file)) {
+      superfluous |= SUPERFLUOUS.contains(part.toString());
+    }
+    return !superfluous && Files.isRegularFile(file) && Files.isReadable(file);
+  }
+
+  /**
+   * Copies all libraries that the runtime loads, and the rest of glibc, to where Debian's loader
+   * finds them.
+   */
+  private static void copyLibraries(Path runtime, Path root) throws IOException {
+    Set<Path> libraries = new TreeSet<>();
+    for (Path binary : binaries(runtime)) {
+      Matcher library = LIBRARY.matcher(Jlink.run(List.of("ldd", binary.toString())));
+      while (library.find()) {
+        libraries.add(Path.of(library.group(1)));
+      }
+    }
+    for (Path library : Set.copyOf(libraries)) {
+      if (library.endsWith("libc.so.6")) {
+        try (Stream<Path> beside = Files.list(library.getParent())) {
+          beside
+              .filter(file -> GLIBC.matcher(file.getFileName().toString()).matches())
+              .forEach(libraries::add);
+        }
+      }
+    }
+    String processor = System.getProperty("os.arch").equals("amd64") ? "x86_64" : "aarch64";
+    Path folder =
+        Files.createDirectories(root.resolve("usr/lib").resolve(processor + "-linux-gnu"));
+    for (Path library : libraries) {
+      if (!library.startsWith(runtime)) {
+        Files.copy(
+            library, folder.resolve(library.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+      }
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package minos.node.image;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** A Java runtime for the node's container image, from this machine or from another image. */
+public interface ImageJavaRuntime {
+  /** The Java modules that a server needs, and that of {@code jcmd} for debugging. */
+  String MODULES =
+      "java.base,java.logging,java.management,jdk.management,jdk.unsupported,java.naming,"
+          + "jdk.httpserver,jdk.jcmd";
+
+  /** The folder of the runtime in the image, relative to its root. */
+  String PLACE = "opt/java";
+
+  /** Describes the runtime for the user, for example {@code the JDK in /usr/lib/jvm/java-21}. */
+  String name();
+
+  /**
+   * Writes the files of the runtime.
+   *
+   * @param root becomes part of the image's root
+   * @throws IOException with one line for the user
+   */
+  void write(Path root) throws IOException;
+
+  /** Returns the Dockerfile with the additional lines that this runtime needs. */
+  default String in(String dockerfile) {
+    return dockerfile;
+  }
+
+  /**
+   * A JDK from another image, for machines whose own JDK does not run in containers.
+   *
+   * @param image with {@code JAVA_HOME} set
+   */
+  record OfImage(String image) implements ImageJavaRuntime {
+    private static final String COPY = "COPY runtime /\n";
+    private static final String BASE = "FROM ${BASE}\n";
+
+    @Override
+    public String name() {
+      return "the JDK in " + image;
+    }
+
+    @Override
+    public void write(Path root) {}
+
+    @Override
+    public String in(String dockerfile) {
+      String linking = String.join(" ", Jlink.options("/runtime/" + PLACE));
+      String stage =
+          "FROM %s AS jdk\nRUN \"$JAVA_HOME/bin/jlink\" %s\n\n".formatted(image, linking);
+      if (!dockerfile.contains(BASE) || !dockerfile.contains(COPY)) {
+        throw new IllegalStateException("the Dockerfile has no line that copies the Java runtime");
+      }
+      return dockerfile.replace(BASE, stage + BASE).replace(COPY, "COPY --from=jdk /runtime /\n");
+    }
+  }
+}

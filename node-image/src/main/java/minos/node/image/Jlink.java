@@ -1,0 +1,60 @@
+package minos.node.image;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Creates a reduced Java runtime with a JDK's own jlink. */
+final class Jlink {
+  private Jlink() {}
+
+  /** The arguments of jlink; none needs programs outside the JDK, such as objcopy. */
+  static List<String> options(String output) {
+    return List.of(
+        "--add-modules",
+        ImageJavaRuntime.MODULES,
+        "--no-header-files",
+        "--no-man-pages",
+        "--output",
+        output);
+  }
+
+  /**
+   * @param output must not exist yet
+   * @throws IOException with the output of jlink
+   */
+  static void link(Path jdk, Path output) throws IOException {
+    List<String> words = new ArrayList<>(List.of(jdk.resolve("bin/jlink").toString()));
+    words.addAll(options(output.toString()));
+    Files.createDirectories(output.toAbsolutePath().getParent());
+    String said = run(words);
+    if (!Files.isExecutable(output.resolve("bin/java"))) {
+      throw new IOException("jlink failed: " + said);
+    }
+  }
+
+  /**
+   * Runs a program and returns its output.
+   *
+   * @throws IOException with the output if it failed
+   */
+  static String run(List<String> words) throws IOException {
+    Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
+    process.getOutputStream().close();
+    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    try {
+      int exit = process.waitFor();
+      if (exit != 0) {
+        throw new IOException("%s failed (%d): %s".formatted(words.getFirst(), exit, said.strip()));
+      }
+      return said;
+    } catch (InterruptedException e) {
+      process.destroyForcibly();
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted while running " + words.getFirst(), e);
+    }
+  }
+}

@@ -1,0 +1,105 @@
+package minos.node.replica;
+
+import java.util.Optional;
+import minos.bytes.MalformedBytesException;
+import minos.kv.Reply;
+import minos.kv.StateMachine;
+import minos.kv.TimestampedCommand;
+import minos.raft.Entry;
+import minos.raft.InvariantViolationException;
+import minos.raft.NodeId;
+import minos.raft.RaftRules;
+import minos.raft.SnapshotMetadata;
+
+/** The state machine of a server, the index of the last applied entry, and the cluster's time. */
+final class AppliedState {
+  private final NodeId self;
+  private final RaftRules rules;
+  private final ClusterClock clock;
+  private StateMachine machine;
+  private Optional<SnapshotMetadata> loading = Optional.empty();
+  private long index;
+
+  /**
+   * @param index of the last applied entry
+   * @param clock also used for commands that this server accepts as leader
+   */
+  AppliedState(NodeId self, RaftRules rules, ClusterClock clock, StateMachine machine, long index) {
+    this.self = self;
+    this.rules = rules;
+    this.clock = clock;
+    this.machine = machine;
+    this.index = index;
+  }
+
+  StateMachine machine() {
+    return machine;
+  }
+
+  long index() {
+    return index;
+  }
+
+  /** Whether a snapshot is being loaded; the state is not available meanwhile. */
+  boolean isLoading() {
+    return loading.isPresent();
+  }
+
+  /** Discards the current state before a snapshot is loaded, to save memory. */
+  void awaits(SnapshotMetadata mark) {
+    loading = Optional.of(mark);
+    machine = new StateMachine(RaftRules.OF_THE_PAPER);
+  }
+
+  /**
+   * Replaces the current state by that of a loaded snapshot, and returns whether it did.
+   *
+   * @return false if a newer one was requested meanwhile
+   */
+  boolean isReplacedBy(SnapshotMetadata mark, StateMachine restored, long nowNanos) {
+    if (!loading.equals(Optional.of(mark))) {
+      return false;
+    }
+    loading = Optional.empty();
+    machine = restored;
+    index = mark.index();
+    clock.learn(machine.timeNanos(), nowNanos);
+    return true;
+  }
+
+  /**
+   * @return the reply to a command; empty for entries of the protocol
+   */
+  Optional<Reply> apply(Entry entry, long nowNanos) {
+    if (rules.stopsOnViolation() && entry.index() != index + 1) {
+      throw new IllegalStateException("apply " + entry.index() + " after " + index);
+    }
+    Optional<Reply> reply =
+        switch (entry.kind()) {
+          case NO_OP, MEMBERSHIP -> Optional.empty();
+          case COMMAND -> Optional.of(execute(entry, nowNanos));
+        };
+    index = entry.index();
+    return reply;
+  }
+
+  /**
+   * Decodes and executes the command in an entry; decoding fails only if a server has a bug, since
+   * servers encode all commands.
+   */
+  private Reply execute(Entry entry, long nowNanos) {
+    try {
+      TimestampedCommand stamped =
+          TimestampedCommand.decode(rules.executedAs(entry.payload(), self));
+      clock.learn(stamped.timeNanos(), nowNanos);
+      machine.passTimeTo(rules.sessionTime(stamped.timeNanos(), nowNanos));
+      return machine.apply(entry.index(), stamped.command());
+    } catch (MalformedBytesException e) {
+      if (rules.stopsAtUndecodable()) {
+        throw new InvariantViolationException(
+            "committed " + entry.id() + " cannot be decoded: " + e.getMessage());
+      }
+      return new Reply.Done();
+    }
+  }
+}

@@ -1,0 +1,156 @@
+package minos.node.replica;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import minos.client.ClientRequest;
+import minos.client.ClientResponse;
+import minos.client.ClusterAdminRequest;
+import minos.client.ClusterView;
+import minos.kv.Command;
+import minos.kv.Reply;
+import minos.kv.StateQuery;
+import minos.kv.TimestampedCommand;
+import minos.raft.Effect;
+import minos.raft.Event;
+import minos.raft.MembershipChange;
+import minos.raft.NodeId;
+import minos.raft.RaftCore;
+import minos.raft.RaftRules;
+
+/**
+ * Handles client requests: passes each to the Raft core, and sends exactly one response when the
+ * core or the state machine has the result. A read waits here until the state machine has applied
+ * its read index (dissertation §6.4).
+ */
+final class ClientRequestHandler {
+  private final RaftCore core;
+  private final RaftRules rules;
+  private final AppliedState state;
+  private final ClusterClock clock;
+  private final PendingRequests pending = new PendingRequests();
+  private final List<Effect.ServeRead> reads = new ArrayList<>();
+
+  ClientRequestHandler(RaftCore core, AppliedState state, ClusterClock clock) {
+    this.core = core;
+    this.rules = core.rules();
+    this.state = state;
+    this.clock = clock;
+  }
+
+  /** The number of pending requests. */
+  int pending() {
+    return pending.size();
+  }
+
+  /**
+   * Accepts a request.
+   *
+   * @param nowNanos on this server's clock
+   * @return the event for the core; empty if too many requests are pending, and this one was
+   *     rejected
+   */
+  Optional<Event> take(ClientRequest request, Consumer<ClientResponse> answer, long nowNanos) {
+    if (pending.size() >= rules.maxPendingRequests(Replica.MAX_PENDING_REQUESTS)) {
+      answer.accept(new ClientResponse.Rejected(request.id(), Optional.empty()));
+      return Optional.empty();
+    }
+    long number = pending.add(new PendingRequest(request, answer, foreseen(request)));
+    return Optional.of(
+        switch (request) {
+          case ClientRequest.Propose(long ignored, Command command) ->
+              new Event.Proposed(
+                  number, new TimestampedCommand(clock.at(nowNanos), command).encode());
+          case ClientRequest.Read read -> new Event.ReadRequested(number, read.anywhere());
+          case ClientRequest.Administer(long ignored, ClusterAdminRequest wish) ->
+              event(number, wish);
+        });
+  }
+
+  private static Event event(long number, ClusterAdminRequest wish) {
+    return switch (wish) {
+      case ClusterAdminRequest.Members() -> new Event.ReadRequested(number, false);
+      case ClusterAdminRequest.Change(MembershipChange change) ->
+          new Event.MembershipProposed(number, change);
+      case ClusterAdminRequest.Transfer(Optional<NodeId> target) ->
+          new Event.TransferRequested(number, target);
+    };
+  }
+
+  /** Predicts the reply to a command; only flawed rules, which never stop a server, need it. */
+  private Optional<Reply> foreseen(ClientRequest request) {
+    return !rules.stopsOnViolation()
+            && request instanceof ClientRequest.Propose(long ignored, Command command)
+        ? state.machine().predictReply(command)
+        : Optional.empty();
+  }
+
+  // Reads
+
+  /**
+   * Answers a read that the core allows, at once or after the state machine has applied its read
+   * index.
+   *
+   * @param isMachineFree whether the state machine is available now
+   */
+  void read(Effect.ServeRead read, boolean isMachineFree) {
+    if (read.atIndex() <= state.index() && isMachineFree) {
+      serve(read);
+    } else {
+      reads.add(read);
+    }
+  }
+
+  /** Answers the reads whose index was applied; the state machine must be available. */
+  void answerReads() {
+    reads.removeIf(read -> {
+      boolean due = read.atIndex() <= state.index();
+      if (due) {
+        serve(read);
+      }
+      return due;
+    });
+  }
+
+  private void serve(Effect.ServeRead read) {
+    Optional<ClientRequest> request = pending.find(read.request()).map(PendingRequest::request);
+    if (request.isPresent()
+        && request.get() instanceof ClientRequest.Read(long id, StateQuery query, var a)) {
+      Reply reply = state.machine().ask(query);
+      pending.answer(read.request(), asked -> new ClientResponse.Answered(id, reply));
+    } else {
+      confirm(read.request());
+    }
+  }
+
+  // Answers
+
+  void executed(long number, Reply reply) {
+    pending.answer(number, asked -> asked.answered(reply, rules));
+  }
+
+  void reject(long number, Optional<NodeId> leader) {
+    pending.answer(number, asked -> new ClientResponse.Rejected(asked.request().id(), leader));
+  }
+
+  void refuseForWantOfSpace(long number) {
+    pending.answer(number, asked -> new ClientResponse.NoSpace(asked.request().id()));
+  }
+
+  /** Reports to the client that the outcome of the request is unknown. */
+  void abandon(long number, Optional<NodeId> leader) {
+    pending.answer(number, asked -> asked.abandoned(leader, rules));
+  }
+
+  void decline(long number, String why) {
+    pending.answer(number, asked -> new ClientResponse.Declined(asked.request().id(), why));
+  }
+
+  /** Answers an operator whose request was carried out, with the cluster's current state. */
+  void confirm(long number) {
+    RaftCore.Status now = core.status();
+    ClusterView cluster = new ClusterView(now.leader(), now.term(), now.membership());
+    pending.answer(number, asked -> new ClientResponse.Administered(asked.request().id(), cluster));
+  }
+}

@@ -1,0 +1,49 @@
+package minos.node.replica;
+
+import java.util.ArrayDeque;
+import java.util.function.BiConsumer;
+import minos.raft.Effect;
+import minos.raft.Message;
+import minos.raft.NodeId;
+
+/** The messages that may be sent only after a write is durable. */
+final class MessagesAwaitingDisk {
+  /** The maximum number of waiting messages; further ones are dropped, as a network may do. */
+  private static final int MAX_HELD = 4096;
+
+  private final BiConsumer<NodeId, Message> network;
+  private final ArrayDeque<Effect.Send> held = new ArrayDeque<>();
+  private long persisted;
+
+  MessagesAwaitingDisk(BiConsumer<NodeId, Message> network) {
+    this.network = network;
+  }
+
+  void send(Effect.Send send) {
+    if (send.afterWrite() <= persisted) {
+      network.accept(send.to(), send.message());
+    } else if (held.size() < MAX_HELD) {
+      held.add(send);
+    }
+  }
+
+  /**
+   * Sends the messages that waited for writes up to this number, because these are durable.
+   *
+   * @return whether this is a higher number than before
+   */
+  boolean release(long write) {
+    if (write <= persisted) {
+      return false;
+    }
+    persisted = write;
+    held.removeIf(send -> {
+      boolean free = send.afterWrite() <= persisted;
+      if (free) {
+        network.accept(send.to(), send.message());
+      }
+      return free;
+    });
+    return true;
+  }
+}

@@ -1,0 +1,33 @@
+package minos.node.replica;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import minos.client.ClientRequest;
+import minos.client.ClientResponse;
+import minos.kv.Reply;
+import minos.raft.NodeId;
+import minos.raft.RaftRules;
+
+/**
+ * A client's request that is not answered yet.
+ *
+ * @param foreseen the predicted reply, used only by flawed rules
+ */
+record PendingRequest(
+    ClientRequest request, Consumer<ClientResponse> answer, Optional<Reply> foreseen) {
+
+  ClientResponse answered(Reply reply, RaftRules rules) {
+    Reply given =
+        foreseen
+            .filter(other -> !other.equals(reply) && !rules.answersWhatWasExecuted())
+            .orElse(reply);
+    return new ClientResponse.Answered(request.id(), given);
+  }
+
+  ClientResponse abandoned(Optional<NodeId> leader, RaftRules rules) {
+    return foreseen
+        .filter(reply -> rules.reportsSuccessWhenDeposed())
+        .<ClientResponse>map(reply -> new ClientResponse.Answered(request.id(), reply))
+        .orElseGet(() -> new ClientResponse.Indeterminate(request.id(), leader));
+  }
+}

@@ -1,0 +1,40 @@
+package minos.node.replica;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import minos.client.ClientResponse;
+
+/**
+ * The client requests without an answer, by their number in the Raft core; each is answered once.
+ */
+final class PendingRequests {
+  private final Map<Long, PendingRequest> pending = new LinkedHashMap<>();
+  private long last;
+
+  int size() {
+    return pending.size();
+  }
+
+  /** Adds a request and returns its number. */
+  long add(PendingRequest request) {
+    pending.put(++last, request);
+    return last;
+  }
+
+  Optional<PendingRequest> find(long number) {
+    return Optional.ofNullable(pending.get(number));
+  }
+
+  /**
+   * @throws IllegalStateException if the request has already been answered
+   */
+  void answer(long number, Function<PendingRequest, ClientResponse> response) {
+    PendingRequest request = pending.remove(number);
+    if (request == null) {
+      throw new IllegalStateException("second response to request " + number);
+    }
+    request.answer().accept(response.apply(request));
+  }
+}

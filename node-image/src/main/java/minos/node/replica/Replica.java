@@ -1,0 +1,288 @@
+package minos.node.replica;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import minos.client.ClientRequest;
+import minos.client.ClientResponse;
+import minos.kv.Reply;
+import minos.kv.StateMachine;
+import minos.raft.DiskSpace;
+import minos.raft.Effect;
+import minos.raft.Entry;
+import minos.raft.Event;
+import minos.raft.Member;
+import minos.raft.Membership;
+import minos.raft.Message;
+import minos.raft.NodeId;
+import minos.raft.RaftCore;
+import minos.raft.SnapshotMetadata;
+
+/**
+ * Connects the Raft core of a server with its state machine: carries out the core's effects, and
+ * keeps messages, entries and client requests ({@link ClientRequestHandler}) that have to wait. It
+ * uses no threads, clocks, sockets or files: one thread at a time calls it, and it passes effects
+ * to its {@link ReplicaEnvironment} in the order in which they must happen.
+ */
+public final class Replica {
+  /** The maximum number of pending requests; further ones are rejected at once. */
+  public static final int MAX_PENDING_REQUESTS = 4096;
+
+  /** Limit for the log entries in one answer, unless a single one is larger. */
+  private static final int MAX_ENTRIES_BYTES = 1 << 20;
+
+  private final RaftCore core;
+  private final ReplicaEnvironment environment;
+  private final ReplicaListener listener;
+  private final AppliedState state;
+  private final SnapshotInProgress snapshot;
+
+  /** Effects that wait until the state machine is available. */
+  private final ArrayDeque<Effect> postponed = new ArrayDeque<>();
+
+  private final CommitWatchers watchers;
+  private final ClientRequestHandler requests;
+  private final MessagesAwaitingDisk messages;
+  private final List<Event> gathered = new ArrayList<>();
+  private boolean gathers;
+  private DiskSpace diskSpaceChanged = DiskSpace.ENOUGH;
+  private long nowNanos;
+
+  /**
+   * @param core restored from the disk, without any steps yet
+   * @param machine the state of the core's snapshot; empty without one
+   */
+  public Replica(RaftCore core, StateMachine machine, ReplicaEnvironment outside) {
+    this.core = core;
+    this.environment = outside;
+    this.listener = outside.listener();
+    this.snapshot = new SnapshotInProgress(outside, listener);
+    this.messages = new MessagesAwaitingDisk(outside::send);
+    this.nowNanos = core.nowNanos();
+    ClusterClock clusterClock = new ClusterClock(nowNanos, outside.pace());
+    clusterClock.learn(machine.timeNanos(), nowNanos);
+    RaftCore.Status status = core.status();
+    this.state =
+        new AppliedState(
+            status.self(), core.rules(), clusterClock, machine, status.snapshotIndex());
+    this.requests = new ClientRequestHandler(core, state, clusterClock);
+    this.watchers = new CommitWatchers(core);
+  }
+
+  /**
+   * Runs several calls and then passes all their events to the core at once: many requests then
+   * need only one write, and one message to each peer.
+   */
+  public void batch(Runnable calls) {
+    gathers = true;
+    calls.run();
+    gathers = false;
+    gathered.forEach(listener::beforeEvent);
+    core.step(gathered, this::carryOut);
+    gathered.forEach(listener::afterEvent);
+    gathered.clear();
+  }
+
+  private void step(Event event) {
+    if (gathers) {
+      gathered.add(event);
+    } else {
+      listener.beforeEvent(event);
+      core.step(event, this::carryOut);
+      listener.afterEvent(event);
+    }
+  }
+
+  /** Advances the time. Call it before other methods, since the core has no other clock. */
+  public void tick(long nanos) {
+    nowNanos = Math.max(nowNanos, nanos);
+    step(new Event.Tick(nanos));
+  }
+
+  /** The time at which the next {@link #tick} is needed. */
+  public long nextDeadlineNanos() {
+    return core.nextDeadlineNanos();
+  }
+
+  /**
+   * @param incarnation that the sender claims; {@link Member#UNKNOWN} if nobody checks it
+   */
+  public void received(NodeId from, long incarnation, Message message) {
+    step(new Event.Received(from, incarnation, message));
+  }
+
+  /** Called when all writes up to this number are durable. */
+  public void persisted(long write) {
+    if (messages.release(write)) {
+      step(new Event.Persisted(write));
+    }
+  }
+
+  /** Called when the amount of free disk space has changed. */
+  public void diskSpaceChanged(DiskSpace now) {
+    if (now != diskSpaceChanged) {
+      diskSpaceChanged = now;
+      step(new Event.SpaceChanged(now));
+      listener.spaceChanged(now);
+    }
+  }
+
+  /**
+   * Handles a request of a client.
+   *
+   * @param answer called exactly once, unless the process ends before; must not block
+   */
+  public void request(ClientRequest request, Consumer<ClientResponse> answer) {
+    requests.take(request, answer, nowNanos).ifPresent(this::step);
+  }
+
+  /** The number of pending requests. */
+  public int pendingRequests() {
+    return requests.pending();
+  }
+
+  /** The number of client sessions. */
+  public int sessions() {
+    return state.machine().sessions();
+  }
+
+  /** The subscribers that wait for committed entries. */
+  public CommitWatchers watchers() {
+    return watchers;
+  }
+
+  /**
+   * A part of the log, committed or not.
+   *
+   * @param from first index; if it is no longer in the log, the log's first index
+   * @param max limit of entries
+   */
+  public List<Entry> entries(long from, int max) {
+    List<Entry> entries = core.entries(Math.max(from, core.firstIndex()), MAX_ENTRIES_BYTES);
+    return entries.subList(0, Math.clamp(max, 0, entries.size()));
+  }
+
+  /** The index of the first entry in the log. */
+  public long firstIndex() {
+    return core.firstIndex();
+  }
+
+  public RaftCore.Status status() {
+    return core.status();
+  }
+
+  /** Writes the next piece of the snapshot in progress, if there is one. */
+  public void continueSnapshot() {
+    snapshot.slice();
+  }
+
+  public boolean takesSnapshot() {
+    return snapshot.isUnderWay();
+  }
+
+  /** Called when an operation on a snapshot has ended. */
+  public void onSnapshotEvent(Event.OfSnapshot event) {
+    step(event);
+    snapshot.heard(event);
+  }
+
+  /** Uses a loaded snapshot, unless a newer one was requested meanwhile. */
+  public void loaded(SnapshotMetadata mark, StateMachine restored) {
+    if (state.isReplacedBy(mark, restored, nowNanos)) {
+      listener.snapshotInstalled(mark.last());
+      catchUp();
+    }
+  }
+
+  /** Continues with postponed effects; to be called when the state machine is available again. */
+  public void catchUp() {
+    while (!postponed.isEmpty() && isMachineFree()) {
+      carryOutNow(postponed.removeFirst());
+    }
+    if (isMachineFree()) {
+      serveReads();
+    }
+  }
+
+  /** Whether there are committed entries that are not applied yet. */
+  public boolean isBehind() {
+    return !postponed.isEmpty();
+  }
+
+  private boolean isMachineFree() {
+    return !state.isLoading() && !environment.isStateMachineBusy();
+  }
+
+  /**
+   * Computes a digest of the state, which is equal on all servers that have applied the same
+   * entries.
+   */
+  public long digest() {
+    return state.machine().digest();
+  }
+
+  /** The index of the last applied entry. */
+  public long appliedIndex() {
+    return state.index();
+  }
+
+  private void carryOut(Effect effect) {
+    if (effect instanceof Effect.Apply apply) {
+      listener.committed(apply.entry());
+    }
+    boolean needsMachine = effect instanceof Effect.Apply || effect instanceof Effect.TakeSnapshot;
+    if (needsMachine && !(postponed.isEmpty() && isMachineFree())) {
+      postponed.addLast(effect);
+    } else {
+      carryOutNow(effect);
+    }
+  }
+
+  private void carryOutNow(Effect effect) {
+    listener.beforeEffect(effect);
+    switch (effect) {
+      case Effect.Send send -> messages.send(send);
+      case Effect.Write write -> environment.persist(write);
+      case Effect.Apply apply -> apply(apply);
+      case Effect.TakeSnapshot take -> snapshot.begin(take.mark(), state.machine());
+      case Effect.LoadSnapshot load -> load(load.mark());
+      case Effect.SendChunk chunk -> environment.snapshots().send(chunk);
+      case Effect.StoreChunk chunk -> environment.snapshots().store(chunk);
+      case Effect.Compact compact -> environment.compact(compact.upTo());
+      case Effect.ResetLog reset -> environment.resetLog(reset.at());
+      case Effect.ServeRead read -> requests.read(read, isMachineFree());
+      case Effect.Reject(long number, Optional<NodeId> leader) -> requests.reject(number, leader);
+      case Effect.NoSpace(long number) -> requests.refuseForWantOfSpace(number);
+      case Effect.Abandon(long number, Optional<NodeId> leader) -> requests.abandon(number, leader);
+      case Effect.Confirm(long number) -> requests.confirm(number);
+      case Effect.Decline(long number, String why) -> requests.decline(number, why);
+      case Effect.MembershipChanged(Membership membership) ->
+          environment.membershipChanged(membership);
+      case Effect.Transition transition -> environment.roleChanged(transition);
+    }
+  }
+
+  private void load(SnapshotMetadata mark) {
+    snapshot.abandon();
+    postponed.clear();
+    state.awaits(mark);
+    environment.snapshots().load(mark);
+    watchers.answer();
+  }
+
+  private void apply(Effect.Apply apply) {
+    Optional<Reply> result = state.apply(apply.entry(), nowNanos);
+    result.ifPresent(
+        reply -> apply.request().ifPresent(number -> requests.executed(number, reply)));
+    listener.applied(apply.entry(), result);
+    state.machine().takeExpiredSessions().forEach(listener::sessionExpired);
+    serveReads();
+  }
+
+  private void serveReads() {
+    watchers.onApplied(state.index());
+    requests.answerReads();
+  }
+}

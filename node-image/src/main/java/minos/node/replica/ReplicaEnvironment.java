@@ -1,0 +1,50 @@
+package minos.node.replica;
+
+import minos.raft.Effect;
+import minos.raft.EntryId;
+import minos.raft.Membership;
+import minos.raft.Message;
+import minos.raft.NodeId;
+
+/**
+ * What a {@link Replica} needs from its environment: sending messages, writing the log and storing
+ * snapshots.
+ */
+public interface ReplicaEnvironment {
+  /** Sends a message, best effort; must not block. */
+  void send(NodeId to, Message message);
+
+  /**
+   * Makes entries, term and vote durable after all earlier writes, then calls {@link
+   * Replica#persisted}.
+   */
+  void persist(Effect.Write write);
+
+  /** Removes the log up to this entry, after all earlier writes. */
+  void compact(EntryId upTo);
+
+  /** Removes the whole log, after all earlier writes; it continues after this entry. */
+  void resetLog(EntryId at);
+
+  SnapshotOperations snapshots();
+
+  void roleChanged(Effect.Transition transition);
+
+  /** Returns the listener for this replica's events; the replica calls this method only once. */
+  default ReplicaListener listener() {
+    return ReplicaListener.NOBODY;
+  }
+
+  /** The factor by which sessions expire faster than in real time; for tests. */
+  default int pace() {
+    return 1;
+  }
+
+  /** Whether the state machine is busy; if so, call {@link Replica#catchUp} afterwards. */
+  default boolean isStateMachineBusy() {
+    return false;
+  }
+
+  /** Called when the server uses another membership; connects to its members. */
+  default void membershipChanged(Membership membership) {}
+}

@@ -1,0 +1,74 @@
+package minos.node.sabotage;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import minos.node.storage.LogSegments;
+import minos.node.storage.SnapshotStore;
+import minos.node.storage.TermAndVoteFile;
+
+/** A point at which a test can crash a server, to check that it recovers. */
+public enum DiskCrashPoint {
+  /** Entries are written, but not fsynced yet. */
+  BEFORE_LOG_FORCE,
+  /** Entries are durable, but not acknowledged yet. */
+  AFTER_LOG_FORCE,
+  /** A term or vote is written, but not fsynced yet. */
+  BEFORE_BALLOT_FORCE,
+  /** A term or vote is durable, but no reply was sent yet. */
+  AFTER_BALLOT_FORCE,
+  /** A part of the server's own snapshot was written. */
+  IN_SNAPSHOT,
+  /** A part of a leader's snapshot was written. */
+  IN_INSTALL,
+  /** A snapshot is complete, but not renamed to its final name yet. */
+  BEFORE_SNAPSHOT_NAMED,
+  /** A snapshot has its final name, but the directory was not fsynced. */
+  AFTER_SNAPSHOT_NAMED;
+
+  /** The name of the crash point in commands: {@code before-log-force}. */
+  public String label() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /**
+   * @throws IllegalArgumentException with all valid names
+   */
+  static DiskCrashPoint labelled(String label) {
+    return Arrays.stream(values())
+        .filter(point -> point.label().equals(label))
+        .findAny()
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "unknown crash point '"
+                    + label
+                    + "'; known: "
+                    + Arrays.stream(values())
+                        .map(DiskCrashPoint::label)
+                        .collect(Collectors.joining(", "))));
+  }
+
+  static Optional<DiskCrashPoint> ofForce(String file, boolean before) {
+    if (file.startsWith(LogSegments.PREFIX)) {
+      return Optional.of(before ? BEFORE_LOG_FORCE : AFTER_LOG_FORCE);
+    }
+    return file.equals(TermAndVoteFile.FILE)
+        ? Optional.of(before ? BEFORE_BALLOT_FORCE : AFTER_BALLOT_FORCE)
+        : Optional.empty();
+  }
+
+  static Optional<DiskCrashPoint> ofWrite(String file) {
+    return switch (file) {
+      case SnapshotStore.TAKEN -> Optional.of(IN_SNAPSHOT);
+      case SnapshotStore.RECEIVED -> Optional.of(IN_INSTALL);
+      default -> Optional.empty();
+    };
+  }
+
+  static Optional<DiskCrashPoint> ofRename(String to, boolean before) {
+    return to.equals(SnapshotStore.FILE)
+        ? Optional.of(before ? BEFORE_SNAPSHOT_NAMED : AFTER_SNAPSHOT_NAMED)
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,314 @@
+package minos.node.storage;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import minos.node.disk.Disk;
+import minos.raft.Assertion;
+import minos.raft.DiskSpace;
+import minos.raft.Effect;
+import minos.raft.Entry;
+import minos.raft.EntryId;
+import minos.raft.InvariantViolationException;
+import minos.raft.NodeId;
+import minos.raft.RecoveredState;
+import minos.raft.StorageRules;
+import minos.raft.TermAndVote;
+
+/**
+ * Stores the log on disk, and with it term and vote ({@link TermAndVoteFile}). The log consists of
+ * {@link LogSegments}, which are only appended to. Entries and truncations are records, in the
+ * order in which the core wrote them; all records of one fsync are a batch, which ends with a
+ * trailer.
+ *
+ * <p>{@link #stage} any number of writes, then {@link #commit} them as one batch. Only one thread
+ * may use a log, except for {@link #prepare}.
+ */
+public final class DurableLog implements AutoCloseable {
+  /** The maximum length of a server's name in UTF-8; the headers of all files contain it. */
+  public static final int MAX_NAME_BYTES = 100;
+
+  /** The maximum size of a segment, unless a single batch is larger. */
+  public static final int SEGMENT_BYTES = 64 << 20;
+
+  private static final int MAX_BUFFER_BYTES = 1 << 20;
+
+  private final LogSegments segments;
+  private final StorageRules rules;
+  private final TermAndVoteFile ballots;
+  private Optional<RecoveredState> recovered;
+  private final EntryId base;
+  private final List<LogRecord> staged = new ArrayList<>();
+  private Optional<TermAndVote> stagedBallot = Optional.empty();
+  private final SegmentManifest manifest;
+  private final SegmentAppender open;
+  private boolean failed;
+
+  /**
+   * The settings of a log.
+   *
+   * @param owner name of the server; files of another one are refused
+   * @param epoch a random number, used if the folder is new
+   * @param segmentBytes maximum size of a segment
+   * @param hasPeers whether other servers can restore entries that a damaged log has lost
+   */
+  public record Settings(
+      NodeId owner, long epoch, int segmentBytes, boolean hasPeers, StorageRules rules) {}
+
+  private DurableLog(LogSegments segments, Settings settings, LogRecovery.Found found)
+      throws IOException {
+    this.segments = segments;
+    this.rules = settings.rules();
+    this.ballots = found.ballots();
+    LogRebuilder replay = found.replay();
+    this.base = replay.base();
+    this.recovered = Optional.of(durable(List.copyOf(replay.entries())));
+    this.manifest = new SegmentManifest(found.headers(), replay);
+    this.open =
+        new SegmentAppender(
+            Math.min(MAX_BUFFER_BYTES, settings.segmentBytes()),
+            found.file(),
+            found.file().size(),
+            found.end(),
+            replay.batchesChain());
+  }
+
+  /**
+   * Opens and reads the log, and creates it if there is none.
+   *
+   * @param notice takes one line if a torn write was removed or a damaged part was moved away
+   * @throws LogCorruptedException if files are damaged and no other server can restore what they
+   *     lost
+   */
+  public static DurableLog open(Disk disk, Settings settings, Consumer<String> notice)
+      throws IOException {
+    LogSegments segments = new LogSegments(disk, settings.segmentBytes(), settings.rules(), notice);
+    return new DurableLog(
+        segments, settings, new LogRecovery(disk, settings, notice, segments).recover());
+  }
+
+  /**
+   * The content of the log when it was opened. Can be called once, since the log does not keep
+   * entries in memory.
+   */
+  public RecoveredState recovered() {
+    RecoveredState told =
+        recovered.orElseThrow(
+            () -> new InvariantViolationException("the recovered log can be read only once"));
+    recovered = Optional.empty();
+    return told;
+  }
+
+  private RecoveredState durable(List<Entry> entries) {
+    TermAndVoteFile.Slot slot = ballots.latest();
+    return new RecoveredState(slot.ballot(), Optional.empty(), entries, slot.damagedIn());
+  }
+
+  /**
+   * The entry before the first recovered one; {@link EntryId#NONE} if the log begins at index 1.
+   */
+  public EntryId base() {
+    return base;
+  }
+
+  /** Adds a write to the next batch. */
+  public void stage(Effect.Write write) {
+    write.ballot().ifPresent(ballot -> stagedBallot = Optional.of(ballot));
+    write.truncateFrom().ifPresent(index -> staged.add(LogRecord.cut(index)));
+    write.append().forEach(entry -> staged.add(LogRecord.of(entry)));
+  }
+
+  /**
+   * Writes the current batch and makes it durable. Term and vote come first, since no entry may be
+   * newer than the term.
+   *
+   * @throws IOException if this fails; the state of the disk is then unknown until the next start
+   */
+  public void commit() throws IOException {
+    beginWriting();
+    if (stagedBallot.isPresent()) {
+      commitBallot(stagedBallot.get());
+      stagedBallot = Optional.empty();
+    }
+    if (!staged.isEmpty()) {
+      writeStaged();
+      fsync();
+    }
+    failed = false;
+  }
+
+  private void beginWriting() throws IOException {
+    if (failed) {
+      throw new IOException(
+          LogSegments.name(manifest.newest().number())
+              + ": cannot write, since an earlier write failed");
+    }
+    failed = true; // until the commit succeeds
+  }
+
+  private void commitBallot(TermAndVote ballot) throws IOException {
+    try {
+      ballots.write(ballots.latest().next(ballot, manifest.extent()));
+    } catch (IOException e) {
+      if (rules.stopsWhenVoteIsLost()) {
+        throw e;
+      }
+    }
+  }
+
+  /** Records in the {@link TermAndVoteFile} which segments are in use. */
+  private void noteExtent() throws IOException {
+    TermAndVoteFile.Slot slot = ballots.latest();
+    ballots.write(slot.next(slot.ballot(), manifest.extent()));
+  }
+
+  private void fsync() throws IOException {
+    if (!rules.fsyncs()) {
+      return;
+    }
+    try {
+      open.fsync();
+    } catch (IOException e) {
+      if (rules.stopsWhenFsyncFails()) {
+        throw e;
+      }
+    }
+  }
+
+  /** Writes the current batch without an fsync. */
+  void writeStaged() throws IOException {
+    if (staged.stream().anyMatch(this::replacesEntries) && !rules.deletesConflictsOnDisk()) {
+      staged.removeIf(this::replacesEntries);
+    }
+    long content = staged.stream().mapToLong(LogRecord::bytes).sum();
+    long bytes = content + LogRecord.BATCH_END_BYTES;
+    if (!open.takes(bytes)) {
+      beginSegment(false, manifest.last(), open.chain(), bytes);
+    }
+    staged.add(manifest.endOfBatch(open.end(), content));
+    for (LogRecord record : staged) {
+      open.write(record);
+      manifest.follow(record);
+    }
+    open.flush();
+    staged.clear();
+  }
+
+  private boolean replacesEntries(LogRecord record) {
+    return record.kind() == LogRecord.Kind.CUT || record.index() <= manifest.last().index();
+  }
+
+  private void beginSegment(boolean startsOver, EntryId newBase, int newChain, long room)
+      throws IOException {
+    SegmentHeader next = manifest.next(startsOver, newBase, newChain);
+    open.close();
+    Disk.File file = segments.make(next, room);
+    manifest.add(next);
+    open.goOnIn(file, file.size(), newChain);
+  }
+
+  // The next segment
+
+  /** Whether {@link #prepare} has something to do. */
+  public boolean wantsSpare() {
+    return !segments.isSpareReady();
+  }
+
+  /** How much disk space was left when a segment was last allocated. */
+  public DiskSpace space() {
+    if (!segments.isFull()) {
+      return DiskSpace.ENOUGH;
+    }
+    return open.isNearlyFull() ? DiskSpace.NONE : DiskSpace.LOW;
+  }
+
+  /**
+   * Allocates the next segment in advance, which may take long; another thread may call this during
+   * {@link #commit}.
+   *
+   * @param between runs between pieces of the work, so that the disk can serve others
+   * @return why there is no space for it, if so; the log can then fill the current segment
+   * @throws IOException if an fsync fails; do not try again
+   */
+  public Optional<String> prepare(Runnable between) throws IOException {
+    return segments.prepare(between);
+  }
+
+  // Removing segments
+
+  /**
+   * Removes the segments that hold only entries up to this one, which a durable snapshot covers.
+   * The log may still begin earlier.
+   */
+  public void compact(EntryId upTo) throws IOException {
+    beginWriting();
+    drop(manifest.forgetCoveredBy(upTo));
+    failed = false;
+  }
+
+  /** Removes segments, after recording that they are no longer in use. */
+  private void drop(List<SegmentHeader> covered) throws IOException {
+    if (!covered.isEmpty()) {
+      noteExtent();
+      for (SegmentHeader each : covered) {
+        segments.drop(each.number());
+      }
+    }
+  }
+
+  /**
+   * Removes all entries, since a durable snapshot has replaced them; the log continues after this
+   * entry. If power fails meanwhile, the old log is found either whole or not at all.
+   */
+  public void reset(EntryId at) throws IOException {
+    commit();
+    beginWriting();
+    Assertion.that(staged.isEmpty(), "staged writes must be committed first");
+    drop(startOver(at));
+    failed = false;
+  }
+
+  /**
+   * Begins a new segment that can be read without the earlier ones, and returns these, which are no
+   * longer in use.
+   */
+  private List<SegmentHeader> startOver(EntryId at) throws IOException {
+    beginSegment(true, at, (int) manifest.newest().epoch(), 0);
+    return manifest.startOver(at);
+  }
+
+  /**
+   * Continues after the snapshot was lost: records that acknowledged entries may be missing, and
+   * moves away log entries that are useless without it.
+   *
+   * @param found what this log held when it was opened
+   * @return what remains of that
+   */
+  RecoveredState withoutSnapshot(RecoveredState found) throws IOException {
+    String prefix = ballots.noteDamage(manifest.extent());
+    if (base.equals(EntryId.NONE)) {
+      return durable(found.log());
+    }
+    List<SegmentHeader> useless = startOver(EntryId.NONE);
+    noteExtent();
+    for (SegmentHeader each : useless) {
+      segments.putAside(each.number(), prefix);
+    }
+    return durable(List.of());
+  }
+
+  /** Closes the log and records its end, so that the next start notices if something is missing. */
+  @Override
+  public void close() throws IOException {
+    try (TermAndVoteFile ended = ballots) {
+      if (!failed) {
+        noteExtent();
+        ended.fsync();
+      }
+    } finally {
+      open.close();
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package minos.node.storage;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import minos.node.disk.Disk;
+import minos.node.disk.VolatileDisk;
+import minos.raft.Member;
+
+/**
+ * Stores the incarnation of the server: a random number that is drawn when the server first starts
+ * on a disk. If the disk is wiped, the server draws another one, and the cluster notices that its
+ * persistent state is gone.
+ */
+public final class IdentityFile {
+  /** The name of the file. */
+  public static final String FILE = "identity";
+
+  private static final int BYTES = 12;
+
+  /**
+   * The magic number of the file in later versions; the first version, which this build writes, is
+   * not a {@link VersionedBlock}.
+   */
+  private static final long MAGIC = 0x4d494e4f5349444eL; // "MINOSIDN"
+
+  private static final int VERSION = 1;
+
+  private IdentityFile() {}
+
+  /**
+   * Reads the incarnation, and creates the file if there is none; a new file is durable after the
+   * next {@link Disk#fsyncFolder}. A damaged file is replaced: with a new incarnation the server is
+   * ignored by all others, which is safe.
+   *
+   * @param drawn a random number for a new file
+   */
+  public static long of(Disk disk, long drawn) throws IOException {
+    try (Disk.File file = disk.open(FILE)) {
+      Optional<Long> kept = file.size() < BYTES ? Optional.empty() : decode(file.read(0, BYTES));
+      if (kept.isPresent()) {
+        return kept.get();
+      }
+      long fresh = drawn == Member.UNKNOWN ? 1 : drawn;
+      file.truncate(0);
+      file.write(0, encode(fresh));
+      file.fsync();
+      return fresh;
+    }
+  }
+
+  /**
+   * @throws UnsupportedFormatException if the file is intact and of another version
+   */
+  static void requireSupported(Disk.File file) throws IOException {
+    if (file.size() > BYTES && file.size() <= VolatileDisk.SECTOR_BYTES) {
+      Optional<ByteBuffer> ignored =
+          VersionedBlock.open(FILE, file.read(0, (int) file.size()), MAGIC, VERSION);
+    }
+  }
+
+  private static byte[] encode(long incarnation) {
+    byte[] bytes = ByteBuffer.allocate(BYTES).putLong(incarnation).array();
+    ByteBuffer.wrap(bytes).putInt(8, VersionedBlock.checksum(bytes, Long.BYTES));
+    return bytes;
+  }
+
+  private static Optional<Long> decode(byte[] bytes) {
+    ByteBuffer buffer = ByteBuffer.wrap(bytes);
+    long incarnation = buffer.getLong();
+    return buffer.getInt() == VersionedBlock.checksum(bytes, Long.BYTES)
+            && incarnation != Member.UNKNOWN
+        ? Optional.of(incarnation)
+        : Optional.empty();
+  }
+}

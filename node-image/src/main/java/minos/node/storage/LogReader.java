@@ -1,0 +1,143 @@
+package minos.node.storage;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import minos.node.disk.Disk;
+import minos.raft.StorageRules;
+
+/** Reads the segments of a log up to the first damage. */
+final class LogReader {
+  private final Disk disk;
+  private final TermAndVoteFile.Slot slot;
+  private final StorageRules rules;
+  private final LogRebuilder replay = new LogRebuilder();
+  private final List<SegmentHeader> headers = new ArrayList<>();
+  private long goodEnd;
+  private long dirtyEnd;
+
+  /**
+   * @param slot the ballot file's record of what must exist
+   */
+  LogReader(Disk disk, TermAndVoteFile.Slot slot, StorageRules rules) {
+    this.disk = disk;
+    this.slot = slot;
+    this.rules = rules;
+  }
+
+  /**
+   * The readable part of the log, and the damage after it.
+   *
+   * @param headers of the segments that are intact at least in part, in order
+   * @param goodEnd end of the intact part of the last segment
+   * @param dirtyEnd end of its last byte that is not zero
+   * @param damage why acknowledged entries are lost, if any are: after {@code goodEnd}, or in the
+   *     next segment
+   */
+  record Outcome(
+      LogRebuilder replay,
+      List<SegmentHeader> headers,
+      long goodEnd,
+      long dirtyEnd,
+      Optional<LogCorruptedException> damage) {}
+
+  /**
+   * @param names of the segments, by number
+   */
+  Outcome read(SortedMap<Long, String> names) throws IOException {
+    try {
+      for (long number = slot.extent().oldest(); number <= names.lastKey(); number++) {
+        readOne(number, LogSegments.name(number), names);
+      }
+      checkNothingIsMissing(names);
+      return outcome(Optional.empty());
+    } catch (LogCorruptedException e) {
+      replay.forgetBatch();
+      return outcome(Optional.of(e));
+    }
+  }
+
+  private Outcome outcome(Optional<LogCorruptedException> damage) {
+    return new Outcome(replay, headers, goodEnd, dirtyEnd, damage);
+  }
+
+  private void readOne(long number, String name, SortedMap<Long, String> names) throws IOException {
+    if (!names.containsKey(number)) {
+      throw new LogCorruptedException(name, 0, "the file is missing, but a later one exists");
+    }
+    try (Disk.File file = disk.open(name)) {
+      SegmentHeader header = accept(header(file, number, name), name);
+      headers.add(header);
+      SegmentReader scan = new SegmentReader(name, file, header, replay, rules);
+      try {
+        dirtyEnd = scan.scan();
+        checkLength(name, header, file.size());
+      } catch (LogCorruptedException e) {
+        dirtyEnd = Math.max(file.size(), header.bytes());
+        throw e;
+      } finally {
+        goodEnd = scan.goodEnd();
+      }
+    }
+    if (dirtyEnd > goodEnd && number < names.lastKey()) {
+      throw new LogCorruptedException(
+          name, goodEnd, "incomplete batch that is not at the end of the log");
+    }
+  }
+
+  /**
+   * Checks that a segment is complete: power failures do not shorten files, and a shortened one
+   * would look like one whose end was never written.
+   */
+  private void checkLength(String name, SegmentHeader header, long bytes)
+      throws LogCorruptedException {
+    if (bytes < header.bytes()) {
+      throw new LogCorruptedException(
+          name, bytes, "the file has " + bytes + " bytes, but once had " + header.bytes());
+    }
+  }
+
+  private SegmentHeader header(Disk.File file, long number, String name) throws IOException {
+    Optional<SegmentHeader> header = SegmentHeader.read(name, file);
+    if (header.isEmpty()) {
+      throw new LogCorruptedException(name, 0, "damaged header");
+    }
+    if (header.get().number() != number || header.get().epoch() != slot.epoch()) {
+      throw new LogCorruptedException(
+          name, 0, "the file belongs to another server or to another part of the log");
+    }
+    return header.get();
+  }
+
+  private SegmentHeader accept(SegmentHeader header, String name) throws LogCorruptedException {
+    if (headers.isEmpty()) {
+      replay.startAt(header);
+      return header;
+    }
+    Optional<String> objection = replay.objection(header);
+    if (objection.isPresent()) {
+      throw new LogCorruptedException(name, 0, objection.get());
+    }
+    replay.goOnIn(header);
+    return header;
+  }
+
+  private void checkNothingIsMissing(SortedMap<Long, String> names) throws LogCorruptedException {
+    if (names.lastKey() < slot.extent().newest()) {
+      throw new LogCorruptedException(
+          LogSegments.name(slot.extent().newest()), 0, "the file is missing");
+    }
+    if (replay.batches() < slot.extent().batches()) {
+      throw new LogCorruptedException(
+          LogSegments.name(names.lastKey()),
+          goodEnd,
+          "the log ends with batch "
+              + replay.batches()
+              + ", but batch "
+              + slot.extent().batches()
+              + " was already fsynced");
+    }
+  }
+}

@@ -1,0 +1,173 @@
+package minos.node.storage;
+
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+import minos.raft.Entry;
+
+/**
+ * A record of a log segment: length of the payload (4 bytes), CRC32C (4), term and kind (8), index
+ * (8), then the payload, padded with zeros to a multiple of 8 bytes. The checksum also covers the
+ * checksum of the record before, so a record is valid only in its place.
+ *
+ * @param term of an entry; for {@link Kind#BATCH_END} the number of the batch
+ * @param index of an entry; for {@link Kind#CUT} the first truncated index; for {@link
+ *     Kind#BATCH_END} the offset at which the batch begins
+ */
+@SuppressWarnings("ArrayRecordComponent") // never compared
+record LogRecord(Kind kind, long term, long index, byte[] payload) {
+  static final int HEAD_BYTES = 24;
+
+  /** The maximum length of the payload: one command, which arrived in one frame. */
+  static final int MAX_PAYLOAD_BYTES = 17 << 20;
+
+  private static final int SEAL_BYTES = 4;
+
+  /** The size of the record that ends a batch, with its padding. */
+  static final int BATCH_END_BYTES = HEAD_BYTES + 8;
+
+  private static final int CHECKSUM_OFFSET = 4;
+  private static final int KIND_OFFSET = 8;
+  private static final int INDEX_OFFSET = 16;
+
+  /** The kinds of records, with their numbers in the file. */
+  enum Kind {
+    /** Unused space, which contains zeros and no record. */
+    NOTHING(0),
+    NO_OP(1),
+    COMMAND(2),
+    /** Truncates the log from an index on. */
+    CUT(3),
+    /** Ends a batch. */
+    BATCH_END(4),
+    MEMBERSHIP(5);
+
+    private static final Kind[] ALL = values();
+
+    private final long code;
+
+    Kind(long code) {
+      this.code = code;
+    }
+
+    static Optional<Kind> of(long code) {
+      return code > 0 && code < ALL.length ? Optional.of(ALL[(int) code]) : Optional.empty();
+    }
+  }
+
+  static LogRecord of(Entry entry) {
+    Kind kind =
+        switch (entry.kind()) {
+          case NO_OP -> Kind.NO_OP;
+          case COMMAND -> Kind.COMMAND;
+          case MEMBERSHIP -> Kind.MEMBERSHIP;
+        };
+    return new LogRecord(kind, entry.term(), entry.index(), entry.payload().bytes());
+  }
+
+  /** Creates a record that removes all entries from this index on. */
+  static LogRecord cut(long index) {
+    return new LogRecord(Kind.CUT, 0, index, new byte[0]);
+  }
+
+  /**
+   * Creates a record that ends a batch.
+   *
+   * @param end offset of the first byte of this record
+   */
+  static LogRecord batchEnd(SegmentHeader segment, long number, long start, long end) {
+    byte[] seal = ByteBuffer.allocate(SEAL_BYTES).putInt(segment.seal(number, start, end)).array();
+    return new LogRecord(Kind.BATCH_END, number, start, seal);
+  }
+
+  int bytes() {
+    return bytes(payload.length);
+  }
+
+  /** The size of a record with a payload of this length. */
+  static int bytes(int payloadBytes) {
+    return (HEAD_BYTES + payloadBytes + 7) & ~7;
+  }
+
+  /**
+   * Appends this record to the buffer.
+   *
+   * @return its checksum, for the next record
+   */
+  int writeTo(ByteBuffer buffer, int checksumBefore) {
+    int start = buffer.position();
+    buffer.putInt(payload.length).putInt(checksumBefore);
+    buffer.putLong(term << 8 | kind.code).putLong(index).put(payload);
+    while (buffer.position() < start + bytes()) {
+      buffer.put((byte) 0);
+    }
+    int checksum = checksum(buffer, start, bytes());
+    buffer.putInt(start + CHECKSUM_OFFSET, checksum);
+    return checksum;
+  }
+
+  private static int checksum(ByteBuffer buffer, int start, int length) {
+    CRC32C crc = new CRC32C();
+    crc.update(buffer.slice(start, length));
+    return (int) crc.getValue();
+  }
+
+  // Reading: of the record that begins at an offset of a buffer
+
+  static int payloadBytes(ByteBuffer buffer, int at) {
+    return buffer.getInt(at);
+  }
+
+  static int checksum(ByteBuffer buffer, int at) {
+    return buffer.getInt(at + CHECKSUM_OFFSET);
+  }
+
+  /** The number of the record's kind, even if this build does not know it. */
+  static long kindCode(ByteBuffer buffer, int at) {
+    return buffer.getLong(at + KIND_OFFSET) & 0xff;
+  }
+
+  static Optional<Kind> kind(ByteBuffer buffer, int at) {
+    return Kind.of(kindCode(buffer, at));
+  }
+
+  static long term(ByteBuffer buffer, int at) {
+    return buffer.getLong(at + KIND_OFFSET) >>> 8;
+  }
+
+  static long index(ByteBuffer buffer, int at) {
+    return buffer.getLong(at + INDEX_OFFSET);
+  }
+
+  static byte[] payload(ByteBuffer buffer, int at) {
+    byte[] payload = new byte[payloadBytes(buffer, at)];
+    buffer.get(at + HEAD_BYTES, payload);
+    return payload;
+  }
+
+  /**
+   * Whether the record matches its checksum.
+   *
+   * @param buffer holds the whole record; unchanged afterwards
+   */
+  static boolean isIntact(ByteBuffer buffer, int at, int checksumBefore) {
+    int stored = checksum(buffer, at);
+    buffer.putInt(at + CHECKSUM_OFFSET, checksumBefore);
+    int computed = checksum(buffer, at, bytes(payloadBytes(buffer, at)));
+    buffer.putInt(at + CHECKSUM_OFFSET, stored);
+    return computed == stored;
+  }
+
+  /**
+   * Whether these bytes end a batch of this segment; does not check the records before them. A
+   * trailer contains its own position and file, so a copy elsewhere is not taken for one.
+   *
+   * @param offset of the bytes in the segment
+   */
+  static boolean isBatchEnd(ByteBuffer buffer, int at, SegmentHeader segment, long offset) {
+    return payloadBytes(buffer, at) == SEAL_BYTES
+        && kind(buffer, at).equals(Optional.of(Kind.BATCH_END))
+        && buffer.getInt(at + HEAD_BYTES)
+            == segment.seal(term(buffer, at), index(buffer, at), offset);
+  }
+}

@@ -1,0 +1,88 @@
+package minos.node.storage;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+import minos.node.disk.Disk;
+import minos.node.disk.VolatileDisk;
+import minos.raft.EntryId;
+import minos.raft.NodeId;
+
+/**
+ * The header of a segment, which fills its first sector.
+ *
+ * @param epoch random number of the server's folder, to recognize foreign files
+ * @param number of the segment, from 1
+ * @param startsOver whether all earlier segments are invalid
+ * @param base the entry before the segment's first
+ * @param batches number of batches before this segment
+ * @param chain checksum of the last record before this segment
+ * @param bytes size of the file, which never shrinks; 0 if unknown
+ */
+record SegmentHeader(
+    long epoch,
+    NodeId owner,
+    long number,
+    boolean startsOver,
+    EntryId base,
+    long batches,
+    int chain,
+    long bytes) {
+  /** The size of the header: one sector, which a drive writes completely or not at all. */
+  static final int BYTES = VolatileDisk.SECTOR_BYTES;
+
+  private static final long MAGIC = 0x4d494e4f534c4f47L; // "MINOSLOG"
+
+  /**
+   * Version of everything that a segment may contain. It increases with every new layout, kind of
+   * record or kind of command.
+   */
+  private static final int VERSION = 2;
+
+  SegmentHeader of(long fileBytes) {
+    return new SegmentHeader(epoch, owner, number, startsOver, base, batches, chain, fileBytes);
+  }
+
+  byte[] encode() {
+    ByteBuffer buffer = VersionedBlock.begin(BYTES, MAGIC, VERSION);
+    buffer.putLong(epoch).putLong(number);
+    buffer.put((byte) (startsOver ? 1 : 0)).putLong(base.term()).putLong(base.index());
+    buffer.putLong(batches).putInt(chain);
+    VersionedBlock.putName(buffer, owner.name());
+    return VersionedBlock.seal(buffer.putLong(bytes));
+  }
+
+  /**
+   * Reads the header of a segment.
+   *
+   * @param name of the file
+   * @return empty if it is damaged
+   * @throws UnsupportedFormatException if it is intact and of another version
+   */
+  static Optional<SegmentHeader> read(String name, Disk.File file) throws IOException {
+    return file.size() < BYTES
+        ? Optional.empty()
+        : VersionedBlock.open(name, file.read(0, BYTES), MAGIC, VERSION).map(SegmentHeader::decode);
+  }
+
+  private static SegmentHeader decode(ByteBuffer buffer) {
+    long epoch = buffer.getLong();
+    long number = buffer.getLong();
+    boolean startsOver = buffer.get() == 1;
+    EntryId base = new EntryId(buffer.getLong(), buffer.getLong());
+    long batches = buffer.getLong();
+    int chain = buffer.getInt();
+    NodeId owner = new NodeId(VersionedBlock.name(buffer));
+    return new SegmentHeader(
+        epoch, owner, number, startsOver, base, batches, chain, buffer.getLong());
+  }
+
+  /** Computes the checksum that identifies the end of a batch at this position. */
+  int seal(long batch, long start, long end) {
+    CRC32C crc = new CRC32C();
+    ByteBuffer all = ByteBuffer.allocate(40).putLong(epoch).putLong(number);
+    crc.update(all.putLong(batch).putLong(start).putLong(end).flip());
+    return (int) crc.getValue();
+  }
+}

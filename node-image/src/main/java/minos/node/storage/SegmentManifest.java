@@ -1,0 +1,119 @@
+package minos.node.storage;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import minos.raft.EntryId;
+
+/**
+ * The list of a log's segments with the entries that they contain; needed to create the next
+ * segment and to remove old ones. It exists only in memory.
+ */
+final class SegmentManifest {
+  /** Headers of the segments in use, in order; never empty. */
+  private final Deque<SegmentHeader> headers;
+
+  private final LogTerms terms;
+  private final SegmentTruncations cuts;
+  private long batches;
+
+  /**
+   * @param headers of the segments that were read, in order
+   * @param replay their content
+   */
+  SegmentManifest(List<SegmentHeader> headers, LogRebuilder replay) {
+    this.headers = new ArrayDeque<>(headers);
+    this.batches = replay.batches();
+    this.cuts = replay.cuts();
+    this.terms = new LogTerms(replay.base());
+    replay.entries().forEach(entry -> terms.append(entry.index(), entry.term()));
+  }
+
+  /** The segment that is being written. */
+  SegmentHeader newest() {
+    return headers.getLast();
+  }
+
+  /** The last entry of the log; if the log is empty, the entry before its first. */
+  EntryId last() {
+    return terms.last();
+  }
+
+  TermAndVoteFile.Extent extent() {
+    return new TermAndVoteFile.Extent(headers.getFirst().number(), newest().number(), batches);
+  }
+
+  /**
+   * Creates the record that ends the current batch.
+   *
+   * @param start offset of the batch in the newest segment
+   * @param contentBytes size of its records, without the trailer
+   */
+  LogRecord endOfBatch(long start, long contentBytes) {
+    return LogRecord.batchEnd(newest(), batches + 1, start, start + contentBytes);
+  }
+
+  /** Updates this list after a record was appended to the newest segment. */
+  void follow(LogRecord record) {
+    switch (record.kind()) {
+      case NO_OP, COMMAND, MEMBERSHIP -> terms.append(record.index(), record.term());
+      case CUT -> {
+        terms.truncateFrom(record.index());
+        cuts.add(newest().number(), record.index());
+      }
+      case BATCH_END -> batches++;
+      case NOTHING -> {}
+    }
+  }
+
+  /**
+   * Creates the header of the next segment.
+   *
+   * @param startsOver whether the log does not depend on earlier segments
+   * @param base the entry before its first
+   * @param chain the checksum that its first record depends on
+   */
+  SegmentHeader next(boolean startsOver, EntryId base, int chain) {
+    SegmentHeader before = newest();
+    return new SegmentHeader(
+        before.epoch(), before.owner(), before.number() + 1, startsOver, base, batches, chain, 0);
+  }
+
+  void add(SegmentHeader next) {
+    headers.addLast(next);
+  }
+
+  /**
+   * Removes the segments that contain only entries up to this one.
+   *
+   * @return the removed, in order
+   */
+  List<SegmentHeader> forgetCoveredBy(EntryId upTo) {
+    long first =
+        headers.stream()
+            .filter(each -> each.base().index() <= upTo.index() && cuts.leaveBaseOf(each))
+            .mapToLong(SegmentHeader::number)
+            .reduce(headers.getFirst().number(), (before, last) -> last);
+    return forgetBefore(first);
+  }
+
+  /**
+   * Removes all segments but the newest, which continues after this entry.
+   *
+   * @return the removed, in order
+   */
+  List<SegmentHeader> startOver(EntryId at) {
+    terms.startAfter(at);
+    return forgetBefore(newest().number());
+  }
+
+  private List<SegmentHeader> forgetBefore(long first) {
+    List<SegmentHeader> forgotten = new ArrayList<>();
+    while (headers.getFirst().number() < first) {
+      forgotten.add(headers.removeFirst());
+    }
+    cuts.forgetBefore(first);
+    return forgotten;
+  }
+}

@@ -1,0 +1,198 @@
+package minos.node.storage;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Optional;
+import minos.node.disk.Disk;
+import minos.node.disk.VolatileDisk;
+import minos.raft.Payload;
+import minos.raft.StorageRules;
+
+/**
+ * Reads one segment up to its last complete batch, and decides whether the bytes after it are an
+ * unfinished write or damage.
+ *
+ * <p>A batch is written and fsynced as one, and the next one only after that. So only the last
+ * batch can be torn, and wrong bytes before the end of a later batch are damage. If only the
+ * trailer of the last batch is there, either its fsync succeeded and the data changed later, or
+ * power failed and sectors are missing. A missing sector reads as zeros, since every byte of a
+ * segment is written once, over zeros; anything else is damage. Two kinds of damage cannot be told
+ * from a torn write: at the very end of the last batch, and those that leave zeros.
+ */
+final class SegmentReader {
+  private static final int WINDOW_BYTES = 4 << 20;
+
+  private static final byte[] ZEROS = new byte[LogRecord.MAX_PAYLOAD_BYTES + (1 << 10)];
+
+  private final String name;
+  private final Disk.File file;
+  private final SegmentHeader header;
+  private final LogRebuilder replay;
+  private final StorageRules rules;
+  private final long size;
+
+  private ByteBuffer window = ByteBuffer.allocate(0);
+  private long windowStart;
+
+  private long position = SegmentHeader.BYTES;
+  private long goodEnd = SegmentHeader.BYTES;
+
+  SegmentReader(
+      String name, Disk.File file, SegmentHeader header, LogRebuilder replay, StorageRules rules)
+      throws IOException {
+    this.name = name;
+    this.file = file;
+    this.header = header;
+    this.replay = replay;
+    this.rules = rules;
+    this.size = file.size();
+  }
+
+  /** The offset after the last complete batch, even if {@link #scan} has thrown. */
+  long goodEnd() {
+    return goodEnd;
+  }
+
+  /**
+   * Reads the records of the segment.
+   *
+   * @return the end of data that was never acknowledged; {@link #goodEnd} if there is none
+   * @throws LogCorruptedException if acknowledged data is damaged
+   * @throws UnsupportedFormatException if an intact record is of a kind that this build does not
+   *     know
+   */
+  long scan() throws IOException {
+    boolean more = true;
+    while (more) {
+      more = takeNext();
+    }
+    replay.forgetBatch();
+    long dirtyEnd = dirtyEnd();
+    // Trailers can be recognized anywhere, so search for one after the first bad record.
+    for (long at = position; at < dirtyEnd && at + LogRecord.BATCH_END_BYTES <= size; at += 8) {
+      int index = at(at, LogRecord.BATCH_END_BYTES);
+      if (LogRecord.isBatchEnd(window, index, header, at)) {
+        judgeBadBatch(
+            LogRecord.term(window, index),
+            LogRecord.index(window, index),
+            at + LogRecord.BATCH_END_BYTES);
+      }
+    }
+    return dirtyEnd;
+  }
+
+  /**
+   * Reads the next record.
+   *
+   * @return whether there was one
+   */
+  private boolean takeNext() throws IOException {
+    if (position + LogRecord.HEAD_BYTES > size) {
+      return false;
+    }
+    int head = at(position, LogRecord.HEAD_BYTES);
+    int payloadBytes = LogRecord.payloadBytes(window, head);
+    if (payloadBytes < 0
+        || payloadBytes > LogRecord.MAX_PAYLOAD_BYTES
+        || position + LogRecord.bytes(payloadBytes) > size) {
+      return false;
+    }
+    int at = at(position, LogRecord.bytes(payloadBytes));
+    Optional<LogRecord.Kind> kind = LogRecord.kind(window, at);
+    boolean intact = LogRecord.isIntact(window, at, replay.chain());
+    if (intact && kind.isEmpty()) {
+      throw new UnsupportedFormatException(
+          name,
+          "the record at offset " + position + " is of kind " + LogRecord.kindCode(window, at));
+    }
+    if (kind.isEmpty() || !rules.isRecord(intact)) {
+      return false;
+    }
+    take(kind.get(), at);
+    position += LogRecord.bytes(payloadBytes);
+    if (kind.get() == LogRecord.Kind.BATCH_END) {
+      goodEnd = position;
+    }
+    return true;
+  }
+
+  private void take(LogRecord.Kind kind, int at) throws LogCorruptedException {
+    long index = LogRecord.index(window, at);
+    boolean isEnd = kind == LogRecord.Kind.BATCH_END;
+    if (isEnd && index != goodEnd) {
+      throw corrupted(position, "unexpected end of a batch that begins at offset " + index);
+    }
+    Optional<String> objection =
+        replay.take(
+            kind,
+            LogRecord.term(window, at),
+            index,
+            isEnd ? Payload.EMPTY : new Payload(LogRecord.payload(window, at)),
+            LogRecord.checksum(window, at));
+    if (objection.isPresent()) {
+      throw corrupted(position, objection.get());
+    }
+  }
+
+  /** The end of the last byte that is not zero, but at least {@link #goodEnd}. */
+  private long dirtyEnd() throws IOException {
+    long end = goodEnd;
+    for (long from = goodEnd; from < size; from = windowStart + window.capacity()) {
+      int start = at(from, 1);
+      byte[] bytes = window.array();
+      int last = bytes.length;
+      if (Arrays.mismatch(bytes, start, last, ZEROS, 0, last - start) >= 0) {
+        while (bytes[last - 1] == 0) {
+          last--;
+        }
+        end = windowStart + last;
+      }
+    }
+    return end;
+  }
+
+  private void judgeBadBatch(long number, long start, long end) throws IOException {
+    if (number != replay.batches() + 1 || start != goodEnd || !lostSector(end)) {
+      throw corrupted(position, "wrong checksum before the end of batch " + number);
+    }
+  }
+
+  /** Whether a sector between the last complete batch and this offset was never written. */
+  private boolean lostSector(long end) throws IOException {
+    long from = goodEnd;
+    while (from < end) {
+      long to = from / VolatileDisk.SECTOR_BYTES * VolatileDisk.SECTOR_BYTES;
+      to = Math.min(end, to + VolatileDisk.SECTOR_BYTES);
+      // The last sector may hold only the trailer, which is intact.
+      if (to < end && isZero(from, (int) (to - from))) {
+        return true;
+      }
+      from = to;
+    }
+    return false;
+  }
+
+  private boolean isZero(long offset, int length) throws IOException {
+    int at = at(offset, length);
+    return Arrays.mismatch(window.array(), at, at + length, ZEROS, 0, length) < 0;
+  }
+
+  /**
+   * Moves the window so that it covers these bytes.
+   *
+   * @return their position in it
+   */
+  private int at(long offset, int length) throws IOException {
+    if (offset < windowStart || offset + length > windowStart + window.capacity()) {
+      int wanted = (int) Math.min(size - offset, Math.max(length, WINDOW_BYTES));
+      window = ByteBuffer.wrap(file.read(offset, wanted));
+      windowStart = offset;
+    }
+    return (int) (offset - windowStart);
+  }
+
+  private LogCorruptedException corrupted(long offset, String what) {
+    return new LogCorruptedException(name, offset, what);
+  }
+}

@@ -1,0 +1,39 @@
+package minos.node.storage;
+
+import java.io.IOException;
+import java.util.function.Consumer;
+import minos.node.disk.Disk;
+import minos.raft.RecoveredState;
+
+/**
+ * A server's persistent state: log and snapshots.
+ *
+ * @param durable what they held when they were opened
+ */
+public record ServerStorage(DurableLog log, SnapshotStore snapshots, RecoveredState durable)
+    implements AutoCloseable {
+
+  /**
+   * Opens log and snapshots, and creates them if there are none.
+   *
+   * @throws SnapshotCorruptedException if the snapshot is damaged or missing, and neither the log
+   *     nor other servers can restore it
+   */
+  public static ServerStorage open(Disk disk, DurableLog.Settings settings, Consumer<String> notice)
+      throws IOException {
+    DurableLog log = DurableLog.open(disk, settings, notice);
+    try {
+      return new StorageRecovery(disk, settings, notice, log).memory();
+    } catch (IOException e) {
+      log.close();
+      throw e;
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (log) {
+      snapshots.close();
+    }
+  }
+}

@@ -1,0 +1,146 @@
+package minos.node.storage;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+import minos.bytes.Decoder;
+import minos.bytes.MalformedBytesException;
+import minos.node.disk.Disk;
+import minos.raft.SnapshotMetadata;
+import minos.wire.SnapshotMetadataCodec;
+
+/** Reads a complete snapshot from disk. */
+public final class SnapshotFile implements AutoCloseable {
+  private static final int PIECE_BYTES = 1 << 18;
+  private static final int SUPPORTED = version(SnapshotWriter.MAGIC);
+
+  /** Receives the state in the snapshot, piece by piece. */
+  public interface Sink {
+    void add(byte[] piece) throws IOException;
+  }
+
+  private final String name;
+  private final Disk.File file;
+  private final SnapshotMetadata mark;
+  private final long size;
+  private final long stateOffset;
+
+  private SnapshotFile(String name, Disk.File file) throws IOException {
+    this.name = name;
+    this.file = file;
+    this.size = file.size();
+    ByteBuffer head = ByteBuffer.wrap(read(0, SnapshotWriter.HEAD_BYTES));
+    long magic = head.remaining() == SnapshotWriter.HEAD_BYTES ? head.getLong() : 0;
+    int version = version(magic);
+    if (version > 0 && version < SUPPORTED) {
+      throw new UnsupportedFormatException(name, version, SUPPORTED); // its header has no checksum
+    }
+    int length = version >= SUPPORTED ? head.getInt() : -1;
+    this.stateOffset = SnapshotWriter.HEAD_BYTES + (long) length + SnapshotWriter.HEAD_CHECK_BYTES;
+    if (length < 0 || stateOffset + SnapshotWriter.TRAILER_BYTES > size) {
+      throw corrupted("damaged header", Optional.empty());
+    }
+    this.mark = mark(length, version);
+  }
+
+  /** The version in the first eight bytes of a file; 0 if it is no snapshot. */
+  private static int version(long magic) {
+    boolean isSnapshot = magic >>> Byte.SIZE == SnapshotWriter.MAGIC >>> Byte.SIZE;
+    return isSnapshot ? Math.max(0, (int) (magic & 0xff) - '0') : 0;
+  }
+
+  private SnapshotMetadata mark(int length, int version) throws IOException {
+    byte[] head = read(0, (int) stateOffset);
+    int checked = head.length - SnapshotWriter.HEAD_CHECK_BYTES;
+    if (VersionedBlock.checksum(head, checked) != ByteBuffer.wrap(head).getInt(checked)) {
+      throw corrupted("wrong checksum of the header", Optional.empty());
+    }
+    if (version > SUPPORTED) {
+      throw new UnsupportedFormatException(name, version, SUPPORTED);
+    }
+    try {
+      return SnapshotMetadataCodec.decode(new Decoder(read(SnapshotWriter.HEAD_BYTES, length)));
+    } catch (MalformedBytesException e) {
+      throw corrupted("its header " + e.getMessage(), Optional.empty());
+    }
+  }
+
+  private SnapshotCorruptedException corrupted(String what, Optional<SnapshotMetadata> known) {
+    return new SnapshotCorruptedException(name, what, known);
+  }
+
+  /**
+   * Opens a snapshot and reads its header.
+   *
+   * @throws SnapshotCorruptedException if the header is damaged
+   * @throws UnsupportedFormatException if it is intact and of another version
+   */
+  static SnapshotFile open(Disk disk, String name) throws IOException {
+    Disk.File file = disk.open(name);
+    try {
+      return new SnapshotFile(name, file);
+    } catch (IOException e) {
+      file.close();
+      throw e;
+    }
+  }
+
+  public SnapshotMetadata mark() {
+    return mark;
+  }
+
+  /** Size of the file in bytes. */
+  public long size() {
+    return size;
+  }
+
+  /** Reads bytes of the file; returns fewer at its end. */
+  public byte[] read(long offset, int length) throws IOException {
+    int there = (int) Math.clamp(size - offset, 0L, (long) length);
+    return there == 0 ? new byte[0] : file.read(offset, there);
+  }
+
+  /** The first bytes of the state; fewer if the state is shorter. */
+  byte[] beginningOfState(int length) throws IOException {
+    return read(stateOffset, length);
+  }
+
+  /**
+   * Reads the whole state.
+   *
+   * @throws SnapshotCorruptedException if the checksum is wrong; then discard what the sink
+   *     received
+   */
+  public void readState(Sink sink) throws IOException {
+    long end = size - SnapshotWriter.TRAILER_BYTES;
+    CRC32C checksum = new CRC32C();
+    checksum.update(read(0, (int) stateOffset));
+    long offset = stateOffset;
+    while (offset < end) {
+      byte[] piece = read(offset, (int) Math.min(PIECE_BYTES, end - offset));
+      checksum.update(piece);
+      sink.add(piece);
+      offset += piece.length;
+    }
+    byte[] trailer = read(end, SnapshotWriter.TRAILER_BYTES);
+    if (!Arrays.equals(trailer, SnapshotWriter.trailer((int) checksum.getValue(), end))) {
+      throw corrupted("wrong checksum", Optional.of(mark));
+    }
+  }
+
+  /**
+   * Checks the checksum of the whole file.
+   *
+   * @throws SnapshotCorruptedException if it is damaged
+   */
+  public void verify() throws IOException {
+    readState(piece -> {});
+  }
+
+  @Override
+  public void close() throws IOException {
+    file.close();
+  }
+}

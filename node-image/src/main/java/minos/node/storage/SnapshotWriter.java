@@ -1,0 +1,88 @@
+package minos.node.storage;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
+import minos.bytes.Encoder;
+import minos.node.disk.Disk;
+import minos.raft.SnapshotMetadata;
+import minos.wire.SnapshotMetadataCodec;
+
+/**
+ * Writes a snapshot file: a header with the metadata and its CRC32C, the state, and a trailer with
+ * the length and the CRC32C of everything before. Without the trailer the file is no snapshot.
+ *
+ * <p>All later versions keep the layout of the header (magic number, length, content, checksum), so
+ * that a build can tell a snapshot of a newer version from a damaged one.
+ */
+final class SnapshotWriter implements AutoCloseable {
+  /** The number at the beginning of a snapshot; its last digit is the version of the content. */
+  static final long MAGIC = 0x4d696e6f73536e32L; // "MinosSn2"
+
+  static final int HEAD_BYTES = 12;
+  static final int HEAD_CHECK_BYTES = 4;
+  static final int TRAILER_BYTES = 16;
+  private static final int TRAILER = 0x456e6421; // "End!"
+
+  private final Disk.File file;
+  private final CRC32C checksum = new CRC32C();
+
+  private long size;
+
+  SnapshotWriter(Disk.File file) {
+    this.file = file;
+  }
+
+  void header(SnapshotMetadata mark) throws IOException {
+    Encoder encoded = new Encoder();
+    SnapshotMetadataCodec.encode(mark, encoded);
+    byte[] bytes = encoded.toBytes();
+    ByteBuffer head =
+        ByteBuffer.allocate(HEAD_BYTES + bytes.length + HEAD_CHECK_BYTES)
+            .putLong(MAGIC)
+            .putInt(bytes.length)
+            .put(bytes);
+    append(head.putInt(VersionedBlock.checksum(head.array(), head.position())).array());
+  }
+
+  /**
+   * @throws SnapshotWriteException if the write fails, for example because the disk is full
+   */
+  void append(byte[] bytes) throws SnapshotWriteException {
+    try {
+      file.write(size, bytes);
+    } catch (IOException e) {
+      throw new SnapshotWriteException(e);
+    }
+    size += bytes.length;
+    checksum.update(bytes);
+  }
+
+  void trailer() throws SnapshotWriteException {
+    append(trailer((int) checksum.getValue(), size));
+  }
+
+  /**
+   * @param length of everything before the trailer
+   */
+  static byte[] trailer(int checksum, long length) {
+    return ByteBuffer.allocate(TRAILER_BYTES)
+        .putInt(TRAILER)
+        .putInt(checksum)
+        .putLong(length)
+        .array();
+  }
+
+  long size() {
+    return size;
+  }
+
+  void fsync() throws IOException {
+    file.fsync();
+  }
+
+  @Override
+  public void close() throws IOException {
+    file.close();
+  }
+}

@@ -1,0 +1,200 @@
+package minos.node.storage;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.function.Consumer;
+import minos.node.disk.Disk;
+import minos.node.disk.VolatileDisk;
+import minos.raft.NodeId;
+import minos.raft.TermAndVote;
+
+/**
+ * Stores term and vote in a small file with two slots. A new ballot is written to one slot and
+ * fsynced, then to the other, which the next fsync covers. So if one slot is torn or damaged, the
+ * other is still valid.
+ */
+public final class TermAndVoteFile implements AutoCloseable {
+  public static final String FILE = "ballot";
+  private static final String NEW_FILE = "ballot.new";
+
+  /** The distance between the two slots in bytes, so that each has its own page. */
+  private static final int SLOT_DISTANCE = 4096;
+
+  private static final int SLOT_BYTES = VolatileDisk.SECTOR_BYTES;
+  private static final long MAGIC = 0x4d494e4f53564f54L; // "MINOSVOT"
+  private static final int VERSION = 1;
+
+  private final Disk.File file;
+  private Slot latest;
+  private int latestPlace;
+
+  /**
+   * The content of one of the two slots.
+   *
+   * @param sequence counts the writes
+   * @param damagedIn term in which the log was last found damaged; 0 if never
+   */
+  record Slot(
+      long epoch, NodeId owner, long sequence, TermAndVote ballot, long damagedIn, Extent extent) {
+
+    Slot next(TermAndVote newer, Extent newExtent) {
+      return new Slot(epoch, owner, sequence + 1, newer, damagedIn, newExtent);
+    }
+
+    Slot damaged(TermAndVote newer, Extent rest) {
+      return new Slot(epoch, owner, sequence + 1, newer, ballot.term(), rest);
+    }
+  }
+
+  /**
+   * The segments in use and the number of batches when the slot was written; if the log ends
+   * earlier at the next start, entries were lost.
+   *
+   * @param oldest first segment in use
+   * @param newest last segment; 0 before the first
+   * @param batches number of batches
+   */
+  record Extent(long oldest, long newest, long batches) {
+    static final Extent NOTHING = new Extent(1, 0, 0);
+  }
+
+  private TermAndVoteFile(Disk.File file, Slot latest, int latestPlace) {
+    this.file = file;
+    this.latest = latest;
+    this.latestPlace = latestPlace;
+  }
+
+  /** Creates the file; it is durable when this returns. */
+  static TermAndVoteFile create(Disk disk, NodeId owner, long epoch) throws IOException {
+    Slot nothing = new Slot(epoch, owner, 1, TermAndVote.NONE, 0, Extent.NOTHING);
+    disk.delete(NEW_FILE);
+    try (Disk.File file = disk.open(NEW_FILE)) {
+      file.write(0, encode(nothing));
+      file.write(SLOT_DISTANCE, encode(nothing));
+      file.fsync();
+    }
+    disk.rename(NEW_FILE, FILE);
+    disk.fsyncFolder();
+    return new TermAndVoteFile(disk.open(FILE), nothing, 0);
+  }
+
+  /**
+   * Opens the file and takes the newer valid slot.
+   *
+   * @throws LogCorruptedException if no slot is valid, since the term must not start from 0 again
+   */
+  static TermAndVoteFile open(Disk disk, Consumer<String> notice) throws IOException {
+    Disk.File file = disk.open(FILE);
+    try {
+      return open(file, notice);
+    } catch (IOException e) {
+      file.close();
+      throw e;
+    }
+  }
+
+  private static TermAndVoteFile open(Disk.File file, Consumer<String> notice) throws IOException {
+    Optional<Slot> first = read(file, 0);
+    Optional<Slot> second = read(file, 1);
+    if (first.isEmpty() && second.isEmpty()) {
+      throw new LogCorruptedException(FILE, 0, "both copies of term and vote are damaged");
+    }
+    boolean takeSecond =
+        first.isEmpty() || (second.isPresent() && second.get().sequence > first.get().sequence);
+    Slot latest = takeSecond ? second.orElseThrow() : first.orElseThrow();
+    TermAndVoteFile ballots = new TermAndVoteFile(file, latest, takeSecond ? 1 : 0);
+    if (first.isEmpty() || second.isEmpty()) {
+      notice.accept(
+          FILE + ": slot " + (takeSecond ? 1 : 2) + " of two is damaged; using the other one");
+    }
+    if (!first.equals(second)) {
+      ballots.write(latest); // write the other slot, too, with an fsync
+    } else {
+      file.fsync();
+    }
+    return ballots;
+  }
+
+  Slot latest() {
+    return latest;
+  }
+
+  /** Writes a slot; it is durable when this returns. */
+  void write(Slot slot) throws IOException {
+    byte[] bytes = encode(slot);
+    int place = 1 - latestPlace;
+    file.write((long) place * SLOT_DISTANCE, bytes);
+    file.fsync();
+    file.write((long) latestPlace * SLOT_DISTANCE, bytes);
+    latestPlace = place;
+    latest = slot;
+  }
+
+  /**
+   * Records that acknowledged entries may be lost, and begins a new term. Durable when this
+   * returns.
+   *
+   * @return prefix for the names of damaged files
+   */
+  String noteDamage(Extent rest) throws IOException {
+    long term = latest.ballot().term();
+    write(latest.damaged(new TermAndVote(term + 1, Optional.empty()), rest));
+    fsync();
+    return asideIn(term);
+  }
+
+  /** The prefix for the names of files that were found damaged in this term. */
+  static String asideIn(long term) {
+    return "damaged-in-term-" + term + "-";
+  }
+
+  /** Makes both slots durable. */
+  void fsync() throws IOException {
+    file.fsync();
+  }
+
+  @Override
+  public void close() throws IOException {
+    file.close();
+  }
+
+  private static byte[] encode(Slot slot) {
+    ByteBuffer buffer = VersionedBlock.begin(SLOT_BYTES, MAGIC, VERSION);
+    buffer.putLong(slot.epoch).putLong(slot.sequence);
+    buffer.putLong(slot.ballot.term()).putLong(slot.damagedIn);
+    buffer.putLong(slot.extent.oldest).putLong(slot.extent.newest);
+    buffer.putLong(slot.extent.batches);
+    VersionedBlock.putName(buffer, slot.owner.name());
+    VersionedBlock.putName(buffer, slot.ballot.votedFor().map(NodeId::name).orElse(""));
+    return VersionedBlock.seal(buffer);
+  }
+
+  /**
+   * Reads a slot.
+   *
+   * @return empty if it is damaged
+   * @throws UnsupportedFormatException if it is intact and of another version
+   */
+  static Optional<Slot> read(Disk.File file, int place) throws IOException {
+    long position = (long) place * SLOT_DISTANCE;
+    return file.size() < position + SLOT_BYTES
+        ? Optional.empty()
+        : VersionedBlock.open(FILE, file.read(position, SLOT_BYTES), MAGIC, VERSION)
+            .map(TermAndVoteFile::decode);
+  }
+
+  private static Slot decode(ByteBuffer buffer) {
+    long epoch = buffer.getLong();
+    long sequence = buffer.getLong();
+    long term = buffer.getLong();
+    long damagedIn = buffer.getLong();
+    Extent extent = new Extent(buffer.getLong(), buffer.getLong(), buffer.getLong());
+    NodeId owner = new NodeId(VersionedBlock.name(buffer));
+    String votedFor = VersionedBlock.name(buffer);
+    TermAndVote ballot =
+        new TermAndVote(
+            term, votedFor.isEmpty() ? Optional.empty() : Optional.of(new NodeId(votedFor)));
+    return new Slot(epoch, owner, sequence, ballot, damagedIn, extent);
+  }
+}

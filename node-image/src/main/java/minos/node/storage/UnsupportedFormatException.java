@@ -1,0 +1,24 @@
+package minos.node.storage;
+
+import java.io.IOException;
+
+/**
+ * A file is intact, but its format is unknown to this build. It is not damaged, since another build
+ * can read it, so nothing may be changed.
+ */
+public final class UnsupportedFormatException extends IOException {
+  UnsupportedFormatException(String file, long version, long supported) {
+    super(
+        "%s: written in format version %d, but this build reads version %d; start this server with the %s build that wrote the file"
+            .formatted(file, version, supported, version > supported ? "newer" : "older"));
+  }
+
+  /**
+   * @param what a clause that says what in the file is unknown
+   */
+  UnsupportedFormatException(String file, String what) {
+    super(
+        "%s: %s, which this build does not know; start this server with the newer build that wrote the file"
+            .formatted(file, what));
+  }
+}

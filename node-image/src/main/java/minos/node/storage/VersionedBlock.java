@@ -1,0 +1,72 @@
+package minos.node.storage;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+
+/**
+ * The layout of blocks that identify a file: a magic number (8 bytes), the format version (4), the
+ * content, and a CRC32C of everything before (4).
+ *
+ * <p>It is the same in all versions, so that a build can tell a file of a newer version from a
+ * damaged one.
+ */
+final class VersionedBlock {
+  private static final int CHECKSUM_BYTES = 4;
+
+  private VersionedBlock() {}
+
+  /** Creates a block of this size, to be filled with content and then {@link #seal sealed}. */
+  static ByteBuffer begin(int bytes, long kind, int version) {
+    return ByteBuffer.allocate(bytes).putLong(kind).putInt(version);
+  }
+
+  static byte[] seal(ByteBuffer block) {
+    byte[] bytes = new byte[block.capacity()];
+    block.get(0, bytes);
+    int end = bytes.length - CHECKSUM_BYTES;
+    ByteBuffer.wrap(bytes).putInt(end, checksum(bytes, end));
+    return bytes;
+  }
+
+  /**
+   * Checks a block and returns its content.
+   *
+   * @param file its name, for the message
+   * @param supported the version that this build reads
+   * @return the content; empty if this is no intact block of that kind
+   * @throws UnsupportedFormatException if it is intact and of another version
+   */
+  static Optional<ByteBuffer> open(String file, byte[] bytes, long kind, int supported)
+      throws UnsupportedFormatException {
+    ByteBuffer block = ByteBuffer.wrap(bytes);
+    int end = bytes.length - CHECKSUM_BYTES;
+    if (block.getInt(end) != checksum(bytes, end) || block.getLong() != kind) {
+      return Optional.empty();
+    }
+    int version = block.getInt();
+    if (version != supported) {
+      throw new UnsupportedFormatException(file, version, supported);
+    }
+    return Optional.of(block);
+  }
+
+  /** Computes the CRC32C of the first bytes. */
+  static int checksum(byte[] bytes, int length) {
+    CRC32C crc = new CRC32C();
+    crc.update(bytes, 0, length);
+    return (int) crc.getValue();
+  }
+
+  static void putName(ByteBuffer buffer, String name) {
+    byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
+    buffer.putInt(bytes.length).put(bytes);
+  }
+
+  static String name(ByteBuffer buffer) {
+    byte[] bytes = new byte[buffer.getInt()];
+    buffer.get(bytes);
+    return new String(bytes, StandardCharsets.UTF_8);
+  }
+}

@@ -1,0 +1,216 @@
+package minos.node.sabotage;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SplittableRandom;
+import minos.node.disk.Disk;
+import minos.node.disk.DiskContract;
+import minos.node.storage.DurableLog;
+import minos.node.storage.LogSegments;
+import minos.node.storage.TermAndVoteFile;
+import minos.raft.Effect;
+import minos.raft.Entry;
+import minos.raft.EntryId;
+import minos.raft.NodeId;
+import minos.raft.Payload;
+import minos.raft.RaftRules;
+import minos.raft.TermAndVote;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@DisplayName("A simulated disk")
+class SimulatedDiskTest extends DiskContract {
+  private static final NodeId N1 = new NodeId("n1");
+  private static final DurableLog.Settings SETTINGS =
+      new DurableLog.Settings(N1, 1, 1 << 12, true, RaftRules.OF_THE_PAPER);
+  private static final byte[] DATA = {1, 2, 3};
+
+  private final SimulatedDisk disk = new SimulatedDisk();
+
+  /** With forces that take their time, as those of a server that runs. */
+  @Override
+  protected Disk disk() {
+    disk.beginSlowFsyncs();
+    return disk;
+  }
+
+  @Override
+  protected Disk restarted() throws IOException {
+    disk.finishFsyncs();
+    disk.losePower(new SplittableRandom(1));
+    disk.beginInstantFsyncs();
+    return disk;
+  }
+
+  @Test
+  void can_lose_writes_until_their_fsync_has_ended() throws IOException {
+    int lost = 0;
+    for (int seed = 0; seed < 50; seed++) {
+      SimulatedDisk each = new SimulatedDisk();
+      each.beginSlowFsyncs();
+      Disk.File file = each.open("f");
+      file.write(0, DATA);
+      file.fsync();
+
+      each.losePower(new SplittableRandom(seed));
+      lost += each.open("f").size() == 0 ? 1 : 0;
+    }
+
+    assertTrue(lost > 5, lost + " of 50");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  void keeps_what_it_has_fsynced(long seed) throws IOException {
+    disk.beginSlowFsyncs();
+    Disk.File file = disk.open("f");
+    disk.fsyncFolder();
+    file.write(0, DATA);
+    file.fsync();
+    disk.finishFsyncs();
+
+    disk.losePower(new SplittableRandom(seed));
+
+    assertArrayEquals(DATA, disk.open("f").read(0, 3));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  void keeps_what_was_fsynced_before_the_fsync_at_which_the_process_ends(long seed)
+      throws IOException {
+    SimulatedDisk dying =
+        new SimulatedDisk(point -> {
+          throw new IllegalStateException(point.label());
+        });
+    Disk.File ballots = dying.open(TermAndVoteFile.FILE);
+    Disk.File log = dying.open(LogSegments.name(1));
+    dying.fsyncFolder();
+    dying.beginSlowFsyncs();
+    dying.obey("crash before-log-force");
+    ballots.write(0, DATA);
+    ballots.fsync();
+    log.write(0, DATA);
+
+    assertThrows(IllegalStateException.class, log::fsync);
+    dying.losePower(new SplittableRandom(seed));
+
+    assertArrayEquals(DATA, dying.open(TermAndVoteFile.FILE).read(0, 3));
+  }
+
+  @Test
+  void keeps_what_was_written_when_only_the_process_ends() throws IOException {
+    disk.beginSlowFsyncs();
+    Disk.File file = disk.open("f");
+    file.write(0, DATA);
+    file.fsync();
+
+    disk.beginInstantFsyncs();
+
+    assertArrayEquals(DATA, disk.open("f").read(0, 3));
+  }
+
+  @Test
+  void fails_an_fsync_at_once_and_loses_its_writes() throws IOException {
+    disk.beginSlowFsyncs();
+    Disk.File file = disk.open("f");
+    disk.fsyncFolder();
+    file.write(0, DATA);
+    file.fsync();
+    disk.finishFsyncs();
+    SabotagedDisk.Report ignored = disk.obey("fail");
+    file.write(3, DATA);
+
+    assertThrows(IOException.class, file::fsync);
+
+    assertArrayEquals(DATA, file.read(0, (int) file.size()));
+    assertDoesNotThrow(disk::finishFsyncs);
+  }
+
+  @Test
+  void drops_the_fsyncs_that_an_earlier_process_requested() throws IOException {
+    disk.beginSlowFsyncs();
+    Disk.File file = disk.open("f");
+    file.write(0, DATA);
+    file.fsync();
+
+    disk.losePower(new SplittableRandom(1));
+    disk.beginInstantFsyncs();
+    disk.beginSlowFsyncs();
+
+    assertDoesNotThrow(disk::finishFsyncs);
+  }
+
+  /** Else it would count as durable what the operating system alone has, and vote twice. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  void never_loses_what_a_restarted_server_has_found_on_it(long seed) throws IOException {
+    TermAndVote vote = new TermAndVote(7, Optional.of(N1));
+    DurableLog first = reopened();
+    disk.beginSlowFsyncs();
+    first.stage(new Effect.Write(1, Optional.of(vote), OptionalLong.empty(), List.of()));
+    first.commit();
+
+    TermAndVote found = reopened().recovered().ballot();
+    disk.losePower(new SplittableRandom(seed));
+
+    assertEquals(vote, found);
+    assertEquals(vote, reopened().recovered().ballot());
+  }
+
+  /** A real process would wait for the force there, and has not written anything more. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  void holds_nothing_later_where_its_process_ends_before_an_fsync(long seed) throws IOException {
+    SimulatedDisk each =
+        new SimulatedDisk(point -> {
+          throw new IllegalStateException(point.label());
+        });
+    DurableLog log = DurableLog.open(each, SETTINGS, line -> {});
+    each.beginSlowFsyncs();
+    SabotagedDisk.Report ignored = each.obey("crash before-ballot-force");
+    Entry entry = new Entry(new EntryId(7, 1), Entry.Kind.COMMAND, new Payload(DATA));
+    log.stage(
+        new Effect.Write(
+            1,
+            Optional.of(new TermAndVote(7, Optional.of(N1))),
+            OptionalLong.empty(),
+            List.of(entry)));
+
+    assertThrows(IllegalStateException.class, log::commit);
+    each.losePower(new SplittableRandom(seed));
+    each.beginInstantFsyncs();
+
+    assertEquals(List.of(), DurableLog.open(each, SETTINGS, line -> {}).recovered().log());
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  void has_fsynced_the_earlier_writes_where_a_later_fsync_has_ended(long seed) throws IOException {
+    disk.beginSlowFsyncs();
+    Disk.File first = disk.open("f");
+    Disk.File second = disk.open("g");
+    disk.fsyncFolder();
+    first.write(0, DATA);
+    first.fsync();
+
+    disk.withInstantFsyncs(second::fsync);
+    disk.losePower(new SplittableRandom(seed));
+
+    assertArrayEquals(DATA, disk.open("f").read(0, 3));
+  }
+
+  private DurableLog reopened() throws IOException {
+    disk.beginInstantFsyncs();
+    return DurableLog.open(disk, SETTINGS, line -> {});
+  }
+}
