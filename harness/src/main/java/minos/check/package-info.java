@@ -1,6 +1,6 @@
 /**
  * Checks whether a history is explained by a model. Checkers are pure functions from a history to a
- * verdict, within a budget. Imports {@code model} and {@code history}. Read {@link
+ * verdict, within a budget. Imports {@code model}, {@code history} and {@code local}. Read {@link
  * minos.check.Checker} and {@link minos.check.Verdict} first, then the checker that does most:
  * {@link minos.check.linear.Linearizability}.
  *

@@ -1,6 +1,6 @@
 /**
  * {@code minos serve}: shows the results folder in a browser, read-only. Read {@link
- * minos.serve.PageRouter} first. Imports {@code report}, {@code store} and what they import.
+ * minos.serve.PageRouter} first.
  */
 @NullMarked
 package minos.serve;

@@ -1,4 +1,7 @@
-/** Helpers for messages; every package may use them. Imports nothing of Minos. */
+/**
+ * Text for people: tables, the closest match of a mistyped name, the name of the program. Read
+ * {@link minos.text.TextTable} first.
+ */
 @NullMarked
 package minos.text;
 

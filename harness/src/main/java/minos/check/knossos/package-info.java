@@ -1,8 +1,7 @@
 /**
  * Runs Knossos for a second opinion, if the user has it: in its own JVM with its own heap and time
- * limit. Imports {@code check}, {@code model} and {@code history}; the only package that uses
- * Clojure. Read {@link minos.check.knossos.Knossos} first, then {@link
- * minos.check.knossos.KnossosMain}, which runs in the other JVM.
+ * limit. The only package that uses Clojure. Read {@link minos.check.knossos.Knossos} first, then
+ * {@link minos.check.knossos.KnossosMain}, which runs in the other JVM.
  */
 @NullMarked
 package minos.check.knossos;

@@ -1,6 +1,6 @@
 /**
- * {@code minos bench}: measures the speed of checkers, the harness and the simulation. Uses only
- * the public types of {@link minos.cli}.
+ * {@code minos bench}: measures the speed of checkers, the harness and the simulation. Read {@link
+ * minos.cli.bench.CheckBenchCommand} first.
  */
 @NullMarked
 package minos.cli.bench;

@@ -1,6 +1,6 @@
 /**
  * Summaries of all runs in a results folder: listed, searched, sorted and pruned. Read {@link
- * minos.results.runs.RunIndex} first. Imports {@code store} only.
+ * minos.results.runs.RunIndex} first.
  */
 @NullMarked
 package minos.results.runs;

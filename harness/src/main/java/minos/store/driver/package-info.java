@@ -1,6 +1,6 @@
 /**
  * Clients that Minos brings for common protocols, so that a store description needs no client
- * program.
+ * program. Read {@link minos.store.driver.StoreProtocol} first.
  */
 @NullMarked
 package minos.store.driver;

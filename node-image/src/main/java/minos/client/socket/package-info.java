@@ -1,6 +1,6 @@
 /**
- * The client over sockets: {@link minos.client.socket.SocketClient} carries out the effects of the
- * pure {@link minos.client.ClientCore}.
+ * The client over sockets. Read {@link minos.client.socket.SocketClient} first: it carries out the
+ * effects of the pure {@link minos.client.ClientCore}.
  */
 @NullMarked
 package minos.client.socket;

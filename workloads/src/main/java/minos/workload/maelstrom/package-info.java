@@ -1,4 +1,7 @@
-/** The workloads that only programs for Maelstrom have. */
+/**
+ * The workloads that only programs for Maelstrom have. Read {@link
+ * minos.workload.maelstrom.EchoWorkload} first.
+ */
 @NullMarked
 package minos.workload.maelstrom;
 
