@@ -5,6 +5,7 @@ command: tarantool server.lua {number} {address} {data} {http} {client} {members
 ports: [http, client]
 member: "{address}:{client.link}"
 start: {within: 60s}
+takeover: 20s # no other server takes over; clients wait until the master is back
 ready: {http: "GET http://{address}:{http}/0"}
 leads: {command: "test {number} = 1"}
 read: {http: "GET http://{address}:{http}/{key}"}

@@ -58,6 +58,11 @@ class ArchitectureTest {
         .mayImport("host", "local", "link", "cluster", "history", "text", "time")
         .check(code);
     only("link").mayImport("cluster").check(code);
+    only("store")
+        .mayImport(
+            "docker", "process", "host", "fault", "check", "cluster", "history", "yaml", "local",
+            "text", "time")
+        .check(code);
   }
 
   @ArchTest
@@ -306,7 +311,7 @@ class ArchitectureTest {
           .dependOnClassesThat(
               resideInAPackage("minos..")
                   .and(not(resideInAnyPackage(allowed.toArray(String[]::new)))))
-          .because("imports point one way (DESIGN.md §1)");
+          .because("imports point one way (ARCHITECTURE.md)");
     }
   }
 }

@@ -118,7 +118,7 @@ public record FaultRecord(
 
   /** Whether the fault hit no node, for example because all possible targets were already down. */
   public boolean hitNobody() {
-    return appliedNanos != null && FaultValue.NOBODY.equals(value);
+    return appliedNanos != null && FaultValue.Nodes.NOBODY.equals(value);
   }
 
   /**

@@ -10,8 +10,6 @@ import minos.cluster.Grudge;
 
 /** What a fault has hit, and how hard. Only the history and faults.json hold it as plain data. */
 public sealed interface FaultValue {
-  /** The value of a fault that found no node to hit. */
-  FaultValue NOBODY = new Nodes(List.of());
 
   /** All nodes that it names. */
   Set<String> nodes();
@@ -21,6 +19,9 @@ public sealed interface FaultValue {
 
   /** The nodes of a kill, a pause or a custom fault. */
   record Nodes(List<String> names) implements FaultValue {
+    /** The value of a fault that found no node to hit. */
+    public static final Nodes NOBODY = new Nodes(List.of());
+
     @Override
     public Set<String> nodes() {
       return new TreeSet<>(names);

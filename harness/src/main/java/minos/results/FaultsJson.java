@@ -120,7 +120,7 @@ public final class FaultsJson {
     if (stored == null) {
       return null;
     }
-    return node.isEmpty() ? FaultValue.NOBODY : FaultValue.read(fault.family(), stored);
+    return node.isEmpty() ? FaultValue.Nodes.NOBODY : FaultValue.read(fault.family(), stored);
   }
 
   private static @Nullable Long nanos(JsonNode node, String field) {

@@ -93,7 +93,7 @@ final class FaultLog {
             outcome.isWhole()
                 && entry.okBefore > 0 // else the store has not served anything yet
                 && outcome.value() != null
-                && !outcome.value().equals(FaultValue.NOBODY) // hit no node
+                && !outcome.value().equals(FaultValue.Nodes.NOBODY) // hit no node
                 && entry.fault.leavesMajority(outcome.value(), nodes),
             outcome.exposure());
   }

@@ -59,7 +59,7 @@ record FaultOutcome(
    * @param why at least one line
    */
   static FaultOutcome notApplicable(List<String> why) {
-    return new FaultOutcome(FaultValue.NOBODY, why, List.of());
+    return new FaultOutcome(FaultValue.Nodes.NOBODY, why, List.of());
   }
 
   boolean isWhole() {

@@ -202,7 +202,7 @@ public final class Nemesis {
     List<String> leaders = cluster.primaries();
     FaultOutcome outcome = injector.inject(fault, new ActiveFaults(open.all(), leaders), chance);
     FaultValue hit = outcome.value();
-    if (hit == null || hit.equals(FaultValue.NOBODY) || !outcome.isWhole()) {
+    if (hit == null || hit.equals(FaultValue.Nodes.NOBODY) || !outcome.isWhole()) {
       return outcome;
     }
     if (leaders.isEmpty()) {

@@ -2,19 +2,26 @@ package minos.docker.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import minos.docker.node.Cgroup;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.testcontainers.dockerclient.TransportConfig;
+import org.testcontainers.utility.TestcontainersConfiguration;
 
 @DisplayName("Docker's settings mean what they mean to the docker command")
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -35,6 +42,25 @@ class DockerSettingsTest {
 
     assertEquals(Optional.empty(), chosen.missingContext());
     assertEquals(Optional.empty(), settings("DOCKER_CONTEXT", "default").missingContext());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"tc.host", "docker.host"})
+  void the_engine_that_Testcontainers_is_set_to_is_the_only_one(String setting) {
+    assumeTrue(System.getenv("DOCKER_HOST") == null, "that variable goes first");
+    Properties ofUser = TestcontainersConfiguration.getInstance().getUserProperties();
+    Properties before = (Properties) ofUser.clone();
+    try {
+      ofUser.clear();
+      ofUser.setProperty(setting, "tcp://127.0.0.1:1");
+
+      assertEquals(
+          List.of(URI.create("tcp://127.0.0.1:1")),
+          settings("A", "b").engines().stream().map(TransportConfig::getDockerHost).toList());
+    } finally {
+      ofUser.clear();
+      ofUser.putAll(before);
+    }
   }
 
   @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.Saboteur;
@@ -81,7 +82,10 @@ class CrashPointInjectorTest {
 
   private static SingleNodeFaultInjector.Injected inflict(Doomed node) throws FaultNotInjected {
     return new CrashPointInjector(new OneNodeCluster(node))
-        .inject(node, FaultValue.read(Fault.Family.CRASH, Map.of("n1", POINT)).changes().get("n1"));
+        .inject(
+            node,
+            Objects.requireNonNull(
+                FaultValue.read(Fault.Family.CRASH, Map.of("n1", POINT)).changes().get("n1")));
   }
 
   /**

@@ -44,7 +44,7 @@ class FaultLogTest {
     int failed = log.begin(Fault.byLabel("kill-leader").orElseThrow(), 1);
     log.applied(
         failed,
-        new FaultOutcome(FaultValue.NOBODY, List.of(), List.of("n1 is RUNNING")),
+        new FaultOutcome(FaultValue.Nodes.NOBODY, List.of(), List.of("n1 is RUNNING")),
         now,
         NODES);
     int cut = log.begin(Fault.byLabel("partition-client-one").orElseThrow(), 2);

@@ -94,7 +94,7 @@ class UpgradeInjectorTest {
   void hits_nobody_once_all_nodes_run_the_last_version() throws FaultNotInjected {
     cluster.running.replaceAll((node, version) -> "v3");
 
-    assertEquals(FaultValue.NOBODY, upgrade(AutomaticTargetNodes.ALL).value());
+    assertEquals(FaultValue.Nodes.NOBODY, upgrade(AutomaticTargetNodes.ALL).value());
   }
 
   @ParameterizedTest

@@ -24,7 +24,7 @@ final class ReproductionCommandFinder {
       return MinosCommandName.get() + " run --in sim --flaw " + flaw + " --time 60s --runs 20";
     }
     return isScene(flaw)
-        ? "mvn -pl node-image test -Dtest=SceneTest"
+        ? "mvn -pl node-image test -Dtest=FlawScenarioTest"
         : MinosCommandName.get() + " hunt --flaw " + flaw;
   }
 

@@ -7,7 +7,6 @@ import java.util.stream.IntStream;
 import minos.check.calls.Calls;
 import minos.check.special.CallSorting;
 import minos.check.special.SpecializedAlgorithm;
-import minos.report.Contradiction;
 
 /**
  * Checks append-only lists with distinct values, whose reads return the whole list. Takes time

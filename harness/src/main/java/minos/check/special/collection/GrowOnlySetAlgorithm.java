@@ -8,7 +8,6 @@ import java.util.stream.IntStream;
 import minos.check.calls.Calls;
 import minos.check.special.CallSorting;
 import minos.check.special.SpecializedAlgorithm;
-import minos.report.Contradiction;
 
 /**
  * Checks grow-only sets, whose reads return the whole set. Takes time linear in the size of the

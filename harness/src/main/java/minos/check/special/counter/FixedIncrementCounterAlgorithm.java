@@ -14,7 +14,6 @@ import minos.history.Columns;
 import minos.history.Operation;
 import minos.history.Values;
 import minos.model.Counter;
-import minos.report.Contradiction;
 
 /**
  * Checks counters whose additions all add the same number, in time n log n.

@@ -6,7 +6,6 @@ import java.util.Optional;
 import minos.check.calls.Calls;
 import minos.check.special.DistinctValueCalls;
 import minos.check.special.SpecializedAlgorithm;
-import minos.report.Contradiction;
 
 /**
  * Checks FIFO queues in which no value is enqueued twice, in near-linear time (Henzinger, Sezgin

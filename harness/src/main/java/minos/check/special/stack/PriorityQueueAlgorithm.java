@@ -11,7 +11,6 @@ import minos.check.special.DistinctValueCalls;
 import minos.check.special.SpecializedAlgorithm;
 import minos.history.Columns;
 import minos.history.Operation;
-import minos.report.Contradiction;
 
 /**
  * Checks priority queues into which no number is enqueued twice, in near-linear time.

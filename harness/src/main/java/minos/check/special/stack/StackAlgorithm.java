@@ -12,7 +12,6 @@ import minos.check.special.CallSorting;
 import minos.check.special.DistinctValueCalls;
 import minos.check.special.SpecializedAlgorithm;
 import minos.history.Operation;
-import minos.report.Contradiction;
 
 /**
  * Checks stacks onto which no value is pushed twice, in near-linear time.
