@@ -39,7 +39,7 @@
 
     <!--
       Tests that need a Docker engine, or thousands of sockets, run in verify only; -Dgroups=docker -DexcludedGroups= runs them alone.
-      Those that take half a minute or more are tagged "long" and run with -Plong only, as CI does.
+      Those that take ten seconds or more are tagged "long" and run with -Plong only, as CI does.
     -->
     <excludedGroups>docker,load,long</excludedGroups>
 

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import minos.cluster.Capability;
 import minos.cluster.CrashPoint;
@@ -169,6 +170,9 @@ public enum BuiltInFaultType implements FaultType {
 
   private static final Set<String> FEW = Set.of("one", "minority", "leader", "follower");
 
+  /** Kept, since a hunt looks faults up by name hundreds of times for each test that it draws. */
+  private static final Map<BuiltInFaultType, List<Fault>> FAULTS = new ConcurrentHashMap<>();
+
   /** About the shortest election timeout that stores have. */
   private static final long LATE_MIN_MILLIS = 300;
 
@@ -177,6 +181,7 @@ public enum BuiltInFaultType implements FaultType {
   private final Family family;
   private final Capability needs;
   private final String summary;
+  private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
   private final Optional<Trouble> trouble;
 
   @SuppressWarnings("ImmutableEnumChecker") // a method reference without state
@@ -252,7 +257,7 @@ public enum BuiltInFaultType implements FaultType {
 
   @Override
   public String label() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return label;
   }
 
   @Override
@@ -329,6 +334,10 @@ public enum BuiltInFaultType implements FaultType {
 
   @Override
   public List<Fault> faults() {
+    return FAULTS.computeIfAbsent(this, BuiltInFaultType::namedFaults);
+  }
+
+  private List<Fault> namedFaults() {
     boolean many =
         switch (family) {
           case PARTITION, PACKETS, KILL, PAUSE, UPGRADE, CUSTOM -> this != KILL_FOR_GOOD;

@@ -13,6 +13,7 @@ import minos.check.knossos.FakeKnossos;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,7 @@ class SecondOpinionTest {
   }
 
   @Test
+  @Tag("long")
   void is_in_the_results_of_each_case_of_a_suite() throws IOException {
     Path suite =
         Files.writeString(

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -312,6 +313,7 @@ class ContainersTest {
   }
 
   @Test
+  @Tag("long")
   void cuts_through_the_engine_where_it_may_not_enter() throws ClusterFailed, FaultNotInjected {
     ContainerSpec spec = GreetingServers.spec("exec-test", false, "n1", "n2", "n3");
     try (Containers remote =

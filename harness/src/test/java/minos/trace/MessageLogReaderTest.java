@@ -18,6 +18,7 @@ import minos.report.html.trace.TracePage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A log of messages between programs")
@@ -114,6 +115,7 @@ class MessageLogReaderTest {
   }
 
   @Test
+  @Tag("long")
   void of_a_hundred_thousand_is_a_picture_that_a_browser_opens() {
     List<String> lines = new ArrayList<>(List.of(line(0, 7_100, "sent", "c1", "n1", "echo")));
     for (int id = 1; id <= 100_000; id++) {

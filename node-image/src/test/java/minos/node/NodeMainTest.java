@@ -31,6 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,6 +69,7 @@ class NodeMainTest {
   }
 
   @Test
+  @Tag("long")
   void finds_torn_writes_and_all_that_it_acknowledged_after_kill_9_with_a_torn_disk()
       throws Exception {
     try (TestCluster one = new TestCluster(folder, 1)) {

@@ -37,9 +37,9 @@ final class FetchedJdbcDrivers {
         jars.add(jar.toUri().toURL());
       }
     }
-    // Its drivers are used until Minos ends.
+    // Its drivers are used until Minos ends. Without our SLF4J, they would log to the terminal.
     URLClassLoader loader =
-        new URLClassLoader(jars.toArray(URL[]::new), Driver.class.getClassLoader());
+        new URLClassLoader(jars.toArray(URL[]::new), FetchedJdbcDrivers.class.getClassLoader());
     for (Driver driver : ServiceLoader.load(Driver.class, loader)) {
       DriverManager.registerDriver(new Delegate(driver));
     }

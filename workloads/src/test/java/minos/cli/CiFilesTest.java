@@ -124,6 +124,7 @@ class CiFilesTest {
   }
 
   @Test
+  @Tag("long")
   void install_Minos_on_GitHub_and_name_suites_that_it_has(@TempDir Path folder) throws Exception {
     JsonNode workflow = new YAMLMapper().readTree(CI.resolve("github-actions.yml").toFile());
     CiMachine machine = CiMachine.in(folder);

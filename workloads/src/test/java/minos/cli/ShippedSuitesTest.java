@@ -14,6 +14,7 @@ import minos.fault.BuiltInFaultType;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,6 +63,7 @@ class ShippedSuitesTest {
 
   @ParameterizedTest(name = "{0}")
   @ValueSource(strings = {"store-gate", "store-night", "smoke", "nightly", "faults"})
+  @Tag("long")
   void runs_on_a_store_of_the_user_without_planted_bugs_and_names_what_it_left_out(String suite) {
     Listed listed = list(suite, "--system", "exec", "--program", "../docs/programs/store.yaml");
 

@@ -19,6 +19,7 @@ import minos.systems.InstalledInterpreter;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -175,6 +176,7 @@ class DescribedStoreRunTest {
     "at-most-once, false, 1",
     "exactly-once, false, 1"
   })
+  @Tag("long")
   void checks_a_queue_for_what_it_promises(String promise, boolean loses, int exitCode)
       throws IOException {
     EmbeddedCommandLine.Result run = runQueue(promise, loses);

@@ -20,6 +20,7 @@ import minos.time.VirtualTime;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,6 +69,7 @@ class FaultsInSimulationTest {
     "wipe-restart-one, 'n\\d: RUNNING, \\d+ files wiped'",
     "cpu-throttle-leader, n\\d: each message takes \\d+ us of CPU time"
   })
+  @Tag("long")
   void bears_a_fault_that_shows_itself_and_is_healed(String fault, String evidence)
       throws Exception {
     FaultyRun run = run(fault, List.of(), 3);

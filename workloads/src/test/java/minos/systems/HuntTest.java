@@ -81,6 +81,7 @@ class HuntTest {
 
   /** Only drawn runs have membership changes, wiped disks and the like. */
   @Test
+  @Tag("long")
   void raises_no_alarm_in_drawn_runs_without_a_flaw() throws Exception {
     List<TrialConditions> drawn = List.of(new TrialConditions("counter", TrialConditions.SWARM));
     Set<BugDetector> judges = EnumSet.allOf(BugDetector.class);
@@ -95,6 +96,7 @@ class HuntTest {
   }
 
   @Test
+  @Tag("long")
   void sees_the_same_trials_however_many_flaws_are_hunted_at_once() throws Exception {
     List<String> flaws = List.of("CL01", "RD01");
     List<FlawResult> alone = hunt(flaws, 1, PLENTY).run(1, row -> {});
@@ -113,6 +115,7 @@ class HuntTest {
   }
 
   @Test
+  @Tag("long")
   void says_which_judge_was_the_first_to_see_what() throws Exception {
     FlawResult flawed =
         swarm("ST01", EnumSet.allOf(BugDetector.class)).run(1, row -> {}).getFirst();
@@ -133,6 +136,7 @@ class HuntTest {
   }
 
   @Test
+  @Tag("long")
   void catches_with_feedback_what_the_same_test_catches_again() throws Exception {
     List<TrialConditions> grounds = List.of(new TrialConditions("counter", TrialConditions.SWARM));
     Set<BugDetector> judges = EnumSet.of(BugDetector.HISTORY);

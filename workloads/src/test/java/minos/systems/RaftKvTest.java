@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -168,6 +169,7 @@ class RaftKvTest {
   }
 
   @Test
+  @Tag("long")
   void shows_stale_reads_when_leaders_do_not_ask_whether_they_still_lead() throws Exception {
     List<Long> caught = new ArrayList<>();
     for (long seed : LongStream.rangeClosed(1, 8).toArray()) {

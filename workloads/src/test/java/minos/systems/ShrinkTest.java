@@ -23,6 +23,7 @@ import minos.workload.RegisterWorkload;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,6 +49,7 @@ class ShrinkTest {
 
   @ParameterizedTest
   @CsvSource({"RD01, 4", "SM01, 1", "RP01, 4"})
+  @Tag("long")
   void shrinks_to_a_handful_of_operations_and_faults(String flaw, long seed) throws Exception {
     minos.run.Test test = test(flaw, seed);
     SimulatedRun run = run(test);

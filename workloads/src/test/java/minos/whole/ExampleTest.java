@@ -32,6 +32,7 @@ class ExampleTest {
   @TempDir private Path folder = Path.of(".");
 
   @Test
+  @Tag("long")
   void runs_its_tests_with_nothing_but_the_installed_jars() throws Exception {
     LocalArtifacts.install(folder.resolve("repository"));
     Path project = copy(EXAMPLE, folder.resolve("example"));

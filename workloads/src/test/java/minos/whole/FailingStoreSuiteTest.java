@@ -18,6 +18,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ class FailingStoreSuiteTest {
   @TempDir private Path folder = Path.of(".");
 
   @Test
+  @Tag("long")
   void fails_if_the_store_promised_to_recover() throws IOException {
     String unused = InstalledInterpreter.needed("perl");
 
@@ -46,6 +48,7 @@ class FailingStoreSuiteTest {
   }
 
   @Test
+  @Tag("long")
   void is_unknown_if_a_server_crashed() throws IOException {
     String unused = InstalledInterpreter.needed("perl");
 

@@ -36,6 +36,7 @@ class NoContainersTest {
   }
 
   @Test
+  @Tag("long")
   void is_simulated_and_says_why_where_nothing_was_asked_for(@TempDir Path results)
       throws Exception {
     try (MinosProcess run =

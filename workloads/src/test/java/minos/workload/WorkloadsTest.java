@@ -39,6 +39,7 @@ import minos.time.VirtualTime;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +60,7 @@ class WorkloadsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("names")
+  @Tag("long")
   void finds_nothing_wrong_with_the_rules_of_the_paper(String name) throws Exception {
     for (long seed : new long[] {1, 2}) {
       Run run = run(named(name), List.of(), seed);
@@ -84,6 +86,7 @@ class WorkloadsTest {
     "mixed, CL09",
     "mixed, CL10"
   })
+  @Tag("long")
   void catches_a_flaw_within_twenty_seeds(String name, String flaw) throws Exception {
     List<Long> seeds = new ArrayList<>();
     for (long seed : LongStream.rangeClosed(1, 20).toArray()) {
@@ -98,6 +101,7 @@ class WorkloadsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("names")
+  @Tag("long")
   void does_the_same_again_from_the_same_seed(String name) throws Exception {
     assertEquals(run(named(name), List.of(), 3).history, run(named(name), List.of(), 3).history);
   }

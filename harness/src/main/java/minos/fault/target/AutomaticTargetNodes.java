@@ -26,6 +26,7 @@ public enum AutomaticTargetNodes implements TargetNodes {
 
   private final int weight;
   private final String summary;
+  private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
   AutomaticTargetNodes(int weight, String summary) {
     this.weight = weight;
@@ -34,7 +35,7 @@ public enum AutomaticTargetNodes implements TargetNodes {
 
   @Override
   public String label() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return label;
   }
 
   @Override

@@ -43,6 +43,7 @@ public enum NamedPartitionShape implements PartitionShape {
   private final int nodesMin;
   private final int weight;
   private final String summary;
+  private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
   NamedPartitionShape(int nodesMin, int weight, String summary) {
     this.nodesMin = nodesMin;
@@ -62,7 +63,7 @@ public enum NamedPartitionShape implements PartitionShape {
 
   @Override
   public String label() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return label;
   }
 
   @Override

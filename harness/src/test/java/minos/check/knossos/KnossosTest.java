@@ -31,6 +31,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -245,6 +246,7 @@ class KnossosTest {
   }
 
   @Test
+  @Tag("long")
   void is_started_again_after_it_ended() throws Exception {
     try (Knossos exits = new Knossos(FakeKnossos.with("exits"), HEAP)) {
       Verdict verdict =

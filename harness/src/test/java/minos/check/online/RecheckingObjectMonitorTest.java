@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -60,6 +61,7 @@ class RecheckingObjectMonitorTest {
         "PRIORITY_QUEUE",
         "MAP"
       }) // live, these are searched
+  @Tag("long")
   void is_judged_as_the_whole_history_is_whatever_was_let_go(HistoryShape.Kind kind) {
     int[] seen = new int[2];
     long letGo = 0;

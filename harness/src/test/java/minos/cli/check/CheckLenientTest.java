@@ -28,6 +28,7 @@ import minos.model.Register;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -77,6 +78,7 @@ class CheckLenientTest {
 
   @ParameterizedTest
   @EnumSource(names = {"JSON_LINES", "EDN", "JEPSEN_LOG", "CSV"})
+  @Tag("long")
   void never_change_valid_to_invalid_or_invalid_to_valid(HistoryFormat format) throws Exception {
     Map<Validity, Integer> seen = new EnumMap<>(Validity.class);
     // A log cannot have the objects that are values there.

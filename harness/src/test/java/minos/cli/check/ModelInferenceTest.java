@@ -27,6 +27,7 @@ import minos.model.Model;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -125,6 +126,7 @@ class ModelInferenceTest {
   /** With -Dhistories=N -Dseed=N: more histories, and others. */
   @ParameterizedTest(name = "{0}")
   @MethodSource("kinds")
+  @Tag("long")
   void never_give_a_verdict_that_is_wrong_for_what_the_objects_are(String kind) throws Exception {
     Map<Validity, Integer> seen = new EnumMap<>(Validity.class);
     for (int seed = SEED; seed < SEED + HISTORIES; seed++) {

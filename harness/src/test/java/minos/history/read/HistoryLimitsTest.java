@@ -15,6 +15,7 @@ import minos.history.format.MalformedHistoryException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ class HistoryLimitsTest {
         "{:process \"|a word or text of more than 50 MB, the limit",
         "process,type,f;\"|a cell of more than 50 MB, the limit",
       })
+  @Tag("long")
   void is_refused_with_the_limit(String begin, String message) {
     InputStream in =
         new SequenceInputStream(
@@ -70,6 +72,7 @@ class HistoryLimitsTest {
   }
 
   @Test
+  @Tag("long")
   void is_refused_early_if_it_will_not_fit_in_memory(@TempDir Path folder) throws Exception {
     Path file = folder.resolve("long.jsonl");
     try (Writer out = Files.newBufferedWriter(file)) {

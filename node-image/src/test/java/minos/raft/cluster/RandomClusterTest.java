@@ -76,6 +76,7 @@ class RandomClusterTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  @Tag("long")
   void converges_to_one_leader_and_equal_states_when_faults_end(long seed) {
     RandomCluster cluster = run(seed);
 
@@ -110,6 +111,7 @@ class RandomClusterTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("flawsAndWhatExposesThem")
+  @Tag("long")
   void detects_every_flaw(String id, FlawDetections.Exposure exposure) {
     Flaw flaw = Flaws.named(id).orElseThrow();
 
@@ -128,6 +130,7 @@ class RandomClusterTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("rulesThatNoFlawBreaks")
+  @Tag("long")
   void detects_a_bug_from_a_jar(String property, RunConditions conditions, RaftRules broken) {
     Optional<String> breach = Optional.empty();
     for (long seed = FIRST_SEED; seed < FIRST_SEED + 200 && breach.isEmpty(); seed++) {

@@ -64,7 +64,8 @@ class CourseTestBuilderTest {
     assertEquals(OptionalLong.empty(), loss.end());
     Fault.Resolved chosen = (Fault.Resolved) loss.fault();
     assertEquals(
-        Map.of("n0", 100L, "n1", 100L, "n2", 100L, "n3", 100L, "n4", 100L), chosen.value());
+        Map.of("n0", 100L, "n1", 100L, "n2", 100L, "n3", 100L, "n4", 100L),
+        chosen.value().amounts());
   }
 
   @Test

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -101,6 +102,7 @@ class ExternalProgramClientTest {
         "print('{\"id\":1,\"type\":\"fail\"}\\n' * 2) | answered request 1 twice",
         "sys.exit('no driver') | exited with code 1 before its first answer: no driver",
       })
+  @Tag("long")
   void ends_the_run_by_a_mistake_of_its_own(String mistake, String lastErrorLine) throws Exception {
     String program = "import sys\nsys.stdin.readline()\n" + mistake + "\nsys.stdin.read()\n";
 

@@ -66,6 +66,7 @@ class Cs3700Test {
   }
 
   @Test
+  @Tag("long")
   void that_forgets_when_it_is_killed_is_found_wrong() throws Exception {
     Seen seen = run("first", "kill-leader");
 
@@ -91,6 +92,7 @@ class Cs3700Test {
     "garbage, n1 sent something that is not a JSON object: Segmentation fault",
     "stranger, 'n1 sent a message to unknown node ABCD: {'",
   })
+  @Tag("long")
   void that_talks_nonsense_is_no_pass_and_is_told_so(String manner, String says) throws Exception {
     RunResult result = run(manner, "none").result();
 

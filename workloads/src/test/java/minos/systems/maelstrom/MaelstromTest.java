@@ -51,6 +51,7 @@ class MaelstromTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
+  @Tag("long")
   void that_broadcasts_is_found_right_though_the_network_loses_and_cuts(long seed)
       throws Exception {
     ProgramRun run =
@@ -81,6 +82,7 @@ class MaelstromTest {
 
   @ParameterizedTest(name = "{0} nodes: {1}")
   @CsvSource({"1, VALID", "3, INVALID"})
+  @Tag("long")
   void that_keeps_its_values_to_itself_is_right_only_alone(int nodes, Validity expected)
       throws Exception {
     ProgramRun run = ProgramRun.of("lin-kv", compiled("LinKv"), nodes, "none", 1);
@@ -105,6 +107,7 @@ class MaelstromTest {
     "kafka, 1, VALID",
     "kafka, 3, INVALID",
   })
+  @Tag("long")
   void that_tells_others_nothing_is_right_only_alone(String workload, int nodes, Validity expected)
       throws Exception {
     ProgramRun run = ProgramRun.of(workload, python("alone.py", workload), nodes, "none", 1);
@@ -141,6 +144,7 @@ class MaelstromTest {
             + " # n0 answered a client without 'in_reply_to'",
         "exit 3                        # n0 exited with code 3",
       })
+  @Tag("long")
   void that_talks_nonsense_is_no_pass_and_is_told_so(String deed, String says) throws Exception {
     RunResult result = ProgramRun.ofSilent("echo", script(deed), Duration.ofSeconds(1)).result();
 

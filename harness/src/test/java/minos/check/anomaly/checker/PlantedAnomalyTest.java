@@ -17,6 +17,7 @@ import minos.history.Op;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -46,6 +47,7 @@ class PlantedAnomalyTest {
 
   @ParameterizedTest
   @EnumSource(AnomalyExamples.class)
+  @Tag("long")
   void exactly_the_one_is_found_that_was_planted(AnomalyExamples anomaly) {
     boolean lists =
         anomaly.play().acts().stream()
