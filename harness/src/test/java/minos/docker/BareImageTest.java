@@ -23,10 +23,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Images of users rarely have what faults of the network need. */
 @RequiresDocker
+@Tag("long")
 @DisplayName("A cluster whose image has no shell and no iptables")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class BareImageTest {

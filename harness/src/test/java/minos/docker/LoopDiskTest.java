@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RequiresDocker
+@Tag("long")
 @DisplayName("The disk of a node that knows nothing of faults")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class LoopDiskTest {
@@ -140,7 +141,6 @@ class LoopDiskTest {
   }
 
   @Test
-  @Tag("long")
   void is_not_healed_as_long_as_it_is_slowed_down() throws Exception {
     Saboteur.Report ignored = node.saboteur().slowForces(200);
     ProcessHandle slowing =

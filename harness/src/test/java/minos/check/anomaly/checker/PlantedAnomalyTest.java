@@ -28,7 +28,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PlantedAnomalyTest {
   private static final int TRANSACTIONS = 400;
   private static final int SEEDS = 5;
-  private static final int PLANTED_SEEDS = Boolean.getBoolean("minos.long") ? SEEDS : 2;
   private static final Budget AMPLE = new Budget(Duration.ofHours(1), () -> 0L);
 
   @ParameterizedTest(name = "lists: {0}")
@@ -53,7 +52,7 @@ class PlantedAnomalyTest {
         anomaly.play().acts().stream()
             .flatMap(act -> act.steps().stream())
             .anyMatch(step -> ((List<?>) step).get(0).equals("append"));
-    for (int seed = 0; seed < PLANTED_SEEDS; seed++) {
+    for (int seed = 0; seed < SEEDS; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       TransactionScript play =
           SerialStore.of(random, TRANSACTIONS, 5, lists)
