@@ -78,18 +78,24 @@ class ManyClientsTest {
   @Test
   void of_ten_thousand_idle_clients_harms_neither_peers_nor_a_client_that_works()
       throws IOException {
-    for (int i = 0; i < CROWD; i++) {
-      crowd.add(greet());
-    }
-    for (Socket one : crowd) { // each of them is really served
-      send(one, new Frame.Ping());
-      assertEquals(Integer.BYTES + 1, one.getInputStream().readNBytes(Integer.BYTES + 1).length);
+    // In parts, since a server drops clients that are silent for 30 s, and a busy machine needs
+    // that long for all.
+    while (crowd.size() < CROWD) {
+      for (int i = 0; i < CROWD / 4; i++) {
+        crowd.add(greet());
+      }
+      crowdIsServed();
     }
 
     everybodyElseIsServed();
+    crowdIsServed();
+  }
 
+  private void crowdIsServed() throws IOException {
     for (Socket one : crowd) {
       send(one, new Frame.Ping());
+    }
+    for (Socket one : crowd) {
       assertEquals(Integer.BYTES + 1, one.getInputStream().readNBytes(Integer.BYTES + 1).length);
     }
   }
