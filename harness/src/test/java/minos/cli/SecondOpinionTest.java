@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("Knossos' opinion on runs and suites")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class SecondOpinionTest {
   @TempDir private Path folder = Path.of(".");
 
@@ -54,7 +55,6 @@ class SecondOpinionTest {
   }
 
   @Test
-  @Tag("long")
   void is_in_the_results_of_each_case_of_a_suite() throws IOException {
     Path suite =
         Files.writeString(

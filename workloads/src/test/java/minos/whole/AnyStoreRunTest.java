@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @NeedsEngine
 @DisplayName("A store that is described by a file and a Dockerfile")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class AnyStoreRunTest {
   private static final Path STORE =
       Path.of("src", "test", "programs", "bare", "store.yaml").toAbsolutePath();
@@ -31,7 +32,6 @@ class AnyStoreRunTest {
     }
   }
 
-  @Tag("long")
   @Test
   void loses_them_with_the_power_since_it_never_forces_its_log(@TempDir Path results)
       throws Exception {
@@ -42,7 +42,6 @@ class AnyStoreRunTest {
     }
   }
 
-  @Tag("long")
   @Test
   void loses_them_in_its_second_volume_too(@TempDir Path results, @TempDir Path project)
       throws Exception {
@@ -59,7 +58,6 @@ class AnyStoreRunTest {
     }
   }
 
-  @Tag("long")
   @Test
   void does_not_pass_if_the_power_loss_misses_its_data(@TempDir Path results, @TempDir Path project)
       throws Exception {
@@ -85,7 +83,6 @@ class AnyStoreRunTest {
     return Files.copy(STORE, project.resolve("store.yaml"));
   }
 
-  @Tag("long")
   @Test
   void keeps_its_values_when_it_is_upgraded(@TempDir Path results) throws Exception {
     Path versions = STORE.resolveSibling("versions.yaml");

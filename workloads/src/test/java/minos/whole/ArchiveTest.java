@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 @DisplayName("The archive")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class ArchiveTest {
   private static final String SUITE =
       """

@@ -24,13 +24,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A suite whose store fails without a wrong answer")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class FailingStoreSuiteTest {
   private static final String PROMISE = "faults: kill, fault-interval: 500ms, recovery: 1s";
 
   @TempDir private Path folder = Path.of(".");
 
   @Test
-  @Tag("long")
   void fails_if_the_store_promised_to_recover() throws IOException {
     String unused = InstalledInterpreter.needed("perl");
 
@@ -48,7 +48,6 @@ class FailingStoreSuiteTest {
   }
 
   @Test
-  @Tag("long")
   void is_unknown_if_a_server_crashed() throws IOException {
     String unused = InstalledInterpreter.needed("perl");
 

@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("Knossos, by a stand-in of the same names")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class KnossosTest {
   private static final Budget AMPLE = new Budget(Duration.ofMinutes(5), () -> 0L);
   private static final long HEAP = 256L << 20;
@@ -246,7 +247,6 @@ class KnossosTest {
   }
 
   @Test
-  @Tag("long")
   void is_started_again_after_it_ended() throws Exception {
     try (Knossos exits = new Knossos(FakeKnossos.with("exits"), HEAP)) {
       Verdict verdict =

@@ -12,11 +12,13 @@ import minos.cli.TestCommandLine;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("minos check with Knossos")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class KnossosCommandTest {
   private static final String WRITES_3 =
       "0 :invoke :write 3\n0 :ok :write 3\n1 :invoke :read nil\n";
