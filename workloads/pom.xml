@@ -122,6 +122,8 @@
             <manifestEntries>
               <Implementation-Title>Minos</Implementation-Title>
               <Implementation-Version>${build.version}</Implementation-Version>
+              <!-- Testcontainers asks the C library for the user id; Java would warn of that. -->
+              <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>
           </archive>
         </configuration>
@@ -185,6 +187,8 @@
                 <manifestEntries>
                   <Implementation-Title>Minos</Implementation-Title>
                   <Implementation-Version>${build.version}</Implementation-Version>
+                  <!-- Testcontainers asks the C library for the user id; Java would warn of that. -->
+                  <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                   <Multi-Release>true</Multi-Release>
                 </manifestEntries>
               </archive>

@@ -31,7 +31,8 @@ class FailingProgramTest {
       Pattern.compile("last output: Error: no disk \\| 18 \\| 19 \\| 20; full output: (\\S+)");
 
   private static final Pattern NEVER_READY =
-      Pattern.compile("accepts connections, but is not ready after \\d+ s; full output: (\\S+)");
+      Pattern.compile(
+          "accepts connections, but the request 'ready' does not succeed, \\d+ s after the start.*; full output: (\\S+)");
 
   @TempDir private Path folder = Path.of(".");
 
