@@ -32,7 +32,8 @@ class FailingProgramTest {
 
   private static final Pattern NEVER_READY =
       Pattern.compile(
-          "accepts connections, but the request 'ready' does not succeed, \\d+ s after the start.*; full output: (\\S+)");
+          "accepts connections, but the request 'ready' does not succeed, \\d+ s after the start.*;"
+              + " full output: (\\S+)");
 
   @TempDir private Path folder = Path.of(".");
 

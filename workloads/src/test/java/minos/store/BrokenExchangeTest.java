@@ -53,6 +53,9 @@ class BrokenExchangeTest {
   /** Delayed exchanges only wait, so many can be tried at once. */
   private static final int DELAYED_AT_ONCE = 150;
 
+  /** Fewer, since each starts processes, which a busy machine then cannot serve in time. */
+  private static final int DELAYED_COMMANDS_AT_ONCE = 30;
+
   private final AtomicLong keys = new AtomicLong(10_000);
 
   enum Kind {
@@ -125,13 +128,14 @@ class BrokenExchangeTest {
     Map<String, Long> lengths =
         Map.of("read", trials.length("read"), "write", trials.length("write"));
     Set<String> outcomes = new TreeSet<>();
+    int delayed = kind == Kind.COMMAND ? DELAYED_COMMANDS_AT_ONCE : DELAYED_AT_ONCE;
     for (BreakingProxy.Break how : kind.breaks()) {
       List<Callable<String>> all = new ArrayList<>();
       lengths.forEach((f, length) ->
           LongStream.rangeClosed(0, length)
               .forEach(bytes -> all.add(() -> trials.outcome(f, how, bytes))));
       try (ExecutorService threads =
-          Executors.newFixedThreadPool(how == BreakingProxy.Break.DELAY ? DELAYED_AT_ONCE : 4)) {
+          Executors.newFixedThreadPool(how == BreakingProxy.Break.DELAY ? delayed : 4)) {
         for (Future<String> outcome : threads.invokeAll(all)) {
           outcomes.add(outcome.get());
         }
