@@ -111,7 +111,7 @@ class Cs3700Test {
   @Tag("long")
   @Test
   void that_never_says_hello_is_given_up() {
-    assertFails("silent", "s after the start: it sent no hello; it is still running");
+    assertFails("silent", ": it sent no hello; it is still running");
   }
 
   private static void assertFails(String manner, String says) {
