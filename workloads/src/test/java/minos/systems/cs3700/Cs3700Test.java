@@ -111,7 +111,11 @@ class Cs3700Test {
   @Tag("long")
   @Test
   void that_never_says_hello_is_given_up() {
-    assertFails("silent", ": it sent no hello; it is still running");
+    ClusterFailed failed = assertThrows(ClusterFailed.class, () -> run("silent", "none"));
+
+    String late =
+        "(?s).*\\d+ s after the start( \\(.*\\))?: it sent no hello; it is still running.*";
+    assertTrue(String.valueOf(failed.getMessage()).matches(late), failed::toString);
   }
 
   private static void assertFails(String manner, String says) {
