@@ -65,6 +65,14 @@ final class FlawResultBuilder {
     }
   }
 
+  String flaw() {
+    return flaw;
+  }
+
+  long trials() {
+    return trials;
+  }
+
   long caught() {
     return efforts.size();
   }

@@ -47,7 +47,6 @@ public final class Hunt {
    * @param runs maximum number of trials of each flaw
    * @param budget real time for all flaws; a trial that is not over by then does not count
    * @param detectors the detectors to use
-   * @param search how to choose the trials
    */
   public record Settings(
       List<String> flaws,
@@ -55,8 +54,7 @@ public final class Hunt {
       int catches,
       int runs,
       Duration budget,
-      Set<BugDetector> detectors,
-      SearchStrategy search) {}
+      Set<BugDetector> detectors) {}
 
   /**
    * @param pattern settings of all trials except workload, faults and flaws; its seed is the first
@@ -77,11 +75,8 @@ public final class Hunt {
    */
   public List<FlawResult> run(int threads, Consumer<FlawResult> listener) throws ClusterFailed {
     end = clock.nanos() + settings.budget.toNanos();
-    List<FlawHunt> all =
-        settings.flaws.stream()
-            .map(flaw -> new FlawHunt(flaw, settings.conditions, pattern, settings.search))
-            .toList();
-    List<FlawHunt> open = all;
+    List<FlawResultBuilder> all = settings.flaws.stream().map(FlawResultBuilder::new).toList();
+    List<FlawResultBuilder> open = all;
     try {
       do {
         long share = Math.max(0, end - clock.nanos()) * threads / open.size();
@@ -91,7 +86,7 @@ public final class Hunt {
       stopped = true;
     }
     open.forEach(hunt -> listener.accept(hunt.result()));
-    return all.stream().map(FlawHunt::result).toList();
+    return all.stream().map(FlawResultBuilder::result).toList();
   }
 
   /**
@@ -100,10 +95,10 @@ public final class Hunt {
    *
    * @return the hunts that are not over
    */
-  private List<FlawHunt> round(
-      List<FlawHunt> open, long share, int threads, Consumer<FlawResult> listener)
+  private List<FlawResultBuilder> round(
+      List<FlawResultBuilder> open, long share, int threads, Consumer<FlawResult> listener)
       throws ClusterFailed {
-    List<FlawHunt> left = new ArrayList<>();
+    List<FlawResultBuilder> left = new ArrayList<>();
     ParallelRuns.inOrder(
         open.iterator(),
         open.size(),
@@ -127,24 +122,24 @@ public final class Hunt {
     stopped = true;
   }
 
-  private static boolean isWithoutFlaw(FlawHunt hunt) {
+  private static boolean isWithoutFlaw(FlawResultBuilder hunt) {
     return hunt.flaw().equals(NONE);
   }
 
   /** Continues a hunt for some time, and returns whether it is over. */
-  private boolean isOver(FlawHunt hunt, long nanos) throws ClusterFailed {
+  private boolean isOver(FlawResultBuilder hunt, long nanos) throws ClusterFailed {
     long until = clock.nanos() + nanos;
     while (!stopped && !isDone(hunt) && clock.nanos() < until) {
-      hunt.next(new FlawTrials(hunt.flaw()), settings.detectors, () -> clock.nanos() >= end);
+      runNextTrial(hunt);
     }
     return isWithoutFlaw(hunt) || isDone(hunt);
   }
 
-  private boolean isDone(FlawHunt hunt) {
+  private boolean isDone(FlawResultBuilder hunt) {
     return hunt.trials() >= settings.runs || isCaught(hunt);
   }
 
-  private boolean isCaught(FlawHunt hunt) {
+  private boolean isCaught(FlawResultBuilder hunt) {
     boolean byHistory =
         settings.detectors.contains(BugDetector.HISTORY)
             && system
@@ -156,33 +151,28 @@ public final class Hunt {
         && (!byHistory || hunt.caughtBy(BugDetector.HISTORY) > 0);
   }
 
-  /** The trials with one flaw. */
-  private final class FlawTrials implements FlawHunt.Trials {
-    private final String flaw;
+  /** Runs a trial with the next conditions and seed; it does not count if time runs out. */
+  private void runNextTrial(FlawResultBuilder hunt) throws ClusterFailed {
+    TrialConditions conditions =
+        settings.conditions.get((int) (hunt.trials() % settings.conditions.size()));
+    Test test = trial(hunt.flaw(), conditions, pattern.seed() + hunt.trials());
+    new Trial(test, workload(conditions.workload()), system)
+        .run(settings.detectors, () -> clock.nanos() >= end)
+        .ifPresent(outcome -> hunt.add(conditions, test, outcome));
+  }
 
-    FlawTrials(String flaw) {
-      this.flaw = flaw;
-    }
-
-    @Override
-    public Test draw(TrialConditions conditions, long seed) {
-      Map<Capability, String> lacks = system.lacks(World.SIM);
-      boolean swarm = conditions.faults().equals(TrialConditions.SWARM);
-      Test test =
-          new Test(
-              pattern.deployment().withFlaws(flaw.equals(NONE) ? List.of() : List.of(flaw)),
-              pattern.clients().of(conditions.workload()),
-              pattern.faults().of(swarm ? List.of() : kinds(conditions, lacks)),
-              pattern.time(),
-              seed);
-      return (swarm ? drawn(test, workload(conditions.workload()), lacks) : test)
-          .with(pattern.partSeeds());
-    }
-
-    @Override
-    public Trial of(Test test) {
-      return new Trial(test, workload(test.clients().workload()), system);
-    }
+  private Test trial(String flaw, TrialConditions conditions, long seed) {
+    Map<Capability, String> lacks = system.lacks(World.SIM);
+    boolean swarm = conditions.faults().equals(TrialConditions.SWARM);
+    Test test =
+        new Test(
+            pattern.deployment().withFlaws(flaw.equals(NONE) ? List.of() : List.of(flaw)),
+            pattern.clients().of(conditions.workload()),
+            pattern.faults().of(swarm ? List.of() : kinds(conditions, lacks)),
+            pattern.time(),
+            seed);
+    return (swarm ? drawn(test, workload(conditions.workload()), lacks) : test)
+        .with(pattern.partSeeds());
   }
 
   private Workload workload(String name) {

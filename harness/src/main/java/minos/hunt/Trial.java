@@ -93,17 +93,8 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
    */
   public Optional<Outcome> run(Set<BugDetector> detectors, BooleanSupplier isOver)
       throws ClusterFailed {
-    return run(detectors, isOver, Optional.empty());
-  }
-
-  /**
-   * @param coverage records what the trial reaches, if that is needed: it takes some time
-   */
-  Optional<Outcome> run(
-      Set<BugDetector> detectors, BooleanSupplier isOver, Optional<RunCoverage> coverage)
-      throws ClusterFailed {
     try {
-      return Optional.of(outcome(detectors, isOver, coverage));
+      return Optional.of(outcome(detectors, isOver));
     } catch (RunAbortedException e) {
       return Optional.empty();
     }
@@ -115,9 +106,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
     }
   }
 
-  private Outcome outcome(
-      Set<BugDetector> detectors, BooleanSupplier isOver, Optional<RunCoverage> coverage)
-      throws ClusterFailed {
+  private Outcome outcome(Set<BugDetector> detectors, BooleanSupplier isOver) throws ClusterFailed {
     long begun = CpuTime.nanos();
     RunnableTest run = new RunnableTest(test, workload, system);
     Time time = run.newTime();
@@ -125,12 +114,12 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
         run.setup(test.name(), false, detectors.contains(BugDetector.INVARIANT));
     List<Op> history = new ArrayList<>();
     try (Cluster cluster = system.start(setup, time)) {
-      coverage.ifPresent(it -> it.watch(cluster));
+
       Runner runner =
           new Runner(run.plan(cluster), cluster, time, history::add, status -> requireTime(isOver));
       RunResult result = runner.run();
       long ended = time.nanos();
-      coverage.ifPresent(it -> it.add(history, ended - runner.nanos()));
+
       Validity ofHistory = check(run.checker(), history);
       Map<BugDetector, Detection> seen = new EnumMap<>(BugDetector.class);
       if (ofHistory == Validity.INVALID) {

@@ -15,10 +15,10 @@ class HuntReproductionTest {
   private static final String REPEAT = "reproduce it with: ./minos ";
 
   @Test
-  void catches_the_bug_again_in_a_variation_of_another_run() {
+  void catches_the_bug_again_with_the_same_seeds_of_parts() {
     String command =
         reproduction(
-            "hunt --search feedback --flaw CM01 --judge invariant --faults kill,partition"
+            "hunt --part-seed network=6 --flaw CM01 --judge invariant --faults kill,partition"
                 + " --time 15s --seed 5 --catches 1 --runs 2");
 
     assertTrue(command.endsWith(" --time 15s --seed 5 --part-seed network=6"), command);

@@ -17,12 +17,10 @@ import minos.fault.schedule.FaultTiming;
 import minos.hunt.BugDetector;
 import minos.hunt.FlawResult;
 import minos.hunt.Hunt;
-import minos.hunt.SearchStrategy;
 import minos.hunt.Trial;
 import minos.hunt.TrialConditions;
 import minos.run.ClientPlan;
 import minos.run.FaultPlan;
-import minos.run.PartSeeds;
 import minos.workload.CounterWorkload;
 import minos.workload.RegisterWorkload;
 import org.junit.jupiter.api.DisplayName;
@@ -69,8 +67,7 @@ class HuntTest {
     int runs = GROUNDS.size();
     Set<BugDetector> judges = EnumSet.allOf(BugDetector.class);
     FlawResult correct =
-        hunt(new Hunt.Settings(
-                List.of(Hunt.NONE), GROUNDS, 1, runs, PLENTY, judges, SearchStrategy.RANDOM))
+        hunt(new Hunt.Settings(List.of(Hunt.NONE), GROUNDS, 1, runs, PLENTY, judges))
             .run(1, row -> {})
             .getFirst();
 
@@ -86,8 +83,7 @@ class HuntTest {
     List<TrialConditions> drawn = List.of(new TrialConditions("counter", TrialConditions.SWARM));
     Set<BugDetector> judges = EnumSet.allOf(BugDetector.class);
     FlawResult correct =
-        hunt(new Hunt.Settings(
-                List.of(Hunt.NONE), drawn, 1, 50, PLENTY, judges, SearchStrategy.RANDOM))
+        hunt(new Hunt.Settings(List.of(Hunt.NONE), drawn, 1, 50, PLENTY, judges))
             .run(1, row -> {})
             .getFirst();
 
@@ -136,31 +132,6 @@ class HuntTest {
   }
 
   @Test
-  @Tag("long")
-  void catches_with_feedback_what_the_same_test_catches_again() throws Exception {
-    List<TrialConditions> grounds = List.of(new TrialConditions("counter", TrialConditions.SWARM));
-    Set<BugDetector> judges = EnumSet.of(BugDetector.HISTORY);
-    Hunt hunt =
-        hunt(
-            new Hunt.Settings(
-                List.of("CM04"), grounds, 9, 1_000, PLENTY, judges, SearchStrategy.FEEDBACK));
-
-    FlawResult flawed = hunt.run(1, row -> {}).getFirst();
-
-    minos.run.Test variation =
-        flawed.examples().stream()
-            .map(FlawResult.Example::test)
-            .filter(test -> !test.partSeeds().equals(PartSeeds.NONE))
-            .findFirst()
-            .orElseThrow();
-    assertTrue(
-        new Trial(variation, new CounterWorkload(), new RaftKv())
-            .run(judges, () -> false)
-            .orElseThrow()
-            .caught());
-  }
-
-  @Test
   void tells_a_flaw_that_was_never_reached_from_one_that_was_not_caught() throws Exception {
     assertEquals(OptionalLong.of(0), withoutFaults("ST10").flawDeviations(), "needs a full disk");
     assertTrue(withoutFaults("ST02").flawDeviations().orElse(0) > 100, "skips every fsync");
@@ -192,20 +163,13 @@ class HuntTest {
 
   private static Hunt swarm(String flaw, Set<BugDetector> judges) {
     List<TrialConditions> grounds = List.of(new TrialConditions("counter", TrialConditions.SWARM));
-    return hunt(
-        new Hunt.Settings(List.of(flaw), grounds, 1, 1_000, PLENTY, judges, SearchStrategy.RANDOM));
+    return hunt(new Hunt.Settings(List.of(flaw), grounds, 1, 1_000, PLENTY, judges));
   }
 
   private static Hunt hunt(List<String> flaws, int catches, Duration budget) {
     return hunt(
         new Hunt.Settings(
-            flaws,
-            GROUNDS,
-            catches,
-            10_000,
-            budget,
-            EnumSet.allOf(BugDetector.class),
-            SearchStrategy.RANDOM));
+            flaws, GROUNDS, catches, 10_000, budget, EnumSet.allOf(BugDetector.class)));
   }
 
   private static Hunt hunt(Hunt.Settings aim) {

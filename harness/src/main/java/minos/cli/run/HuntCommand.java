@@ -73,6 +73,8 @@ public final class HuntCommand implements Callable<Integer> {
 
   @Mixin private HuntOptions choice = new HuntOptions();
 
+  @Mixin private DeprecatedSearchOption search = new DeprecatedSearchOption();
+
   @Option(
       names = "--threads",
       paramLabel = "N",
@@ -187,6 +189,7 @@ public final class HuntCommand implements Callable<Integer> {
     BadArguments.unless(
         rate > 0 && Double.isFinite(rate),
         "--rate " + rate + ": must be a positive number of operations per second");
+    search.validate(console);
     Map<String, HuntResultJson.Earlier> earlier = earlier();
     BadArguments.unless(
         threads == null || threads >= 1, "--threads " + threads + ": must be at least 1");
@@ -207,8 +210,7 @@ public final class HuntCommand implements Callable<Integer> {
                 catches,
                 runs == null ? Integer.MAX_VALUE : runs,
                 budget,
-                choice.judges(),
-                choice.search()));
+                choice.judges()));
     text.printHeader(hunted, grounds.size(), budget);
     onInterrupt(hunt);
     long begun = clock.nanos();

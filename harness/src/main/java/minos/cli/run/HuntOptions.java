@@ -24,7 +24,6 @@ import minos.fault.schedule.FaultTiming;
 import minos.fault.schedule.SchedulePattern;
 import minos.hunt.BugDetector;
 import minos.hunt.Hunt;
-import minos.hunt.SearchStrategy;
 import minos.hunt.TrialConditions;
 import minos.results.RunOptionDefaults;
 import minos.run.FaultPlan;
@@ -101,15 +100,6 @@ final class HuntOptions {
           "Count only flaws that this detector catches: invariant, history, node or liveness; may"
               + " be repeated (default: all of them).")
   private List<String> judges = new ArrayList<>();
-
-  @Option(
-      names = "--search",
-      paramLabel = "random|feedback",
-      defaultValue = "random",
-      description =
-          "How to choose the runs: random, or feedback, which first varies runs that reached"
-              + " something new (default: ${DEFAULT-VALUE}).")
-  private String search = "";
 
   Map<String, Workload> workloads(InstalledExtensions catalogue, SystemUnderTest tested)
       throws BadArguments {
@@ -220,18 +210,6 @@ final class HuntOptions {
   FaultTiming timing() throws BadArguments {
     return FaultOptions.timing(
         faultSchedule == null ? SchedulePattern.TURNS.label() : faultSchedule, faultInterval);
-  }
-
-  SearchStrategy search() throws BadArguments {
-    return strategy(search);
-  }
-
-  /** Parses the value of {@code --search}. */
-  static SearchStrategy strategy(String search) throws BadArguments {
-    List<String> known = Arrays.stream(SearchStrategy.values()).map(SearchStrategy::label).toList();
-    BadArguments.unless(
-        known.contains(search), ClosestMatch.unknownMessage("--search", search, known));
-    return List.of(SearchStrategy.values()).get(known.indexOf(search));
   }
 
   Set<BugDetector> judges() throws BadArguments {

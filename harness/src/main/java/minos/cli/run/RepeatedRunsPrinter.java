@@ -7,7 +7,6 @@ import minos.check.Validity;
 import minos.cli.Console;
 import minos.report.terminal.TerminalReport;
 import minos.report.terminal.VerdictLine;
-import minos.run.PartSeeds;
 import minos.time.Durations;
 
 /**
@@ -18,7 +17,7 @@ final class RepeatedRunsPrinter {
 
   private final Console console;
   private final String property;
-  private final PartSeeds chosen;
+
   private final Map<Validity, Integer> counts = new EnumMap<>(Validity.class);
 
   /** The runs in which it is known whether the planted flaw was reached, and those where it was. */
@@ -28,12 +27,10 @@ final class RepeatedRunsPrinter {
 
   /**
    * @param property the property of a valid history
-   * @param chosen seeds of single parts that the user chose; lines show only others
    */
-  RepeatedRunsPrinter(Console console, String property, PartSeeds chosen) {
+  RepeatedRunsPrinter(Console console, String property) {
     this.console = console;
     this.property = property;
-    this.chosen = chosen;
   }
 
   void print(RepeatedRuns.Result result) {
@@ -45,19 +42,18 @@ final class RepeatedRunsPrinter {
           withFlaw++;
           reached += deviations > 0 ? 1 : 0;
         });
-    PartSeeds partSeeds = result.info().test().partSeeds();
+
     console.say(
         String.format(
             Locale.ROOT,
-            "seed %-8d %-16s %,7d ops  %s%s",
+            "seed %-8d %-16s %,7d ops  %s",
             result.info().test().seed(),
             result
                 .report()
                 .map(VerdictLine::verdict)
                 .orElseGet(() -> VerdictLine.verdict(result.validity(), property)),
             result.ops(),
-            Durations.readable(result.nanos()),
-            partSeeds.equals(chosen) ? "" : "  --part-seed " + partSeeds.label()));
+            Durations.readable(result.nanos())));
     result
         .report()
         .ifPresent(report -> console.print(TerminalReport.brief(report, console.columns())));

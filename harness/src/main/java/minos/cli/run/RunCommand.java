@@ -23,7 +23,6 @@ import minos.cluster.World;
 import minos.execution.RunListener;
 import minos.execution.RunRequest;
 import minos.generate.Seed;
-import minos.hunt.SearchStrategy;
 import minos.report.file.RunReportWriter;
 import minos.report.terminal.VerdictLine;
 import minos.results.FileAccessException;
@@ -33,7 +32,6 @@ import minos.run.Workload;
 import minos.time.Durations;
 import minos.time.RealTime;
 import minos.time.WallClock;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -92,16 +90,7 @@ public final class RunCommand implements Callable<Integer> {
               + " figures.json: their seed reproduces the rest.")
   private int runs = 1;
 
-  @Option(
-      names = "--search",
-      paramLabel = "random|feedback",
-      description =
-          "How to choose the runs of --runs: random, or feedback, where every second run varies one"
-              + " that reached something new (default: random). With feedback, simulated runs use"
-              + " up to 8 cores; a seed gives the same runs on all machines.")
-  private @Nullable String search;
-
-  private SearchStrategy strategy = SearchStrategy.RANDOM;
+  @Mixin private DeprecatedSearchOption search = new DeprecatedSearchOption();
 
   /**
    * Whether a run has already had its cluster; if so, the following runs must not change to another
@@ -123,10 +112,7 @@ public final class RunCommand implements Callable<Integer> {
     options.addDefaultSettings(system, workload);
     secondOpinion.validate(workload);
     BadArguments.unless(runs >= 1, "--runs " + runs + ": must be at least 1");
-    BadArguments.unless(
-        search == null || runs > 1,
-        "--search chooses among several runs; add their number, such as --runs 20");
-    strategy = search == null ? SearchStrategy.RANDOM : HuntOptions.strategy(search);
+    search.validate(console);
     if (runs > 1 && options.keep) {
       throw new BadArguments(
           "--keep cannot be used with --runs: only one cluster can be left running; drop one of"
@@ -249,16 +235,14 @@ public final class RunCommand implements Callable<Integer> {
   private int executeMany(RunRequest first) throws FileAccessException, ClusterFailed {
     RunSuiteReportWriter reported = new RunSuiteReportWriter(first.system().storeName());
     boolean simulated = first.test().isSimulated();
-    int most = strategy == SearchStrategy.FEEDBACK ? RepeatedRuns.PLANNED_AHEAD : runs;
     int cores = Runtime.getRuntime().availableProcessors();
-    int threads = simulated ? Math.min(Math.min(runs, most), cores) : 1;
+    int threads = simulated ? Math.min(runs, cores) : 1;
     StatusLine status = new StatusLine(console, clock::nanos);
     RunListener listener = simulated ? status.warningsOnly() : status;
-    RepeatedRuns batch = new RepeatedRuns(first, runs, threads, listener, strategy);
+    RepeatedRuns batch = new RepeatedRuns(first, runs, threads, listener);
     ConsoleTestRun.onInterrupt(status, "no further run starts", batch::stop, batch::abandon);
     String checker = first.run().checker().name();
-    RepeatedRunsPrinter text =
-        new RepeatedRunsPrinter(console, VerdictLine.property(checker), first.test().partSeeds());
+    RepeatedRunsPrinter text = new RepeatedRunsPrinter(console, VerdictLine.property(checker));
     long begun = clock.nanos();
     batch.run(result -> {
       status.clear();

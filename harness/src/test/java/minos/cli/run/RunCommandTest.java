@@ -199,15 +199,13 @@ class RunCommandTest {
   }
 
   @Test
-  void chooses_runs_only_if_there_are_several() {
-    TestCommandLine.Result one = run(TestCommandLine.withoutDocker(), "--search", "feedback");
-    TestCommandLine.Result mistyped =
-        run(TestCommandLine.withoutDocker(), "--runs", "3", "--search", "feedbak");
+  void accepts_the_deprecated_search_with_a_warning() {
+    TestCommandLine.Result feedback =
+        run(TestCommandLine.withoutDocker(), "--runs", "2", "--search", "feedback");
+    TestCommandLine.Result mistyped = run(TestCommandLine.withoutDocker(), "--search", "feedbak");
 
-    assertEquals(ExitCode.BAD_ARGUMENTS, one.code());
-    assertEquals(
-        "minos: --search chooses among several runs; add their number, such as --runs 20\n",
-        one.err());
+    assertEquals(ExitCode.VALID, feedback.code(), feedback::toString);
+    assertTrue(feedback.err().contains("--search feedback is deprecated"), feedback.err());
     assertEquals(ExitCode.BAD_ARGUMENTS, mistyped.code());
     assertTrue(mistyped.err().contains("did you mean 'feedback'?"), mistyped.err());
   }

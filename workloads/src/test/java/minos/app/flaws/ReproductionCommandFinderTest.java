@@ -15,7 +15,6 @@ import minos.fault.schedule.FaultTiming;
 import minos.hunt.BugDetector;
 import minos.hunt.FlawResult;
 import minos.hunt.Hunt;
-import minos.hunt.SearchStrategy;
 import minos.hunt.TrialConditions;
 import minos.raft.flaw.Flaw;
 import minos.raft.flaw.Flaws;
@@ -86,7 +85,6 @@ class ReproductionCommandFinderTest {
             1,
             1_000,
             Duration.ofMinutes(3),
-            EnumSet.of(BugDetector.HISTORY),
-            SearchStrategy.RANDOM));
+            EnumSet.of(BugDetector.HISTORY)));
   }
 }

@@ -1,0 +1,27 @@
+package minos.cli.run;
+
+import java.util.List;
+import minos.cli.BadArguments;
+import minos.cli.Console;
+import minos.text.ClosestMatch;
+import picocli.CommandLine.Option;
+
+/** {@code --search}, which scripts of users may still name. Runs are always chosen at random. */
+final class DeprecatedSearchOption {
+  private static final List<String> KNOWN = List.of("random", "feedback");
+
+  @Option(
+      names = "--search",
+      paramLabel = "random|feedback",
+      description = "Deprecated; has no effect.")
+  private String search = "random";
+
+  void validate(Console console) throws BadArguments {
+    BadArguments.unless(
+        KNOWN.contains(search), ClosestMatch.unknownMessage("--search", search, KNOWN));
+    if (search.equals("feedback")) {
+      console.complain(
+          "warning: --search feedback is deprecated, and runs are chosen at random; drop it");
+    }
+  }
+}
