@@ -13,6 +13,7 @@ ports: [client, peer]
 member: "{address}:{peer.link}"
 start: {within: 90s}
 takeover: 20s # a call to a leader that is cut off waits for up to 15 s
+promises: {faults: [partition, packets, pause]} # a member keeps nothing on disk, and is a stranger after its restart
 ready: {http: "GET http://{address}:{client}/unlock/ready/{id}", ok: {status: 200, has: refused}}
 acquire: {http: "PUT http://{address}:{client}/tryLock/{key}/{owner}", ok: {status: 200, has: done}, fail: {status: 200, has: refused}}
 release: {http: "PUT http://{address}:{client}/unlock/{key}/{owner}", ok: {status: 200, has: done}, fail: {status: 200, has: refused}}

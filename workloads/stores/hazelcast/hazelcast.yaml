@@ -13,6 +13,7 @@ ports: [client, peer]
 member: "{address}:{peer.link}"
 start: {within: 90s}
 takeover: 20s # a call to a leader that is cut off waits for up to 15 s
+promises: {faults: [partition, packets, pause]} # a member keeps nothing on disk, and is a stranger after its restart
 ready: {http: "GET http://{address}:{client}/ready", ok: {status: 200, has: "true"}}
 read: {http: "GET http://{address}:{client}/get/{key}", absent: {status: 200, has: "^0$"}}
 write: {http: "PUT http://{address}:{client}/set/{key}/{value}"}

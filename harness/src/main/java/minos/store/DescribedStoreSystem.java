@@ -11,6 +11,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import minos.cluster.BrokenOff;
 import minos.cluster.Capability;
 import minos.cluster.Cluster;
@@ -165,6 +166,13 @@ public final class DescribedStoreSystem implements SystemUnderTest {
   }
 
   @Override
+  public Optional<String> promisesNothingUnder(String family) {
+    return store
+        .filter(it -> !it.promises().faults().contains(family))
+        .map(it -> "%s promises nothing under the fault %s".formatted(it.name(), family));
+  }
+
+  @Override
   public Secrets secrets() {
     return store.map(StoreDescription::secrets).orElse(Secrets.NONE);
   }
@@ -209,7 +217,12 @@ public final class DescribedStoreSystem implements SystemUnderTest {
         worlds().contains(World.PROCESS)
             ? !lacks(World.PROCESS).containsKey(Capability.PARTITION)
             : hasPeers();
-    return Optional.of(canPartition ? "partition,kill,pause" : "kill,pause");
+    String promised =
+        Stream.of("partition", "kill", "pause")
+            .skip(canPartition ? 0 : 1)
+            .filter(family -> promisesNothingUnder(family).isEmpty())
+            .collect(Collectors.joining(","));
+    return Optional.of(promised.isEmpty() ? "none" : promised);
   }
 
   @Override

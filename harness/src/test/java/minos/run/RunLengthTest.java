@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
@@ -42,6 +44,17 @@ class RunLengthTest {
     RunResult result = runs.run();
 
     assertEquals(24.0, result.phases().getFirst().endNanos() / 1e9, 0.11);
+  }
+
+  @Test
+  void goes_on_for_as_long_as_a_slow_restart_has_kept_the_next_fault_waiting() {
+    runs.length = Duration.ofSeconds(15);
+    runs.faults = "kill-n1,kill-n2";
+
+    RunResult result =
+        runs.runner(new SlowNemesisTime(runs.time, new ArrayDeque<>(List.of(0, 25)))).run();
+
+    assertEquals(2, result.faults().size());
   }
 
   @Test

@@ -3,20 +3,13 @@ package minos.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import minos.cluster.Node.State;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
-import minos.fault.inject.Nemesis;
 import minos.fault.schedule.FaultScript;
-import minos.time.Attempt;
-import minos.time.Time;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -71,7 +64,7 @@ class ScriptedFaultTimesTest {
 
   private List<FaultRecord> run(List<Integer> seconds, FaultScript.Entry... faults) {
     runs.faultScript = Optional.of(new FaultScript("s", List.of(faults)));
-    return runs.runner(new Slow(runs.time, new ArrayDeque<>(seconds))).run().faults();
+    return runs.runner(new SlowNemesisTime(runs.time, new ArrayDeque<>(seconds))).run().faults();
   }
 
   private static FaultScript.Entry fault(String label, long begin, long end) {
@@ -87,38 +80,5 @@ class ScriptedFaultTimesTest {
   /** To the nearest tenth. */
   private static double seconds(long nanos) {
     return Math.round(10.0 * nanos / SECOND) / 10.0;
-  }
-
-  /**
-   * Time in which what blocks takes time.
-   *
-   * @param seconds that each call of the nemesis takes, in their order; it acts at the end of them
-   */
-  private record Slow(Time time, Deque<Integer> seconds) implements Time {
-    @Override
-    public long nanos() {
-      return time.nanos();
-    }
-
-    @Override
-    public Timer after(long delayNanos, Runnable task) {
-      return time.after(delayNanos, task);
-    }
-
-    @Override
-    public <T> void offload(Callable<T> work, Consumer<Attempt<T>> done) {
-      boolean byNemesis =
-          StackWalker.getInstance()
-              .walk(frames ->
-                  frames.anyMatch(it -> it.getClassName().equals(Nemesis.class.getName())));
-      Integer taken = byNemesis ? seconds.poll() : null;
-      Timer unused =
-          time.after(taken == null ? 0 : taken * SECOND, () -> done.accept(Attempt.at(work)));
-    }
-
-    @Override
-    public void runUntil(BooleanSupplier done) {
-      time.runUntil(done);
-    }
   }
 }

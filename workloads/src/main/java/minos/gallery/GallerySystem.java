@@ -189,4 +189,9 @@ final class GallerySystem implements SystemUnderTest {
   public List<String> removeLeftovers(World world, List<BrokenOff> broken) throws ClusterFailed {
     return described.removeLeftovers(world, broken);
   }
+
+  @Override
+  public Optional<String> promisesNothingUnder(String family) {
+    return described.promisesNothingUnder(family);
+  }
 }

@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -75,6 +78,20 @@ class ShippedSuitesTest {
       assertFalse(command.contains("--flaw") || command.contains("queue"), command);
     }
     assertTrue(listed.err().contains("skipped "), listed.err());
+  }
+
+  @Test
+  void store_gate_leaves_out_the_faults_that_a_store_is_not_built_for(@TempDir Path folder)
+      throws IOException {
+    String store = Files.readString(Path.of("../docs/programs/store.yaml"));
+    Path file =
+        Files.writeString(folder.resolve("cache.yaml"), store + "promises: {faults: [pause]}\n");
+
+    Listed listed = list("store-gate", "--system", "exec", "--program", file.toString());
+
+    assertTrue(listed.out().contains("--faults pause "), listed::toString);
+    assertFalse(listed.out().contains("kill"), listed::toString);
+    assertTrue(listed.err().contains("promises nothing under the fault kill"), listed::toString);
   }
 
   @Test

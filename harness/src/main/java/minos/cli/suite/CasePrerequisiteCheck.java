@@ -4,6 +4,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import minos.cli.BadArguments;
+import minos.cluster.SystemUnderTest;
+import minos.fault.FaultSupport;
+import minos.fault.NamedFaults;
 import minos.run.Test;
 import minos.suite.SuiteCase;
 
@@ -29,11 +32,12 @@ final class CasePrerequisiteCheck {
           worlds.computeIfAbsent(
               one.option(SuiteCase.SYSTEM) + " " + one.option(SuiteCase.WORLD),
               world -> meaning.system().unavailable(meaning.world()));
-      if (noWorld.isEmpty()) {
-        // Throws if, for example, this kernel does not support a fault.
-        Test unused = meaning.test(0);
+      if (noWorld.isPresent()) {
+        return noWorld;
       }
-      return noWorld;
+      // Throws if, for example, this kernel does not support a fault.
+      Test test = meaning.test(0);
+      return one.ifAvailable() ? unpromisedFault(test, meaning.system()) : Optional.empty();
     } catch (BadArguments e) {
       return Optional.of(withoutPlace(one, String.valueOf(e.getMessage())));
     }
@@ -46,5 +50,12 @@ final class CasePrerequisiteCheck {
   private static String withoutPlace(SuiteCase one, String message) {
     String place = one.where() + ": ";
     return message.startsWith(place) ? message.substring(place.length()) : message;
+  }
+
+  private static Optional<String> unpromisedFault(Test test, SystemUnderTest system) {
+    return NamedFaults.of(test.faults().kinds(), FaultSupport.of(system, test.deployment()))
+        .stream()
+        .flatMap(kind -> system.promisesNothingUnder(kind.family().label()).stream())
+        .findFirst();
   }
 }

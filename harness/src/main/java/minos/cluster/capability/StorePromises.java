@@ -31,6 +31,14 @@ public interface StorePromises {
     return Optional.empty();
   }
 
+  /**
+   * Why the store promises nothing under a family of faults, such as {@code kill}; usually empty.
+   * Suites skip such cases, but users may still ask for them.
+   */
+  default Optional<String> promisesNothingUnder(String family) {
+    return Optional.empty();
+  }
+
   /** The known bug that explains a violation; empty if it is not known. */
   default Optional<KnownBug> explain(ObservedViolation violation) {
     return Optional.empty();

@@ -35,6 +35,9 @@ final class NemesisProcess {
   /** Calls that have not completed, with their footprints. */
   private final Map<Call, FaultFootprint> underWay = new LinkedHashMap<>();
 
+  /** The time that injecting and healing has taken, without the calls that are under way. */
+  private long callNanos;
+
   private boolean healing;
   private boolean stopped;
 
@@ -120,8 +123,13 @@ final class NemesisProcess {
 
   /** How much longer than planned the load must last for the faults to have their turns. */
   long extraNanos(long plannedNanos) {
+    if (stopped || !schedule.hasFaultsToCome(plannedNanos)) {
+      return schedule.delayNanos();
+    }
     return schedule.delayNanos()
-        + (!stopped && schedule.hasFaultsToCome(plannedNanos) ? plannedNanos / 2 : 0);
+        + plannedNanos / 2
+        + callNanos
+        + underWay.keySet().stream().mapToLong(Call::nanos).sum();
   }
 
   boolean isBusy() {
@@ -170,6 +178,7 @@ final class NemesisProcess {
     private final Invocation asked;
     private final long limitNanos;
     private final Runnable then;
+    private final long began = recorder.nanos();
     private Time.@Nullable Timer watchdog;
     private boolean over;
 
@@ -178,6 +187,10 @@ final class NemesisProcess {
       this.asked = action.operation();
       this.limitNanos = limitNanos;
       this.then = then;
+    }
+
+    long nanos() {
+      return recorder.nanos() - began;
     }
 
     void giveUp() {
@@ -195,6 +208,7 @@ final class NemesisProcess {
       }
       recorder.nemesis(asked, completion);
       underWay.remove(this);
+      callNanos += nanos();
       if (underWay.isEmpty() && action instanceof FaultAction.Inject) {
         observer.faultBegan(nemesis.records(), recorder.nanos());
       }

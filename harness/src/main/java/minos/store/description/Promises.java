@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import minos.check.anomaly.Isolation;
+import minos.fault.Fault;
 import minos.text.ClosestMatch;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
@@ -15,13 +17,17 @@ import minos.yaml.YamlFields;
  *
  * @param isolation of transactions
  * @param queue checks of the workload {@code queue}; empty for a linearizable FIFO queue
+ * @param faults the families of faults under which this holds
  */
-public record Promises(Isolation isolation, Optional<String> queue) {
+public record Promises(Isolation isolation, Optional<String> queue, List<String> faults) {
   public static final String KEY = "promises";
 
   private static final String TXN = "txn";
   private static final String QUEUE = "queue";
   private static final String FIFO = "fifo";
+  private static final String FAULTS = "faults";
+  private static final List<String> FAMILIES =
+      Stream.of(Fault.Family.values()).map(Fault.Family::label).toList();
 
   /** The checks for each promise of a queue that keeps no order. */
   private static final Map<String, String> QUEUE_CHECKS =
@@ -35,11 +41,11 @@ public record Promises(Isolation isolation, Optional<String> queue) {
 
   public static Promises parse(YamlFields root) throws MalformedYamlException {
     if (root.node(KEY).isEmpty()) {
-      return new Promises(Isolation.STRICT_SERIALIZABLE, Optional.empty());
+      return new Promises(Isolation.STRICT_SERIALIZABLE, Optional.empty(), FAMILIES);
     }
     YamlFields part = root.parts(KEY).getFirst();
-    part.requireKnownKeys(List.of(TXN, QUEUE));
-    return new Promises(isolation(part), queue(part));
+    part.requireKnownKeys(List.of(TXN, QUEUE, FAULTS));
+    return new Promises(isolation(part), queue(part), faults(part));
   }
 
   /** See {@link minos.cluster.SystemUnderTest#promisedChecks}. */
@@ -73,5 +79,16 @@ public record Promises(Isolation isolation, Optional<String> queue) {
                       .orElse(";")));
     }
     return level.get();
+  }
+
+  private static List<String> faults(YamlFields part) throws MalformedYamlException {
+    List<String> families = part.texts(FAULTS);
+    for (String family : families) {
+      if (!FAMILIES.contains(family)) {
+        throw part.error(
+            FAULTS, "has '%s'; use some of %s".formatted(family, String.join(", ", FAMILIES)));
+      }
+    }
+    return families.isEmpty() ? FAMILIES : families;
   }
 }

@@ -170,6 +170,9 @@ class StoreDescriptionParserTest {
             + " 'maybe'; use 'always' or 'never'",
         "command: ./s/start: {within: long}/read: {command: r}/write: {command: w} | 2: 'within' is"
             + " not a duration such as 5s",
+        "command: ./s/promises: {faults: [crashes]}/read: {command: r}/write: {command: w} | 2:"
+            + " 'faults' has 'crashes'; use some of partition, packets, kill, pause, clock, disk,"
+            + " crash, wipe, members, resources, upgrade, custom",
         "command: ./s/promises: {txn: serialisable}/read: {command: r}/write: {command: w} | 2:"
             + " 'txn' is 'serialisable', not an isolation level; did you mean 'serializable'?"
             + " 'minos list' shows all",
