@@ -45,6 +45,7 @@
 
     <!-- For each test; raise it for longer searches, such as -Dhistories=1000000 -Dtest.timeout=5h. -->
     <test.timeout>10m</test.timeout>
+    <documentation.phase>install</documentation.phase>
 
     <archunit.version>1.5.0</archunit.version>
     <asm.version>9.10.1</asm.version>
@@ -389,7 +390,7 @@
       </build>
     </profile>
     <profile>
-      <!-- What belongs to a jar in a repository: after the tests, and never in a quick build. -->
+      <!-- What belongs to a jar in a repository, and takes minutes: only for install and deploy, and with -Dlint. -->
       <id>documentation</id>
       <activation>
         <property>
@@ -405,7 +406,7 @@
             <executions>
               <execution>
                 <id>sources</id>
-                <phase>verify</phase>
+                <phase>${documentation.phase}</phase>
                 <goals>
                   <goal>jar-no-fork</goal>
                 </goals>
@@ -419,7 +420,7 @@
             <executions>
               <execution>
                 <id>javadoc</id>
-                <phase>verify</phase>
+                <phase>${documentation.phase}</phase>
                 <goals>
                   <goal>jar</goal>
                 </goals>
@@ -438,6 +439,23 @@
               </additionalJOptions>
             </configuration>
           </plugin>
+          <plugin>
+            <!-- Its usual execution would come before the two above. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-install-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-install</id>
+                <phase>none</phase>
+              </execution>
+              <execution>
+                <id>install-with-documentation</id>
+                <goals>
+                  <goal>install</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
         </plugins>
       </build>
     </profile>
@@ -449,6 +467,10 @@
           <name>lint</name>
         </property>
       </activation>
+      <properties>
+        <!-- Javadoc checks the links in comments. -->
+        <documentation.phase>verify</documentation.phase>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -38,6 +38,9 @@ class SourceStyleTest {
   private static final int METHOD_LINES_MAX = 70;
   private static final boolean FIX = Boolean.getBoolean("fix");
 
+/** Formatting all files takes a minute, so it is part of lint. */
+private static final boolean FORMATS = FIX || Boolean.getBoolean("lint");
+
   /** Where the header of a method may begin: indented by two or four, with a parenthesis. */
   private static final Pattern HEADER_START =
       Pattern.compile(
@@ -82,7 +85,7 @@ class SourceStyleTest {
 
   private static void check(Path file) throws IOException {
     String found = Files.readString(file);
-    String formatted = format(found);
+    String formatted = FORMATS ? format(found) : found;
     if (FIX && !formatted.equals(found)) {
       Files.writeString(file, formatted);
     }
