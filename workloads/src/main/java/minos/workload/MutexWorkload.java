@@ -51,8 +51,11 @@ public final class MutexWorkload implements Workload {
     return LockOperationGenerator.change("acquire", key, "last");
   }
 
+  /**
+   * A lock without a success proves nothing wrong: each final attempt that timed out leaves one.
+   */
   @Override
   public Checker checker(Options options) {
-    return new Linearizability(new Mutex());
+    return Linearizability.ofRecorded(new Mutex());
   }
 }
