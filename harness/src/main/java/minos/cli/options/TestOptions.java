@@ -1,7 +1,6 @@
 package minos.cli.options;
 
 import java.io.File;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,15 +17,11 @@ import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.local.CommandSplitter;
 import minos.results.RunOptionDefaults;
-import minos.run.ClientPlan;
 import minos.run.FaultPlan;
 import minos.run.PartSeeds;
-import minos.run.RunChecker;
 import minos.run.Test;
-import minos.run.Workload;
 import minos.run.WorkloadSettings;
 import minos.text.ClosestMatch;
-import minos.time.Durations;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -36,7 +31,6 @@ import picocli.CommandLine.Spec;
 /** The options of a run, except those about its results. */
 public final class TestOptions {
   private static final int NODES_MAX = 99;
-  private static final int CONCURRENCY_MAX = 10_000;
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command = CommandSpec.create();
@@ -95,56 +89,7 @@ public final class TestOptions {
 
   @Mixin public FaultOptions faults = new FaultOptions();
 
-  @Option(
-      names = "--time",
-      paramLabel = "30s",
-      description =
-          "How long clients send operations: 500ms, 30s, 5m, 1h; simulated time with --in sim"
-              + " (default: "
-              + RunOptionDefaults.TIME
-              + ", or longer if --fault-script needs it).")
-  private @Nullable Duration time;
-
-  @Option(
-      names = "--concurrency",
-      paramLabel = "N",
-      defaultValue = RunOptionDefaults.CONCURRENCY,
-      description = "Number of concurrent clients (default: ${DEFAULT-VALUE}).")
-  int concurrency;
-
-  @Option(
-      names = "--rate",
-      paramLabel = "OPS",
-      defaultValue = RunOptionDefaults.RATE,
-      description =
-          "Operations per second, over all clients; 0 for as many as possible (default:"
-              + " ${DEFAULT-VALUE}).")
-  double rate;
-
-  @Option(
-      names = "--keys",
-      paramLabel = "N",
-      defaultValue = RunOptionDefaults.KEYS,
-      description = "Number of objects (default: ${DEFAULT-VALUE}).")
-  int keys;
-
-  @Option(
-      names = "--set",
-      paramLabel = "NAME=VALUE",
-      split = ",",
-      description =
-          "Setting of a workload, such as max-txn-length=2 or availability=total (all operations"
-              + " must succeed). See: minos list.")
-  private Map<String, String> settings = new TreeMap<>();
-
-  @Option(
-      names = "--checks",
-      paramLabel = "NAME,...",
-      completionCandidates = CompletionCandidates.Checks.class,
-      description =
-          "Aggregate checks to run instead of the workload's checker, for a store that promises"
-              + " less, such as at-least-once (see: minos list).")
-  private @Nullable String checks;
+  @Mixin public LoadOptions load = new LoadOptions();
 
   @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: new each run).")
   public @Nullable Long seed;
@@ -190,15 +135,18 @@ public final class TestOptions {
    * @param tested as named by {@link #system}
    */
   public void validate(SystemUnderTest tested) throws BadArguments {
-    requireSizes(nodes(tested));
+    int count = nodes(tested);
+    BadArguments.unless(count >= 1, "--nodes " + count + ": must be at least 1");
+    BadArguments.unless(count <= NODES_MAX, "--nodes " + count + ": must be at most " + NODES_MAX);
+    load.requireSizes();
     BadArguments.unless(
-        nodes(tested) >= tested.minNodes(),
+        count >= tested.minNodes(),
         "--nodes %d: %s needs at least %d nodes"
-            .formatted(nodes(tested), tested.name(), tested.minNodes()));
+            .formatted(count, tested.name(), tested.minNodes()));
     int defined = tested.definedNodes().orElse(NODES_MAX);
     BadArguments.unless(
-        nodes(tested) <= defined,
-        "--nodes %d: the program defines only %d; drop --nodes".formatted(nodes(tested), defined));
+        count <= defined,
+        "--nodes %d: the program defines only %d; drop --nodes".formatted(count, defined));
     BadArguments.unless(
         !isSimulated() || image.isEmpty(),
         "--image cannot be used with --in sim, which has no containers; drop one of them");
@@ -218,55 +166,15 @@ public final class TestOptions {
         !tested.needsProgram() || !program.isBlank(),
         "--program is missing; system %s runs %s".formatted(tested.name(), tested.summary()));
     BadArguments.unless(
-        !settings.containsKey(WorkloadSettings.PIPELINE) || tested.pipelinesRequests(),
+        !load.pipelinesRequests() || tested.pipelinesRequests(),
         "--set %s: clients of %s wait for each response; drop this setting"
             .formatted(WorkloadSettings.PIPELINE, tested.name()));
-    faults.validate(tested, nodes(tested));
+    faults.validate(tested, count);
     InstalledExtensions.requireFlaws(flaws, tested);
-  }
-
-  /** Rejects settings that the workload does not have. */
-  public void validateSettings(Workload chosen) throws BadArguments {
-
-    SettingsValidator.validate(
-        new ClientPlan(chosen.name(), concurrency, rate, keys).with(settings()), chosen);
-  }
-
-  /** Adds the checks that the system promises, unless the user chose others. */
-  public void addDefaultSettings(SystemUnderTest tested, Workload chosen) {
-    tested
-        .promisedChecks(chosen.name())
-        .ifPresent(
-            promised -> settings.putIfAbsent(RunChecker.SETTING, RunChecker.setting(promised)));
   }
 
   private boolean isSimulated() {
     return world != null && world.hasVirtualTime();
-  }
-
-  private WorkloadSettings settings() {
-    Map<String, String> all = new TreeMap<>(settings);
-    if (checks != null) {
-      all.put(RunChecker.SETTING, RunChecker.setting(checks));
-    }
-    return new WorkloadSettings(all);
-  }
-
-  private void requireSizes(int nodes) throws BadArguments {
-    BadArguments.unless(nodes >= 1, "--nodes " + nodes + ": must be at least 1");
-    BadArguments.unless(nodes <= NODES_MAX, "--nodes " + nodes + ": must be at most " + NODES_MAX);
-    BadArguments.unless(
-        time == null || !time.isZero(), "--time 0s: must be longer than 0, such as 30s");
-    BadArguments.unless(concurrency >= 1, "--concurrency " + concurrency + ": must be at least 1");
-    BadArguments.unless(
-        concurrency <= CONCURRENCY_MAX,
-        "--concurrency " + concurrency + ": must be at most " + CONCURRENCY_MAX);
-    BadArguments.unless(
-        rate >= 0 && Double.isFinite(rate),
-        "--rate "
-            + rate
-            + ": must be a number of operations per second, or 0 for as many as possible");
-    BadArguments.unless(keys >= 1, "--keys " + keys + ": must be at least 1");
   }
 
   /**
@@ -294,12 +202,11 @@ public final class TestOptions {
             FirstNodeNumber.first(tested, nodes(tested), plan));
     return new Test(
         deployment,
-        new ClientPlan(workload(tested), concurrency, rate, keys)
+        load.clients(workload(tested))
             .promising(
-                tested.isolation().flatMap(Isolation::named).orElse(Isolation.STRICT_SERIALIZABLE))
-            .with(settings()),
+                tested.isolation().flatMap(Isolation::named).orElse(Isolation.STRICT_SERIALIZABLE)),
         plan,
-        time == null ? usualTime(plan) : time,
+        load.time(plan),
         chosenSeed,
         partSeeds(partSeeds));
   }
@@ -320,11 +227,6 @@ public final class TestOptions {
       seeds = seeds.with(part, each.getValue());
     }
     return seeds;
-  }
-
-  private static Duration usualTime(FaultPlan plan) {
-    Duration usual = Durations.parse(RunOptionDefaults.TIME);
-    return plan.script().map(script -> script.time(usual)).orElse(usual);
   }
 
   /** The workload that the user chose, or the default of the system. */
@@ -355,10 +257,6 @@ public final class TestOptions {
   /** Gives options that the user left out the defaults of the system under test. */
   public void useDefaultsOf(SystemUnderTest tested) {
     SystemDefaults.apply(tested.defaultOptions(), command);
-  }
-
-  public @Nullable World world() {
-    return world;
   }
 
   /** Selects the simulation, for commands that run tests only there. */

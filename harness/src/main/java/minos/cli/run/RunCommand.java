@@ -119,8 +119,8 @@ public final class RunCommand implements Callable<Integer> {
     SystemUnderTest system = options.system(catalogue);
     Workload workload = catalogue.workload(options.workload(system));
     options.validate(system);
-    options.validateSettings(workload);
-    options.addDefaultSettings(system, workload);
+    options.load.validateSettings(workload);
+    options.load.addDefaultSettings(system, workload);
     secondOpinion.validate(workload);
     BadArguments.unless(runs >= 1, "--runs " + runs + ": must be at least 1");
     BadArguments.unless(

@@ -114,9 +114,9 @@ public final class CaseParser {
     words.test.useDefaultsOf(system);
     Workload workload = catalogue.workload(words.test.workload(system));
     words.test.validate(system);
-    words.test.validateSettings(workload);
-    words.test.addDefaultSettings(system, workload);
-    World world = words.test.world();
+    words.test.load.validateSettings(workload);
+    words.test.load.addDefaultSettings(system, workload);
+    World world = words.test.world;
     if (world == null || !system.worlds().contains(world)) {
       throw new BadArguments(
           system.name() + " does not run in " + one.option(SuiteCase.WORLD) + "; change 'in'");
