@@ -1,5 +1,6 @@
 package minos.cluster;
 
+import java.util.List;
 import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
@@ -27,5 +28,17 @@ public final class OperationArguments {
       return number;
     }
     throw new IllegalArgumentException(op.f() + " needs a whole number, not " + value);
+  }
+
+  /**
+   * Returns the old and the new value of a compare-and-set.
+   *
+   * @throws IllegalArgumentException if the value is not a pair
+   */
+  public static List<?> pair(Op op) {
+    if (op.value() instanceof List<?> pair && pair.size() == 2) {
+      return pair;
+    }
+    throw new IllegalArgumentException("cas needs [old, new], not " + op.value());
   }
 }

@@ -50,7 +50,9 @@ public final class ContainerCluster extends ServerCluster {
         return unmet;
       }
       if (Images.id(engine, Images.BASE).isPresent() || Images.id(engine, image).isPresent()) {
-        return unreachable(engine);
+        ContainerReachability ignored =
+            ContainerReachability.of(engine); // fails if there is no way
+        return Optional.empty();
       }
       return ImagePuller.obstacle(engine, Images.BASE)
           .map(why ->
@@ -62,15 +64,6 @@ public final class ContainerCluster extends ServerCluster {
           why.startsWith(Engine.NO_ANSWER)
               ? why + "; " + MinosCommandName.get() + " doctor --fix installs one"
               : why);
-    }
-  }
-
-  private static Optional<String> unreachable(Engine engine) {
-    try {
-      ContainerReachability ignored = ContainerReachability.of(engine);
-      return Optional.empty();
-    } catch (ClusterFailed e) {
-      return Optional.of(String.valueOf(e.getMessage()));
     }
   }
 

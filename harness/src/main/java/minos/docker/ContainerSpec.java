@@ -129,11 +129,7 @@ public record ContainerSpec(
     return runName() + "-" + node.name();
   }
 
-  /** The command that removes everything of this run; for the user of a kept cluster. */
-  String removal() {
-    return removal(run);
-  }
-
+  /** The command that removes everything of a run; for the user of a kept cluster. */
   public static String removal(String run) {
     String filter = " --filter label=" + DockerLabels.RUN + "=" + run;
     return "docker rm -f $(docker ps -aq"

@@ -252,7 +252,7 @@ public final class Containers extends HostServers<ContainerNode> {
     return List.of(
         "kept    " + String.join(", ", spec.nodes().stream().map(spec::containerName).toList()),
         "inspect docker exec -it " + first + " bash",
-        "remove  " + spec.removal());
+        "remove  " + ContainerSpec.removal(spec.run()));
   }
 
   @Override

@@ -108,7 +108,10 @@ public final class Images {
             String stream = item.getStream();
             if (stream != null) {
               output.add(stream);
-              tell(log, BuildOutput.plain(stream).strip());
+              String line = BuildOutput.plain(stream).strip();
+              if (!line.isEmpty()) {
+                log.accept(line);
+              }
             }
           }
         };
@@ -126,12 +129,6 @@ public final class Images {
       throw ClusterFailed.logged(
           "building image " + name + " failed: " + (words.isEmpty() ? "" : words + "; ") + reason,
           e);
-    }
-  }
-
-  private static void tell(Consumer<String> log, String line) {
-    if (!line.isEmpty()) {
-      log.accept(line);
     }
   }
 

@@ -129,14 +129,14 @@ public class HostNode implements Node {
       throw new FaultNotInjected(name() + " is down and cannot be paused");
     }
     process.signal(Signal.STOP);
-    require(State.PAUSED, "SIGSTOP");
+    require("PAUSED after SIGSTOP", () -> state() == State.PAUSED);
   }
 
   @Override
   public void resume() throws FaultNotInjected {
     if (state() == State.PAUSED) {
       process.signal(Signal.CONT);
-      require(State.RUNNING, "SIGCONT");
+      require("RUNNING after SIGCONT", () -> state() == State.RUNNING);
     }
   }
 
@@ -257,10 +257,6 @@ public class HostNode implements Node {
 
   public Optional<LoopDiskSaboteur> ownDisk() {
     return ownDisk;
-  }
-
-  private void require(State wanted, String after) throws FaultNotInjected {
-    require(wanted + " after " + after, () -> state() == wanted);
   }
 
   private void require(String wanted, Polling.Condition<FaultNotInjected> condition)

@@ -39,8 +39,12 @@ public record LocalProgram(List<String> words, Path folder, Map<String, String> 
   /** Finds a program on the PATH or in /usr/sbin and /sbin. */
   public static Optional<Path> find(String program) {
     String path = System.getenv().getOrDefault("PATH", "");
-    return Stream.concat(
-            Arrays.stream(path.split(File.pathSeparator)), Stream.of("/usr/sbin", "/sbin"))
+    return find(program, String.join(File.pathSeparator, path, "/usr/sbin", "/sbin"));
+  }
+
+  /** Finds a program in folders that are listed as in the variable PATH. */
+  public static Optional<Path> find(String program, String path) {
+    return Arrays.stream(path.split(File.pathSeparator))
         .filter(folder -> !folder.isEmpty())
         .map(folder -> Path.of(folder, program))
         .filter(Files::isExecutable)

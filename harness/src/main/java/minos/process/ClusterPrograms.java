@@ -88,11 +88,7 @@ public final class ClusterPrograms implements AutoCloseable {
 
   /** Waits until each is ready or has ended; returns false if that takes longer. */
   private boolean areReadyWithin(Duration limit) {
-    boolean[] over = {false};
-    Time.Timer timer = time.after(limit.toNanos(), () -> over[0] = true);
-    time.runUntil(() -> over[0] || nodes.stream().allMatch(ProcessNode::isReadyOrGone));
-    timer.cancel();
-    return !over[0];
+    return time.await(limit, () -> nodes.stream().allMatch(ProcessNode::isReadyOrGone));
   }
 
   /**

@@ -2,7 +2,6 @@ package minos.process;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,16 +17,14 @@ final class OutputArrivalRecorder implements AutoCloseable {
   private boolean closed;
 
   OutputArrivalRecorder(ProgramOutput output, List<String> nodes) {
-    List<Path> all = new ArrayList<>();
     for (String node : nodes) {
-      all.add(output.file(node, ProgramOutput.ERRORS));
-      all.add(output.file(node, ProgramOutput.OUTPUT));
-    }
-    for (Path file : all) {
-      try {
-        files.put(file, new LogArrivalTimes.Recorder(file));
-      } catch (IOException e) {
-        // Reports show the lines of this file without times.
+      for (String stream : List.of(ProgramOutput.ERRORS, ProgramOutput.OUTPUT)) {
+        Path file = output.file(node, stream);
+        try {
+          files.put(file, new LogArrivalTimes.Recorder(file));
+        } catch (IOException e) {
+          // Reports show the lines of this file without times.
+        }
       }
     }
   }

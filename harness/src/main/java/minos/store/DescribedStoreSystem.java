@@ -133,7 +133,7 @@ public final class DescribedStoreSystem implements SystemUnderTest {
             "%s, because %s defines only %s"
                 .formatted(
                     String.join(", ", served),
-                    store.get().file(),
+                    store.get().source().file(),
                     store.get().clients().operations().stream()
                         .map(StoreOperation::word)
                         .collect(Collectors.joining(", "))));
@@ -166,7 +166,7 @@ public final class DescribedStoreSystem implements SystemUnderTest {
 
   @Override
   public Secrets secrets() {
-    return store.map(StoreDescription::secrets).orElse(Secrets.NONE);
+    return store.map(it -> it.source().secrets()).orElse(Secrets.NONE);
   }
 
   /** The number of nodes, if a compose file defines them by its services. */
@@ -195,8 +195,8 @@ public final class DescribedStoreSystem implements SystemUnderTest {
   public boolean tellsWhoLeads() {
     return store
         .map(it ->
-            it.leader().request().isPresent()
-                || it.leader().logFormat().filter(ServerLogFormat::hasRoles).isPresent())
+            it.control().leader().request().isPresent()
+                || it.control().leader().logFormat().filter(ServerLogFormat::hasRoles).isPresent())
         .orElse(true);
   }
 
@@ -214,15 +214,17 @@ public final class DescribedStoreSystem implements SystemUnderTest {
 
   @Override
   public Optional<ServerLogFormat> logFormat() {
-    return store.flatMap(it -> it.leader().logFormat());
+    return store.flatMap(it -> it.control().leader().logFormat());
   }
 
   @Override
   public Map<String, String> customFaults() {
     Map<String, String> summaries = new LinkedHashMap<>();
     store.ifPresent(it ->
-        it.faults()
-            .forEach((name, fault) -> summaries.put(name, it.secrets().mask(fault.summary()))));
+        it.control()
+            .faults()
+            .forEach(
+                (name, fault) -> summaries.put(name, it.source().secrets().mask(fault.summary()))));
     return summaries;
   }
 
@@ -230,16 +232,18 @@ public final class DescribedStoreSystem implements SystemUnderTest {
   private Map<Capability, String> withDescription(Map<Capability, String> lacks) {
     if (store.isPresent()) {
       lacks.remove(Capability.MEMBERSHIP);
-      if (store.get().members().map(MembershipRequests::areAutomatic).orElse(true)) {
-        lacks.put(Capability.MEMBERSHIP, store.get().file() + " defines no requests in 'members'");
+      if (store.get().control().members().map(MembershipRequests::areAutomatic).orElse(true)) {
+        lacks.put(
+            Capability.MEMBERSHIP,
+            store.get().source().file() + " defines no requests in 'members'");
       }
       lacks.remove(Capability.CUSTOM_FAULTS);
-      if (store.get().faults().isEmpty()) {
-        lacks.put(Capability.CUSTOM_FAULTS, store.get().file() + " defines no 'faults'");
+      if (store.get().control().faults().isEmpty()) {
+        lacks.put(Capability.CUSTOM_FAULTS, store.get().source().file() + " defines no 'faults'");
       }
       lacks.remove(Capability.UPGRADE);
       if (!store.get().versions().areSeveral()) {
-        lacks.put(Capability.UPGRADE, store.get().file() + " defines no 'versions'");
+        lacks.put(Capability.UPGRADE, store.get().source().file() + " defines no 'versions'");
       }
     }
     return lacks;
@@ -259,7 +263,7 @@ public final class DescribedStoreSystem implements SystemUnderTest {
   @Override
   public Set<World> worlds() {
     boolean hasImage = store.flatMap(StoreDescription::image).isPresent();
-    boolean hasCommand = !hasImage || !store.orElseThrow().server().command().isEmpty();
+    boolean hasCommand = !hasImage || !store.orElseThrow().server().program().command().isEmpty();
     return StoreWorld.all().stream()
         .map(StoreWorld::world)
         .filter(world -> world.runsImages() ? hasImage : hasCommand)

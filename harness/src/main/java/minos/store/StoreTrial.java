@@ -29,13 +29,7 @@ import minos.yaml.MalformedYamlException;
  * the answer, and how Minos interprets the answer. A mistake in the file shows here within seconds,
  * where in a run it would look like a fault of the store.
  */
-public final class StoreTrial {
-  private final StoreDescription store;
-
-  private StoreTrial(StoreDescription store) {
-    this.store = store;
-  }
-
+public record StoreTrial(StoreDescription store) {
   /**
    * An operation with its request, answer and interpretation.
    *
@@ -103,7 +97,7 @@ public final class StoreTrial {
           world.hasVirtualTime()
               ? "--in sim: only the reference store can be simulated; drop --in"
               : "--in %s: %s has no %s; add it, or drop --in"
-                  .formatted(world.label(), store.file(), needed));
+                  .formatted(world.label(), store.source().file(), needed));
     }
     system
         .unavailable(world)
@@ -123,7 +117,7 @@ public final class StoreTrial {
     if (!store.compose().services().isEmpty() && nodes > store.compose().services().size()) {
       throw new IllegalArgumentException(
           "--nodes %d: %s defines only %d"
-              .formatted(nodes, store.file(), store.compose().services().size()));
+              .formatted(nodes, store.source().file(), store.compose().services().size()));
     }
   }
 
@@ -150,7 +144,7 @@ public final class StoreTrial {
   private boolean tryAll(World world, int nodes, Listener listener) throws ClusterFailed {
 
     Deployment deployment =
-        new Deployment("exec", world, nodes, List.of(), "").running(List.of(store.file()));
+        new Deployment("exec", world, nodes, List.of(), "").running(List.of(store.source().file()));
     Setup setup =
         new Setup("try-" + ProcessHandle.current().pid(), deployment, 1).telling(listener);
     List<ServerLocation> servers = new ArrayList<>();
@@ -160,7 +154,7 @@ public final class StoreTrial {
       for (ServerLocation server : servers) {
         listener.started(
             server.node(),
-            (store.server().command().isEmpty() ? "started by its image " : "")
+            (store.server().program().command().isEmpty() ? "started by its image " : "")
                 + masked(String.join(" ", store.server().command(server, servers).words())),
             addresses(server));
       }
@@ -204,7 +198,7 @@ public final class StoreTrial {
   }
 
   private String masked(String text) {
-    return store.secrets().mask(text);
+    return store.source().secrets().mask(text);
   }
 
   private static String words(Completion completion, StoreOperation operation) {

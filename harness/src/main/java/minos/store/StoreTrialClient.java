@@ -25,12 +25,10 @@ import minos.store.description.ClientProgramDescription;
 import minos.store.description.StoreDescription;
 import minos.store.driver.StoreDriver;
 import minos.store.request.ClientProgramProtocol;
-import minos.store.request.Placeholders;
 import minos.store.request.RequestDescription;
 import minos.store.request.RequestResult;
 import minos.store.request.RequestSender;
 import minos.store.request.RequestTemplate;
-import minos.store.request.StoreCommandFactory;
 import minos.store.request.StoreOperation;
 import minos.time.RealTime;
 
@@ -72,7 +70,7 @@ interface StoreTrialClient extends AutoCloseable {
     ByRequest(StoreDescription store, ServerLocation server) {
       this.store = store;
       this.server = server;
-      this.sender = new RequestSender(store.server().folder());
+      this.sender = new RequestSender(store.server().program().folder());
     }
 
     @Override
@@ -169,16 +167,8 @@ interface StoreTrialClient extends AutoCloseable {
     ByProgram(ClientProgramDescription command, ServerLocation server) throws ClusterFailed {
       this.server = server;
       this.place = command.place();
-      Map<String, String> values = Placeholders.ofClient(server, command.words());
       try {
-        program =
-            programs.start(
-                NAME,
-                StoreCommandFactory.of(
-                    command.words().stream().map(word -> word.fill(values)).toList(),
-                    command.folder(),
-                    Map.of()),
-                this);
+        program = programs.start(NAME, command.command(server), this);
       } catch (IOException e) {
         programs.close();
         throw new ClusterFailed(command.place() + ": client does not start: " + e.getMessage(), e);

@@ -2,13 +2,13 @@ package minos.suite;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import minos.text.Sha256;
 
 /**
  * The cases of a suite in the order in which they run. Matrices advance evenly, so that each gets
@@ -69,16 +69,12 @@ public record SuitePlan(String suite, List<SuiteCase> cases) {
 
   /** A hash of sixteen hex digits, equal for the same cases in the same order. */
   public String digest() {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      for (SuiteCase one : cases) {
-        String line = one.classname() + " " + one.name() + " " + one.expects() + one.arguments();
-        digest.update(line.getBytes(StandardCharsets.UTF_8));
-      }
-      return HexFormat.of().formatHex(digest.digest(), 0, DIGEST_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is missing in this JDK", e);
+    MessageDigest digest = Sha256.newDigest();
+    for (SuiteCase one : cases) {
+      String line = one.classname() + " " + one.name() + " " + one.expects() + one.arguments();
+      digest.update(line.getBytes(StandardCharsets.UTF_8));
     }
+    return HexFormat.of().formatHex(digest.digest(), 0, DIGEST_BYTES);
   }
 
   private static SuiteCase asCase(String suite, CaseMatrix block, Map<String, String> options) {

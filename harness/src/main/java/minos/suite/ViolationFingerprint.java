@@ -1,9 +1,7 @@
 package minos.suite;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import minos.text.Sha256;
 
 /** Identifies a violation, so that the same one is recognized in later suites. */
 public final class ViolationFingerprint {
@@ -19,13 +17,6 @@ public final class ViolationFingerprint {
    * @param system with its version and planted flaws
    */
   public static String of(String model, String anomaly, String system) {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256")
-              .digest(String.join("\n", model, anomaly, system).getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(digest, 0, BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is missing in this JDK", e);
-    }
+    return HexFormat.of().formatHex(Sha256.of(String.join("\n", model, anomaly, system)), 0, BYTES);
   }
 }

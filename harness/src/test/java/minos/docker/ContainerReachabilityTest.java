@@ -61,7 +61,7 @@ class ContainerReachabilityTest {
 
   @Test
   void is_their_own_addresses_where_the_engine_shares_our_network() throws ClusterFailed {
-    assertEquals(ContainerReachability.DIRECT, ContainerAddressingProbe.ask(engine));
+    assertEquals(ContainerReachability.DIRECT, new ContainerAddressingProbe(engine).ask());
   }
 
   @Test
@@ -95,7 +95,8 @@ class ContainerReachabilityTest {
     elsewhere.showPorts(false);
 
     ClusterFailed failure =
-        assertThrows(ClusterFailed.class, () -> ContainerAddressingProbe.ask(elsewhere.engine()));
+        assertThrows(
+            ClusterFailed.class, () -> new ContainerAddressingProbe(elsewhere.engine()).ask());
     elsewhere.showPorts(true);
 
     String lastErrorLine = String.valueOf(failure.getMessage());

@@ -11,10 +11,8 @@ import minos.cluster.ObservedViolation;
  *
  * @param version that has the bug
  * @param known what clients see, and where it was reported
- * @param shows anomalies by which Minos reports it, or parts of its reasons
  * @param fixed the first version without it; empty if unknown
  * @param options of {@code minos run} that find it, by name without dashes
- * @param needs faults without which a violation is something else; empty if it needs none
  * @param attempts number of runs of which at least one finds it
  * @param clean a run that is valid and so shows that only the bug makes the difference
  * @param quick whether the short suite has it
@@ -22,13 +20,33 @@ import minos.cluster.ObservedViolation;
 record GalleryBug(
     String version,
     KnownBug known,
-    List<String> shows,
+    Symptoms symptoms,
     String fixed,
     Map<String, String> options,
-    List<String> needs,
     int attempts,
     CleanRun clean,
     boolean quick) {
+
+  /**
+   * How a violation is recognized as this bug.
+   *
+   * @param shows anomalies by which Minos reports it, or parts of its reasons
+   * @param needs faults without which a violation is something else; empty if it needs none
+   */
+  record Symptoms(List<String> shows, List<String> needs) {
+    boolean match(ObservedViolation found) {
+      return hasNeededFault(found.faults())
+          && (found.anomalies().isEmpty()
+              ? found.reasons().stream()
+                  .anyMatch(reason -> shows.stream().anyMatch(reason::contains))
+              : shows.containsAll(found.anomalies()));
+    }
+
+    private boolean hasNeededFault(Set<String> injected) {
+      return needs.isEmpty()
+          || injected.stream().anyMatch(fault -> needs.stream().anyMatch(fault::startsWith));
+    }
+  }
 
   /**
    * The run that has to be valid.
@@ -40,14 +58,6 @@ record GalleryBug(
   /** Whether a run of this version found this bug and nothing else. */
   boolean explains(ObservedViolation found) {
     return found.workload().equals(options.getOrDefault("workload", found.workload()))
-        && hasNeededFault(found.faults())
-        && (found.anomalies().isEmpty()
-            ? found.reasons().stream().anyMatch(reason -> shows.stream().anyMatch(reason::contains))
-            : shows.containsAll(found.anomalies()));
-  }
-
-  private boolean hasNeededFault(Set<String> injected) {
-    return needs.isEmpty()
-        || injected.stream().anyMatch(fault -> needs.stream().anyMatch(fault::startsWith));
+        && symptoms.match(found);
   }
 }

@@ -21,7 +21,7 @@ import minos.yaml.YamlParser;
  * Parses {@code gallery.yaml}, which stands beside the description of a store; reports each mistake
  * with its line and how to correct it.
  */
-final class GalleryFileParser {
+record GalleryFileParser(YamlFields root, Path folder) {
   static final String FILE = "gallery.yaml";
 
   private static final String DESCRIPTION = "description";
@@ -41,14 +41,6 @@ final class GalleryFileParser {
   private static final Pattern PACKAGE = Pattern.compile("(@[\\w.-]+/)?[\\w.-]+@\\d[\\w.-]*");
   private static final Pattern CONDA_PACKAGE = Pattern.compile("[\\w.-]+=\\d[\\w.]*");
 
-  private final YamlFields root;
-  private final Path folder;
-
-  private GalleryFileParser(YamlFields root, Path folder) {
-    this.root = root;
-    this.folder = folder;
-  }
-
   /**
    * @param folder of the store
    */
@@ -66,7 +58,7 @@ final class GalleryFileParser {
             file,
             YamlParser.read(file, text, "it needs 'description', 'promise' and 'versions'"),
             "the file",
-            (key, known) -> ClosestMatch.unknownMessage("key", key, List.copyOf(known)));
+            (key, known) -> ClosestMatch.unknownMessage("key", key, known));
     root.requireKnownKeys(List.of(DESCRIPTION, "promise", MIN_NODES, VERSIONS, "bugs"));
     return new GalleryFileParser(root, folder).store();
   }
@@ -77,9 +69,7 @@ final class GalleryFileParser {
       Map<String, YamlFields> named = new LinkedHashMap<>();
       for (Map.Entry<String, YamlNode.Entry> each : part.mapping().keys().entrySet()) {
         String name = each.getKey();
-        named.put(
-            name,
-            YamlFields.of(root.file(), each.getValue().value(), "'" + name + "'", root.unknown()));
+        named.put(name, root.part(name, each.getValue().value()));
       }
       for (Map.Entry<String, YamlFields> each : named.entrySet()) {
         YamlFields keys = each.getValue();
@@ -185,10 +175,9 @@ final class GalleryFileParser {
         new KnownBug(
             part.required("violation", "reads return old values"),
             part.required("report", "https://example.org/issues/1")),
-        shows,
+        new GalleryBug.Symptoms(shows, part.texts("needs")),
         part.text("fixed").orElse(""),
         options,
-        part.texts("needs"),
         count(part, ATTEMPTS, 3),
         clean(part, version, options, versions),
         part.flag("quick"));

@@ -173,7 +173,7 @@ final class RaftKvContainers implements ContainerCluster.Service {
       boolean torn = setup.needsAny(Capability.TORN_WRITES);
       words.addAll(List.of("--disk", torn ? "torn" : "volatile"));
     }
-    if (setup.needsAny(Capability.CLOCK_RATE, Capability.CLOCK_WALL)) {
+    if (setsClocks(setup)) {
       words.addAll(
           List.of("--lease-reads", String.valueOf(Math.round(RaftKvSimulation.LEASE_DRIFT * 100))));
     }

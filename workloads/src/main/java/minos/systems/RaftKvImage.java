@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * <p>The image gets a copy of the Java runtime of this process if that works in a container,
  * otherwise one from a public image.
  */
-final class RaftKvImage {
+record RaftKvImage(Engine engine, StartProgress progress) {
   static final String NAME = "minos-node";
 
   /**
@@ -31,14 +31,6 @@ final class RaftKvImage {
   private static final String JDK = "eclipse-temurin:21-jdk";
 
   private static final Logger LOG = LoggerFactory.getLogger(RaftKvImage.class);
-
-  private final Engine engine;
-  private final StartProgress progress;
-
-  RaftKvImage(Engine engine, StartProgress progress) {
-    this.engine = engine;
-    this.progress = progress;
-  }
 
   /** Returns the id of the image; builds the image first if it is missing or outdated. */
   String ensure() throws ClusterFailed {

@@ -11,7 +11,7 @@ import minos.model.CasRegister;
  * Clients read, write and compare-and-set a few registers; half of the updates are
  * compare-and-sets.
  */
-public final class RegisterWorkload implements ObjectWorkload {
+public class RegisterWorkload implements ObjectWorkload {
   @Override
   public String name() {
     return "register";

@@ -54,10 +54,9 @@ class GalleryBugTest {
     return new GalleryBug(
         "1.0",
         new KnownBug("reads return old values", "https://example.org/1"),
-        List.of("stale read", "BUG: revision"),
+        new GalleryBug.Symptoms(List.of("stale read", "BUG: revision"), List.of(needs)),
         "",
         options,
-        List.of(needs),
         1,
         new GalleryBug.CleanRun("1.1", Map.of()),
         false);

@@ -212,7 +212,7 @@ class BrokenExchangeTest {
     Connected(StoreDescription store, int port) {
       ServerLocation server =
           new ServerLocation(
-              "n1", 1, "127.0.0.1", Path.of("data"), Map.of("client", port), Map.of());
+              "n1", 1, "127.0.0.1", Path.of("data"), Map.of("client", port), Map.of(), Set.of());
       driver =
           store.clients().driver().map(it -> it.connect(List.of(server), store.isolation(), time));
       client =

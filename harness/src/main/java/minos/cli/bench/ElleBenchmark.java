@@ -1,18 +1,18 @@
 package minos.cli.bench;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.Objects;
 import minos.check.hard.HardTransactionGenerator.Kind;
 import minos.history.Columns;
 import minos.history.convert.HistoryConverter;
 import minos.history.convert.NotRepresentableException;
+import minos.local.Folders;
 import minos.local.LocalProgram;
+import minos.text.BundledText;
 
 /**
  * Measures Elle in a JVM of its own.
@@ -29,9 +29,7 @@ record ElleBenchmark(String classPath) {
     Path file = folder.resolve("history.edn");
     Path errors = folder.resolve("errors");
     try {
-      try (InputStream in = ElleBenchmark.class.getResourceAsStream(SCRIPT)) {
-        Files.copy(Objects.requireNonNull(in), script);
-      }
+      Files.writeString(script, BundledText.of(ElleBenchmark.class, SCRIPT));
       try (Writer out = Files.newBufferedWriter(file)) {
         var unused = HistoryConverter.writeForElle(history, out);
       } catch (NotRepresentableException e) {
@@ -56,9 +54,7 @@ record ElleBenchmark(String classPath) {
               .split(" ");
       return words.length == 3 ? row(words) : "  Elle failed: " + firstLine(errors);
     } finally {
-      for (Path one : new Path[] {script, file, errors, folder}) {
-        Files.deleteIfExists(one);
-      }
+      Folders.delete(folder);
     }
   }
 

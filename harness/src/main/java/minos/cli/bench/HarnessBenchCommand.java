@@ -79,7 +79,7 @@ public final class HarnessBenchCommand implements Callable<Integer> {
         Cluster cluster = cluster(time)) {
       Runner runner = new Runner(plan(ops), cluster, time, op -> append(writer, op), status -> {});
       runner.run();
-      heap = usedHeap();
+      heap = OnlineCheckBenchmark.bytesInUse();
     }
     double seconds = (time.nanos() - begin) / NANOS_PER_SECOND;
     console.say(
@@ -125,11 +125,5 @@ public final class HarnessBenchCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw new IllegalStateException(e);
     }
-  }
-
-  private static long usedHeap() {
-    System.gc();
-    Runtime runtime = Runtime.getRuntime();
-    return runtime.totalMemory() - runtime.freeMemory();
   }
 }

@@ -25,17 +25,9 @@ import minos.history.read.HistoryReader;
 import minos.time.RealTime;
 
 /** Measures how long Minos takes to read a history in each format, and how much memory it needs. */
-final class HistoryParsingBenchmark {
+record HistoryParsingBenchmark(Console console, RealTime clock) {
   private static final int ROUNDS = 3;
   private static final double NANOS_PER_MILLI = 1e6;
-
-  private final Console console;
-  private final RealTime clock;
-
-  HistoryParsingBenchmark(Console console, RealTime clock) {
-    this.console = console;
-    this.clock = clock;
-  }
 
   /**
    * @param events the number of invocations and completions

@@ -3,7 +3,6 @@ package minos.cli.bench;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +20,7 @@ import minos.history.convert.JepsenFolderWriter;
 import minos.history.convert.NotRepresentableException;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.HistoryReader;
+import minos.local.Folders;
 import minos.local.LocalProgram;
 import minos.time.RealTime;
 import picocli.CommandLine.Command;
@@ -71,11 +71,7 @@ public final class HistoryReadBenchCommand implements Callable<Integer> {
       compare(files);
       check(folder);
     } finally {
-      for (Path file : files) {
-        Files.deleteIfExists(file);
-      }
-      Files.deleteIfExists(folder.resolve("results.edn"));
-      Files.delete(folder);
+      Folders.delete(folder);
     }
     return ExitCode.VALID;
   }
@@ -121,7 +117,7 @@ public final class HistoryReadBenchCommand implements Callable<Integer> {
   }
 
   private static double processorMillis(Path file) throws IOException {
-    long begin = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+    long begin = RealTime.processorNanos();
     try {
       Columns columns = HistoryReader.load(file).columns();
       if (columns.isEmpty()) {
@@ -130,8 +126,7 @@ public final class HistoryReadBenchCommand implements Callable<Integer> {
     } catch (MalformedHistoryException e) {
       throw new IllegalStateException(e);
     }
-    return (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - begin)
-        / NANOS_PER_MILLI;
+    return (RealTime.processorNanos() - begin) / NANOS_PER_MILLI;
   }
 
   private static double median(double[] values) {

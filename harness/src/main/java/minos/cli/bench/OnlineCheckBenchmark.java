@@ -109,7 +109,8 @@ final class OnlineCheckBenchmark {
     waiting.clear();
   }
 
-  private static long bytesInUse() {
+  /** The size of the heap after a garbage collection. */
+  static long bytesInUse() {
     System.gc();
     return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
   }

@@ -158,8 +158,7 @@ final class PeerBenchmark {
       BadArguments.unless(!NOT_STARTED.contains(code), "--peer: the shell cannot start " + command);
       return code == 0 ? Validity.VALID : code == 1 ? Validity.INVALID : Validity.UNKNOWN;
     } finally {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
-      process.destroyForcibly();
+      LocalProgram.kill(process);
     }
   }
 }

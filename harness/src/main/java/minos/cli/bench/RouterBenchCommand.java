@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.function.BooleanSupplier;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ExitCode;
@@ -15,7 +14,6 @@ import minos.cluster.World;
 import minos.process.message.MessagingProgramCluster;
 import minos.time.Durations;
 import minos.time.RealTime;
-import minos.time.Time;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -61,7 +59,7 @@ public final class RouterBenchCommand implements Callable<Integer> {
     EchoRingProtocol ring = new EchoRingProtocol(deployment.nodeNames());
     MessagingProgramCluster cluster =
         MessagingProgramCluster.start(ring, new Setup("bench", deployment, 1), clock);
-    try {
+    try (cluster) {
       boolean[] answered = {false};
       ring.sendAndReturn(() -> answered[0] = true);
       clock.runUntil(() -> answered[0]);
@@ -69,10 +67,8 @@ public final class RouterBenchCommand implements Callable<Integer> {
           "%d programs answer %s after they were started"
               .formatted(PROGRAMS, Durations.readable(clock.nanos())));
       ring.start(MESSAGES);
-      clock.runUntil(after(time, clock));
+      boolean unused = clock.await(time, () -> false);
       measure(ring, clock);
-    } finally {
-      cluster.close();
     }
     return ExitCode.VALID;
   }
@@ -81,7 +77,7 @@ public final class RouterBenchCommand implements Callable<Integer> {
     long messages = ring.post().betweenNodes();
     long begun = clock.nanos();
     Duration busy = busy();
-    clock.runUntil(after(time, clock));
+    boolean unused = clock.await(time, () -> false);
     long nanos = clock.nanos() - begun;
     long carried = ring.post().betweenNodes() - messages;
     say(
@@ -91,12 +87,6 @@ public final class RouterBenchCommand implements Callable<Integer> {
                 + " message in Minos",
             carried * NANOS_PER_SECOND / nanos,
             busy().minus(busy).toNanos() / NANOS_PER_MICRO / Math.max(1, carried)));
-  }
-
-  private static BooleanSupplier after(Duration wait, RealTime clock) {
-    boolean[] over = {false};
-    Time.Timer unused = clock.after(wait.toNanos(), () -> over[0] = true);
-    return () -> over[0];
   }
 
   private static Duration busy() {

@@ -20,23 +20,18 @@ import minos.model.CasRegister;
 import minos.time.RealTime;
 
 /** Measures the search with each of its reductions disabled. */
-final class SearchOptimizationBenchmark {
+record SearchOptimizationBenchmark(Console console, RealTime clock) {
   private static final Duration CAP = Duration.ofSeconds(3);
   private static final long MEMORY_BYTES = 256L << 20;
   private static final double NANOS_PER_MILLI = 1e6;
 
-  private final Console console;
-  private final RealTime clock;
-
-  SearchOptimizationBenchmark(Console console, RealTime clock) {
-    this.console = console;
-    this.clock = clock;
-  }
-
   void measure() {
     Map<String, Columns> histories = new LinkedHashMap<>();
-    histories.put("valid", of(HistoryShape.of(Kind.REGISTER, 10_000, 20).reusing(5)));
-    histories.put("invalid", of(HistoryShape.of(Kind.REGISTER, 1_000, 20).reusing(5).falsified()));
+    histories.put(
+        "valid", HardHistoryGenerator.of(HistoryShape.of(Kind.REGISTER, 10_000, 20).reusing(5)));
+    histories.put(
+        "invalid",
+        HardHistoryGenerator.of(HistoryShape.of(Kind.REGISTER, 1_000, 20).reusing(5).falsified()));
     histories.put(
         "bomb",
         Columns.of(CrashedWritesGenerator.of(16, CrashedWritesGenerator.Kind.OBSERVED, false)));
@@ -58,10 +53,6 @@ final class SearchOptimizationBenchmark {
           line.append("   ").append(what).append(' ').append(time(history, way)));
       console.say(line.toString());
     });
-  }
-
-  private static Columns of(HistoryShape shape) {
-    return HardHistoryGenerator.of(shape);
   }
 
   private String time(Columns history, SearchOptimizations reductions) {

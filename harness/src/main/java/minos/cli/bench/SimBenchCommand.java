@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -33,6 +32,7 @@ import minos.results.FileAccessException;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.run.loop.SimulatedRun;
+import minos.text.Sha256;
 import minos.time.Durations;
 import minos.time.RealTime;
 import picocli.CommandLine.Command;
@@ -94,12 +94,8 @@ public final class SimBenchCommand implements Callable<Integer> {
   public Integer call() throws BadArguments, IOException, FileAccessException, ClusterFailed {
     options.simulate();
     options.validate(options.system(catalogue));
-    if (runs < 1) {
-      throw new BadArguments("--runs " + runs + ": must be at least 1");
-    }
-    if (twice < 1) {
-      throw new BadArguments("--twice " + twice + ": must be at least 1");
-    }
+    BadArguments.unless(runs >= 1, "--runs " + runs + ": must be at least 1");
+    BadArguments.unless(twice >= 1, "--twice " + twice + ": must be at least 1");
     Path folder = Files.createTempDirectory("minos-bench-");
     try {
       RunRequest first = request(folder);
@@ -177,7 +173,7 @@ public final class SimBenchCommand implements Callable<Integer> {
     long nanos = Math.max(1, seeds.stream().mapToLong(Repeated::nanos).sum());
     say("%,d protocol steps per second and thread".formatted(Math.round(steps * 1e9 / nanos)));
     long others = seeds.stream().filter(seed -> seed.digest().isEmpty()).count();
-    MessageDigest all = sha256();
+    MessageDigest all = Sha256.newDigest();
     seeds.forEach(seed -> all.update(seed.digest().orElse("").getBytes(StandardCharsets.US_ASCII)));
     say(
         "%,d seeds twice: ".formatted(twice)
@@ -204,21 +200,13 @@ public final class SimBenchCommand implements Callable<Integer> {
   }
 
   private static String digest(SimulatedRun run) {
-    MessageDigest digest = sha256();
+    MessageDigest digest = Sha256.newDigest();
     try (OutputStream out = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
       JsonLines.write(run.history(), out);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     return HexFormat.of().formatHex(digest.digest());
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is missing in this JDK", e);
-    }
   }
 
   private static Validity worst(List<RepeatedRuns.Result> results) {

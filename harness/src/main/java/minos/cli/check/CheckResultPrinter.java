@@ -8,6 +8,7 @@ import minos.cli.ExitCode;
 import minos.cli.check.choice.AssumedModel;
 import minos.cli.check.choice.ChosenChecker;
 import minos.cli.check.verdict.HistoryChecker;
+import minos.cli.check.verdict.HistoryChecker.CheckResult;
 import minos.history.Columns;
 import minos.history.read.event.MissingEventCounts;
 import minos.report.Paint;
@@ -39,7 +40,7 @@ record CheckResultPrinter(
       OperationCounts counts,
       Optional<Columns> columns,
       MissingEventCounts omissions,
-      HistoryChecker.CheckResult checkResult)
+      CheckResult checkResult)
       throws FileAccessException {
     Verdict verdict = checkResult.verdict();
     boolean ofRun = verdict.checker().equals(RunVerdicts.RUN);
@@ -72,7 +73,7 @@ record CheckResultPrinter(
   }
 
   private static String json(
-      CheckReportText.Summary summary, AssumedModel model, HistoryChecker.CheckResult checkResult) {
+      CheckReportText.Summary summary, AssumedModel model, CheckResult checkResult) {
     VerdictJson.Subject subject =
         new VerdictJson.Subject(
             summary.name(),

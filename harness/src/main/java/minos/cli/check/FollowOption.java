@@ -11,7 +11,7 @@ import minos.check.Limits;
 import minos.check.Verdict;
 import minos.check.online.LinearizabilityViolation;
 import minos.cli.check.input.CheckInput;
-import minos.cli.check.verdict.HistoryChecker;
+import minos.cli.check.verdict.HistoryChecker.CheckResult;
 import minos.cli.check.verdict.HistoryTrustCheck;
 import minos.history.Op;
 import minos.history.format.MalformedHistoryException;
@@ -33,8 +33,7 @@ final class FollowOption {
   private boolean isSet;
 
   /** The verdict, and how many operations it is about. */
-  record Outcome(
-      OperationCounts counts, HistoryChecker.CheckResult checkResult, List<String> warnings) {}
+  record Outcome(OperationCounts counts, CheckResult checkResult, List<String> warnings) {}
 
   boolean isSet() {
     return isSet;
@@ -67,8 +66,7 @@ final class FollowOption {
     RunResult.Counts total = successes.total();
     return new Outcome(
         new OperationCounts(total.ok(), total.fail(), total.info(), check.objects()),
-        new HistoryChecker.CheckResult(
-            HistoryTrustCheck.of(verdict, successes), clock.nanos() - begin, ""),
+        new CheckResult(HistoryTrustCheck.of(verdict, successes), clock.nanos() - begin, ""),
         ops.warnings());
   }
 

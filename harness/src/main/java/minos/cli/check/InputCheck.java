@@ -19,6 +19,8 @@ import minos.cli.check.input.FilePerClientFolder;
 import minos.cli.check.input.HistoryLoader;
 import minos.cli.check.verdict.AmbiguousModelCheck;
 import minos.cli.check.verdict.HistoryChecker;
+import minos.cli.check.verdict.HistoryChecker.CheckResult;
+import minos.cli.check.verdict.HistoryChecker.CheckersDisagree;
 import minos.cli.check.verdict.HistoryTrustCheck;
 import minos.cli.check.verdict.ViolationHints;
 import minos.cli.options.ResultsOption;
@@ -45,8 +47,7 @@ record InputCheck(
     CheckResultPrinter printer) {
 
   /** Returns the exit code for this input. */
-  int check(CheckInput target)
-      throws BadArguments, FileAccessException, HistoryChecker.CheckersDisagree {
+  int check(CheckInput target) throws BadArguments, FileAccessException, CheckersDisagree {
     return switch (target) {
       case CheckInput.RecordedRun run -> checkRun(RunFolder.open(results.folder(), run.name()));
       case CheckInput.HistoryFile recorded -> {
@@ -67,7 +68,7 @@ record InputCheck(
   }
 
   private int checkLoaded(CheckInput input, LoadedHistory loaded)
-      throws BadArguments, FileAccessException, HistoryChecker.CheckersDisagree {
+      throws BadArguments, FileAccessException, CheckersDisagree {
     String name = input.name();
     printer.warn(loaded.warnings());
     Columns columns = loaded.columns();
@@ -86,7 +87,7 @@ record InputCheck(
       choices = choices.stream().map(ChosenChecker::brief).toList();
     }
     AmbiguousModelCheck.Result decision =
-        AmbiguousModelCheck.check(choices, choice -> checkers.check(name, columns, choice));
+        AmbiguousModelCheck.check(checkers, name, columns, choices);
     if (decision.isDecided()) {
       writeWitness(columns, decision.choice().checker(), decision.checkResult().verdict());
     } else if (witness.isSet()) {
@@ -99,7 +100,7 @@ record InputCheck(
     boolean countsEnds =
         checkers.options().needsCompletions() || model.source() == AssumedModel.Source.WORKLOAD;
     TransactionSteps steps = new TransactionSteps(columns);
-    HistoryChecker.CheckResult checkResult =
+    CheckResult checkResult =
         hinted(decision, columns, test)
             .with(verdict -> HistoryTrustCheck.of(verdict, successes))
             .with(verdict -> HistoryTrustCheck.ofSteps(verdict, steps))
@@ -114,7 +115,7 @@ record InputCheck(
   }
 
   /** Adds hints to a violation, unless they would not be shown. */
-  private HistoryChecker.CheckResult hinted(
+  private CheckResult hinted(
       AmbiguousModelCheck.Result decision, Columns columns, JepsenTest test) {
     return printer.showsDetails()
         ? new ViolationHints(columns, decision.choice(), test, checkers.options().limits())
@@ -123,7 +124,7 @@ record InputCheck(
   }
 
   private int checkRun(RunFolder folder)
-      throws BadArguments, FileAccessException, HistoryChecker.CheckersDisagree {
+      throws BadArguments, FileAccessException, CheckersDisagree {
     RunInfo info = RunInfo.read(folder);
     if (!Files.exists(folder.history())) {
       throw new BadArguments(
@@ -137,16 +138,18 @@ record InputCheck(
     Workload workload = catalogue.workload(info.test().clients().workload());
     Checker own = RunChecker.of(workload, info.test().workloadOptions());
     ChosenChecker choice = ChosenChecker.ofRun(workload, own);
-    HistoryChecker.CheckResult checkResult;
+    CheckResult checkResult;
     if (checkers.options().overridesRun() || checkers.usesKnossos()) {
       AmbiguousModelCheck.Result decision =
           AmbiguousModelCheck.check(
-              checkers.options().checkersForRun(name, loaded.columns(), own),
-              each -> checkers.check(name, loaded.columns(), each));
+              checkers,
+              name,
+              loaded.columns(),
+              checkers.options().checkersForRun(name, loaded.columns(), own));
       choice = decision.choice();
       checkResult = hinted(decision, loaded.columns(), JepsenTest.NONE);
     } else {
-      checkResult = checkers.check(loaded, choice.checker());
+      checkResult = checkers.byMinos(loaded.columns(), choice.checker());
     }
     writeWitness(loaded.columns(), choice.checker(), checkResult.verdict());
     Verdict ofRun =
@@ -156,7 +159,7 @@ record InputCheck(
                     RunVerdicts.RUN,
                     "The run was aborted before its verdict, so it is unknown whether its faults "
                         + "took effect."));
-    HistoryChecker.CheckResult whole =
+    CheckResult whole =
         checkResult
             .with(verdict ->
                 HistoryTrustCheck.without(

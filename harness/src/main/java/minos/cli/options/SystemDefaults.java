@@ -52,7 +52,7 @@ final class SystemDefaults {
       }
     });
     if (words.size() > typed) {
-      ParseResult unused = root(line).parseArgs(words.toArray(String[]::new));
+      ParseResult unused = command.root().commandLine().parseArgs(words.toArray(String[]::new));
     }
   }
 
@@ -81,13 +81,5 @@ final class SystemDefaults {
     return !option.equals("latency")
         || Stream.of(World.values())
             .anyMatch(it -> it.relaysMessages() && it.label().equals(world));
-  }
-
-  private static CommandLine root(CommandLine line) {
-    CommandLine top = line;
-    while (top.getParent() != null) {
-      top = top.getParent();
-    }
-    return top;
   }
 }

@@ -1,14 +1,13 @@
 package minos.cli.suite;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import minos.cli.BadArguments;
 import minos.results.FileAccessException;
 import minos.suite.file.SuiteParser;
+import minos.text.BundledText;
 
 /**
  * The text of a suite: a user's file, or one that comes with Minos.
@@ -71,12 +70,8 @@ record SuiteSource(String file, String text, SuiteParser.FileReader neighbours) 
   }
 
   private static Optional<String> packed(String name) {
-    try (InputStream in = SuiteSource.class.getResourceAsStream("/minos/suites/" + name)) {
-      return in == null
-          ? Optional.empty()
-          : Optional.of(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-    } catch (IOException e) {
-      throw new IllegalStateException("cannot read the jar of Minos: " + e.getMessage(), e);
-    }
+    String resource = "/minos/suites/" + name;
+    return Optional.ofNullable(SuiteSource.class.getResource(resource))
+        .map(found -> BundledText.of(SuiteSource.class, resource));
   }
 }

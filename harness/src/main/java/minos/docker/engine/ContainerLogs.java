@@ -36,7 +36,7 @@ public final class ContainerLogs {
   /** Output and errors of a container; empty if the engine has removed it, or is about to. */
   public static String text(Engine engine, String container) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
-    copy(engine, container, false, frame -> write(text, frame));
+    copy(engine, container, false, text::writeBytes);
     return text.toString(StandardCharsets.UTF_8);
   }
 
@@ -51,7 +51,7 @@ public final class ContainerLogs {
             .logContainerCmd(container)
             .withTail(LAST_LINES)
             .withSince((int) Instant.parse(String.valueOf(started)).getEpochSecond()),
-        frame -> write(text, frame));
+        text::writeBytes);
     return text.toString(StandardCharsets.UTF_8);
   }
 
@@ -101,16 +101,22 @@ public final class ContainerLogs {
         space++;
       }
       try {
+        addAfterTime(part, space);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    private void addAfterTime(byte[] part, int space) throws IOException {
+      try {
         Instant received = Instant.parse(new String(part, 0, space, StandardCharsets.US_ASCII));
         int text = Math.min(space + 1, part.length);
         log.write(part, text, part.length - text);
         size += part.length - text;
         times.reached(size, received);
       } catch (DateTimeParseException e) {
-        write(log, part); // This engine gives no times.
+        log.write(part); // This engine gives no times.
         size += part.length;
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
       }
     }
 
@@ -167,14 +173,6 @@ public final class ContainerLogs {
       }
     } catch (NotFoundException e) {
       // The node has never written it.
-    }
-  }
-
-  private static void write(OutputStream to, byte[] bytes) {
-    try {
-      to.write(bytes);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }

@@ -13,14 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Removes containers, volumes and networks from an engine, if they still exist. */
-public final class DockerObjectRemover {
+public record DockerObjectRemover(Engine engine) {
   private static final Logger LOG = LoggerFactory.getLogger(DockerObjectRemover.class);
-
-  private final Engine engine;
-
-  public DockerObjectRemover(Engine engine) {
-    this.engine = engine;
-  }
 
   /** Kills and removes a container with its anonymous volumes. */
   public boolean container(String id) {

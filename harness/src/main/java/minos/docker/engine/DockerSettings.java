@@ -2,11 +2,8 @@ package minos.docker.engine;
 
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +12,7 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import minos.json.JsonTrees;
+import minos.text.Sha256;
 import minos.time.Attempt;
 import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 import org.testcontainers.dockerclient.TransportConfig;
@@ -112,7 +110,10 @@ public record DockerSettings(Map<String, String> environment) {
         context.isEmpty()
             || context.equals("default")
             || Files.exists(
-                folder().resolve("contexts/meta").resolve(sha256(context)).resolve("meta.json"));
+                folder()
+                    .resolve("contexts/meta")
+                    .resolve(HexFormat.of().formatHex(Sha256.of(context)))
+                    .resolve("meta.json"));
     return known ? Optional.empty() : Optional.of(context);
   }
 
@@ -124,15 +125,6 @@ public record DockerSettings(Map<String, String> environment) {
           : "";
     } catch (IOException e) {
       return ""; // the client reports the error
-    }
-  }
-
-  private static String sha256(String text) {
-    try {
-      byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
     }
   }
 }

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import minos.cluster.ClusterFailed;
 import minos.docker.ContainerSpec;
 import minos.docker.Engine;
@@ -140,18 +141,14 @@ public final class LeftoverRemover {
     return count + " " + kind.name().toLowerCase(Locale.ROOT) + (count == 1 ? "" : "s");
   }
 
-  /** Selects things by their labels. */
-  private interface Question {
-    boolean asks(Map<String, String> labels);
-  }
-
   static boolean isAbandoned(Map<String, String> labels) {
     Optional<OwnerProcess> owner =
         Optional.ofNullable(labels.get(DockerLabels.OWNER)).flatMap(OwnerProcess::parse);
     return !labels.containsKey(DockerLabels.KEPT) && owner.filter(OwnerProcess::isGone).isPresent();
   }
 
-  private static List<Leftover> labelled(Engine engine, Question question) throws ClusterFailed {
+  private static List<Leftover> labelled(Engine engine, Predicate<Map<String, String>> wanted)
+      throws ClusterFailed {
     List<Leftover> found = new ArrayList<>();
     try {
       for (Container container :
@@ -162,21 +159,21 @@ public final class LeftoverRemover {
               .withLabelFilter(List.of(MINE))
               .exec()) {
         String name = container.getNames()[0].replaceFirst("^/", "");
-        add(found, question, Kind.CONTAINER, name, container.getLabels());
+        add(found, wanted, Kind.CONTAINER, name, container.getLabels());
       }
       var volumes =
           engine.client().listVolumesCmd().withFilter("label", List.of(MINE)).exec().getVolumes();
       if (volumes != null) {
         volumes.forEach(
-            volume -> add(found, question, Kind.VOLUME, volume.getName(), volume.getLabels()));
+            volume -> add(found, wanted, Kind.VOLUME, volume.getName(), volume.getLabels()));
       }
       engine
           .client()
           .listNetworksCmd()
           .withFilter("label", List.of(MINE))
           .exec()
-          .forEach(network ->
-              add(found, question, Kind.NETWORK, network.getName(), network.getLabels()));
+          .forEach(
+              network -> add(found, wanted, Kind.NETWORK, network.getName(), network.getLabels()));
     } catch (DockerException e) {
       throw new ClusterFailed("cannot list the containers of Docker: " + Engine.reason(e), e);
     }
@@ -185,11 +182,11 @@ public final class LeftoverRemover {
 
   private static void add(
       List<Leftover> found,
-      Question question,
+      Predicate<Map<String, String>> wanted,
       Kind kind,
       String name,
       @Nullable Map<String, String> labels) {
-    if (labels != null && question.asks(labels)) {
+    if (labels != null && wanted.test(labels)) {
       found.add(new Leftover(kind, name, labels.getOrDefault(DockerLabels.RUN, "")));
     }
   }

@@ -15,8 +15,11 @@ import minos.local.LocalProgram;
 /**
  * Forwards the socket of a remote engine to a local one, with the user's own ssh, keys and
  * settings. Minos uses one tunnel per engine, which ends with its process.
+ *
+ * @param socket the local socket of the engine
+ * @param host the real name of the Docker host, which may be an alias in the settings of ssh
  */
-public final class SshTunnel {
+public record SshTunnel(Process ssh, URI socket, String host) {
   public static final String SCHEME = "ssh";
 
   private static final String READY = "minos-tunnel-ready";
@@ -24,26 +27,6 @@ public final class SshTunnel {
   private static final String HOST = "hostname ";
   private static final Duration LIMIT = Duration.ofSeconds(10);
   private static final Map<URI, SshTunnel> OPEN = new HashMap<>();
-
-  private final Process ssh;
-  private final URI socket;
-  private final String host;
-
-  private SshTunnel(Process ssh, URI socket, String host) {
-    this.ssh = ssh;
-    this.socket = socket;
-    this.host = host;
-  }
-
-  /** The local socket of the engine. */
-  public URI socket() {
-    return socket;
-  }
-
-  /** The real name of the Docker host, which may be an alias in the settings of ssh. */
-  public String host() {
-    return host;
-  }
 
   /**
    * Opens a tunnel, or returns the open one.

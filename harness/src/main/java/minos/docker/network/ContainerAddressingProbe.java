@@ -59,15 +59,11 @@ public final class ContainerAddressingProbe {
       "minos-probe-%08x-%d"
           .formatted(OwnerProcess.self().label().hashCode(), PROBES.incrementAndGet());
 
-  private ContainerAddressingProbe(Engine engine) {
+  public ContainerAddressingProbe(Engine engine) {
     this.engine = engine;
   }
 
-  public static ContainerReachability ask(Engine engine) throws ClusterFailed {
-    return new ContainerAddressingProbe(engine).ask();
-  }
-
-  private ContainerReachability ask() throws ClusterFailed {
+  public ContainerReachability ask() throws ClusterFailed {
     try {
       Subnet subnet =
           BridgeNetworks.make(
@@ -102,8 +98,7 @@ public final class ContainerAddressingProbe {
       return new ContainerReachability(
           hosts.getFirst()); // without an image to try, assume the usual case
     }
-    String word = name;
-    String container = create(image.get(), server(word));
+    String container = create(image.get(), server(name));
     try {
       engine.client().startContainerCmd(container).exec();
       if (!Polling.until(
@@ -111,7 +106,7 @@ public final class ContainerAddressingProbe {
         throw new ClusterFailed(
             "cannot start a test container: " + ContainerLogs.text(engine, container));
       }
-      return tried(hosts, container, word);
+      return tried(hosts, container);
     } finally {
       new DockerObjectRemover(engine).container(container);
     }
@@ -145,8 +140,7 @@ public final class ContainerAddressingProbe {
   /** A possible way to the container, with its address. */
   private record Way(ContainerReachability reach, InetSocketAddress address) {}
 
-  private ContainerReachability tried(List<String> hosts, String container, String word)
-      throws ClusterFailed {
+  private ContainerReachability tried(List<String> hosts, String container) throws ClusterFailed {
     List<Way> ways = new ArrayList<>();
     NetworkSettings settings =
         engine.client().inspectContainerCmd(container).exec().getNetworkSettings();
@@ -168,7 +162,7 @@ public final class ContainerAddressingProbe {
       }
     }
     List<Boolean> answered =
-        ParallelTasks.each(ways, RuntimeException.class, way -> says(way.address(), word));
+        ParallelTasks.each(ways, RuntimeException.class, way -> says(way.address(), name));
     for (int i = 0; i < ways.size(); i++) {
       if (answered.get(i)) {
         return ways.get(i).reach();

@@ -33,7 +33,7 @@ public record ContainerReachability(String host) {
     ContainerReachability found =
         far.isPresent()
             ? new ContainerReachability(far.get())
-            : ContainerAddressingProbe.ask(engine);
+            : new ContainerAddressingProbe(engine).ask();
     KNOWN.put(endpoint, found);
     return found;
   }

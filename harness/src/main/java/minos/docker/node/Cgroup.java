@@ -16,7 +16,7 @@ import minos.cluster.Resources;
 import minos.docker.Engine;
 
 /** Limits the CPU and memory of a container, and reads the limits back from its cgroup. */
-public final class Cgroup implements Resources {
+public record Cgroup(Engine engine, ContainerNode node) implements Resources {
   private static final long PERIOD_MICROS = 100_000;
   private static final long NO_LIMIT = -1;
 
@@ -41,14 +41,6 @@ public final class Cgroup implements Resources {
    * ignores it for swap.
    */
   private static final long ALL_MEMORY = Long.MAX_VALUE - 4095;
-
-  private final Engine engine;
-  private final ContainerNode node;
-
-  Cgroup(Engine engine, ContainerNode node) {
-    this.engine = engine;
-    this.node = node;
-  }
 
   /**
    * Why an engine cannot change the limits of running containers; empty if it can. Tried on a

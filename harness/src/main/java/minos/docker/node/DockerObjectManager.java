@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.cluster.ClusterFailed;
@@ -281,23 +282,17 @@ public final class DockerObjectManager {
         .toArray(String[]::new);
   }
 
-  /** Creates one thing in the engine. */
-  private interface Making {
-    /** Creates a resource, and returns its name or id. */
-    String make();
-  }
-
   /**
-   * Creates one thing and remembers it. A concurrent {@link #remove} (Ctrl-C) waits for it, since
-   * it would stay otherwise.
+   * Creates one thing and remembers its name or id. A concurrent {@link #remove} (Ctrl-C) waits for
+   * it, since it would stay otherwise.
    */
-  private String make(Collection<String> things, Making making) throws ClusterFailed {
+  private String make(Collection<String> things, Supplier<String> creation) throws ClusterFailed {
     underWay.readLock().lock();
     try {
       if (closed) {
         throw new ClusterFailed("the cluster was removed while it was being created");
       }
-      String thing = making.make();
+      String thing = creation.get();
       things.add(thing);
       return thing;
     } finally {

@@ -24,15 +24,7 @@ import minos.host.net.HostNetwork;
  * Heals the faults that were active in a kept cluster when its Minos process was killed; changes
  * nothing else.
  */
-public final class KeptClusterHealer {
-  private final Engine engine;
-  private final BrokenOff run;
-
-  private KeptClusterHealer(Engine engine, BrokenOff run) {
-    this.engine = engine;
-    this.run = run;
-  }
-
+public record KeptClusterHealer(Engine engine, BrokenOff run) {
   /**
    * @return the state of each node after that; empty if the run was not kept
    * @throws ClusterFailed with the first node that is not healed

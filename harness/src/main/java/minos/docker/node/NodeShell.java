@@ -48,7 +48,9 @@ public final class NodeShell {
    * @param pid id of its first process on the Docker host
    */
   CommandResult run(String container, long pid, String script) {
-    return mayEnter && isHere(container, pid) ? enter(pid, script) : exec(container, script);
+    return mayEnter && isHere(container, pid)
+        ? entrance.and(Long.toString(pid), "bash", "-s").with("PATH", PATH).run(LIMIT, script)
+        : ContainerCommand.run(engine, container, LIMIT, "bash", "-c", script);
   }
 
   /** Whether a process id on this machine belongs to the container. */
@@ -58,10 +60,6 @@ public final class NodeShell {
     } catch (IOException e) {
       return false;
     }
-  }
-
-  private CommandResult enter(long pid, String script) {
-    return entrance.and(Long.toString(pid), "bash", "-s").with("PATH", PATH).run(LIMIT, script);
   }
 
   /**
@@ -85,9 +83,5 @@ public final class NodeShell {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  private CommandResult exec(String container, String script) {
-    return ContainerCommand.run(engine, container, LIMIT, "bash", "-c", script);
   }
 }

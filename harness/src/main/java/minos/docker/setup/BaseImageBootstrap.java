@@ -18,18 +18,10 @@ import minos.local.LocalProgram;
  * Creates the base image from Debian packages if no registry can be reached. Uses the package
  * mirror of apt, and installs the tools that node images need.
  */
-final class BaseImageBootstrap {
+record BaseImageBootstrap(Path log, Consumer<String> say) {
   private static final String SUITE = "bookworm";
   private static final String PACKAGES = "iproute2,iptables,libfaketime,procps";
   private static final Duration LIMIT = Duration.ofMinutes(15);
-
-  private final Path log;
-  private final Consumer<String> say;
-
-  BaseImageBootstrap(Path log, Consumer<String> say) {
-    this.log = log;
-    this.say = say;
-  }
 
   void make(Engine engine) throws ClusterFailed {
     Path folder;
@@ -56,7 +48,7 @@ final class BaseImageBootstrap {
     // Without a mirror, as on other distributions, debootstrap uses its default.
     mirror().ifPresent(words::add);
     say.accept(String.join(" ", words) + ", log file " + log);
-    LocalProgram command = LocalProgram.of(words.toArray(String[]::new));
+    LocalProgram command = LocalProgram.of(words);
     String proxy = aptProxy();
     if (!proxy.isEmpty()) {
       command = command.with("http_proxy", proxy).with("https_proxy", proxy);

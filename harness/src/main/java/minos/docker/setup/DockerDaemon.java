@@ -14,19 +14,9 @@ import minos.time.Polling;
 import minos.time.Time;
 
 /** Starts Docker's daemon so that it outlives Minos. */
-final class DockerDaemon {
+record DockerDaemon(Time time, Consumer<String> say, Path log) {
   private static final Duration START_LIMIT = Duration.ofSeconds(60);
   private static final Path PID_FILE = Path.of("/var/run/docker.pid");
-
-  private final Time time;
-  private final Consumer<String> say;
-  private final Path log;
-
-  DockerDaemon(Time time, Consumer<String> say, Path log) {
-    this.time = time;
-    this.say = say;
-    this.log = log;
-  }
 
   /** Starts the daemon and waits until it responds. */
   Engine start() throws ClusterFailed {
@@ -44,21 +34,13 @@ final class DockerDaemon {
       // A session of its own, so that it survives Ctrl-C and the end of Minos.
       LocalProgram.of("setsid", "--fork", "dockerd").runInto(START_LIMIT, log);
     }
-    AtomicReference<Engine> engine = new AtomicReference<>();
-    boolean answers =
-        Polling.until(
-            START_LIMIT,
-            () -> {
-              connect().ifPresent(engine::set);
-              return engine.get() != null;
-            });
-    Engine found = engine.get();
-    if (!answers || found == null) {
+    AtomicReference<Optional<Engine>> engine = new AtomicReference<>(Optional.empty());
+    if (!Polling.until(START_LIMIT, () -> engine.updateAndGet(none -> connect()).isPresent())) {
       throw new ClusterFailed(
           "dockerd does not respond after %d s, see %s"
               .formatted((time.nanos() - began) / 1_000_000_000, log));
     }
-    return found;
+    return engine.get().orElseThrow();
   }
 
   private static Optional<Engine> connect() {

@@ -108,7 +108,7 @@ public final class DockerInstaller {
   }
 
   private CommandResult apt(List<String> words) {
-    return LocalProgram.of(words.toArray(String[]::new))
+    return LocalProgram.of(words)
         .with("DEBIAN_FRONTEND", "noninteractive")
         .runInto(INSTALL_LIMIT, log);
   }

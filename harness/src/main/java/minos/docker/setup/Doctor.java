@@ -1,7 +1,5 @@
 package minos.docker.setup;
 
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -16,12 +14,14 @@ import minos.docker.network.ContainerReachability;
 import minos.local.LocalProgram;
 import minos.text.MinosCommandName;
 
-/** Checks what this machine can run, and reports one finding after the other. */
-public final class Doctor {
+/**
+ * Checks what this machine can run, and reports one finding after the other.
+ *
+ * @param each receives every finding as soon as it is known
+ * @param clearing called once if an engine responds
+ */
+public record Doctor(Consumer<DoctorFinding> each, Cleanup clearing) {
   private static final String FIX = MinosCommandName.get() + " doctor --fix";
-
-  private final Consumer<DoctorFinding> each;
-  private final Cleanup clearing;
 
   /** Heals and removes leftovers of killed runs. */
   public interface Cleanup {
@@ -30,15 +30,6 @@ public final class Doctor {
      * @throws ClusterFailed if something could not be removed
      */
     List<String> clear() throws ClusterFailed;
-  }
-
-  /**
-   * @param each receives every finding as soon as it is known
-   * @param clearing called once if an engine responds
-   */
-  public Doctor(Consumer<DoctorFinding> each, Cleanup clearing) {
-    this.each = each;
-    this.clearing = clearing;
   }
 
   /** Checks everything; changes nothing except leftovers of killed runs. */
@@ -143,13 +134,11 @@ public final class Doctor {
   }
 
   private static DoctorFinding browser() {
-    List<Path> found = new ArrayList<>();
-    Stream.of("chromium", "chromium-browser", "google-chrome", "firefox")
-        .map(LocalProgram::find)
-        .flatMap(Optional::stream)
-        .forEach(found::add);
-    return found.isEmpty()
-        ? DoctorFinding.missing("browser", "none found", "only needed to view report.html")
-        : DoctorFinding.ok("browser", found.getFirst() + ", to view report.html");
+    return Stream.of("chromium", "chromium-browser", "google-chrome", "firefox")
+        .flatMap(program -> LocalProgram.find(program).stream())
+        .findFirst()
+        .map(found -> DoctorFinding.ok("browser", found + ", to view report.html"))
+        .orElseGet(() ->
+            DoctorFinding.missing("browser", "none found", "only needed to view report.html"));
   }
 }

@@ -12,7 +12,7 @@ import minos.time.Polling;
  * Reads the clocks as a server started by {@code launch.sh} sees them, from a second process with
  * the same preloaded library and setting.
  */
-public final class PreloadedLibraryClockProbe implements ClockProbe {
+public record PreloadedLibraryClockProbe(Host node) implements ClockProbe {
   private static final Duration EFFECT_LIMIT = Duration.ofSeconds(5);
 
   private static final String READ =
@@ -30,12 +30,6 @@ public final class PreloadedLibraryClockProbe implements ClockProbe {
   private static final String IS_READ =
       "test \"$(stat -c %%x %1$s/clock)\" '>' \"$(stat -c %%y %1$s/clock)\""
           .formatted(ServerClocks.FOLDER);
-
-  private final Host node;
-
-  public PreloadedLibraryClockProbe(Host node) {
-    this.node = node;
-  }
 
   @Override
   public Reading read(long waitMillis) throws FaultNotInjected {

@@ -49,17 +49,6 @@ public record ServerLocation(
     this(node, number, address, data, ports, links, optional, ConcurrentHashMap.newKeySet());
   }
 
-  /** Creates a location whose server must listen on all its ports. */
-  public ServerLocation(
-      String node,
-      int number,
-      String address,
-      Path data,
-      Map<String, Integer> ports,
-      Map<String, Integer> links) {
-    this(node, number, address, data, ports, links, Set.of());
-  }
-
   /**
    * The address at which clients on this machine reach some of its ports. Many servers listen only
    * on 127.0.0.1, whatever address they are given.
@@ -81,7 +70,7 @@ public record ServerLocation(
   /** The required ports on which the server does not listen yet. */
   public List<String> silentPorts() {
     return ports.entrySet().stream()
-        .filter(port -> !optional.contains(port.getKey()) && !isOpen(port.getValue()))
+        .filter(port -> !optional.contains(port.getKey()) && !isOpen(port.getValue(), false))
         .map(port -> port.getKey() + " (" + port.getValue() + ")")
         .toList();
   }
@@ -95,26 +84,17 @@ public record ServerLocation(
   public List<String> openPorts(Set<String> atOwnAddress) {
     return ports.entrySet().stream()
         .filter(port -> !optional.contains(port.getKey()))
-        .filter(port ->
-            atOwnAddress.contains(port.getKey())
-                ? isOpenAtOwnAddress(port.getValue())
-                : isOpen(port.getValue()))
+        .filter(port -> isOpen(port.getValue(), atOwnAddress.contains(port.getKey())))
         .map(Map.Entry::getKey)
         .toList();
   }
 
-  private boolean isOpenAtOwnAddress(int port) {
+  /**
+   * @param atOwnAddress whether 127.0.0.1 does not count
+   */
+  private boolean isOpen(int port, boolean atOwnAddress) {
     try {
-      connect(address, port).close();
-      return true;
-    } catch (IOException e) {
-      return false;
-    }
-  }
-
-  private boolean isOpen(int port) {
-    try {
-      connect(port).close();
+      (atOwnAddress ? connect(address, port) : connect(port)).close();
       return true;
     } catch (IOException e) {
       return false;

@@ -19,7 +19,7 @@ import java.util.zip.CRC32C;
  * there, and how many of them a power loss took. Sizes alone would not do: stores allocate their
  * files in advance, and write into them.
  */
-final class DiskContent {
+record DiskContent(Map<Path, Checksums> files) {
   static final DiskContent EMPTY = new DiskContent(Map.of());
 
   private static final int BLOCK = 512;
@@ -29,17 +29,9 @@ final class DiskContent {
   /** The checksum of a block that has only zeros, or is beyond the end of its file. */
   private static final int BLANK = 0;
 
-  private final Map<Path, Checksums> files;
-
-  private static final class Checksums {
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record Checksums(long size, int[] blocks) {
     private static final Checksums NONE = new Checksums(0, new int[0]);
-    private final long size;
-    private final int[] blocks;
-
-    Checksums(long size, int[] blocks) {
-      this.size = size;
-      this.blocks = blocks;
-    }
 
     int at(int block) {
       return block < blocks.length ? blocks[block] : BLANK;
@@ -48,10 +40,6 @@ final class DiskContent {
     long bytes(int block) {
       return Math.clamp(size - (long) block * BLOCK, 0, BLOCK);
     }
-  }
-
-  private DiskContent(Map<Path, Checksums> files) {
-    this.files = files;
   }
 
   /** Reads a folder while its server may be running; files that vanish meanwhile are left out. */

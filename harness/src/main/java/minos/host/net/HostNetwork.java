@@ -1,5 +1,9 @@
 package minos.host.net;
 
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +19,6 @@ import minos.cluster.Grudge;
 import minos.cluster.Network;
 import minos.host.Host;
 import minos.host.HostNode;
-import minos.host.ParallelTasks;
 import minos.host.net.PartitionScripts.Counter;
 import minos.time.Polling;
 import minos.time.Time;
@@ -103,7 +106,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   /** Activates or deactivates the rules of the current grudge on all running nodes. */
   private void hang(boolean in) throws FaultNotInjected {
     String script = in ? PartitionScripts.hook() : PartitionScripts.unhook();
-    ParallelTasks.each(cluster.alive(), FaultNotInjected.class, node -> Peers.run(node, script));
+    Peers.each(cluster.alive(), node -> Peers.run(node, script));
   }
 
   @Override
@@ -113,7 +116,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
     inForce = Grudge.NONE;
     setRules(alive);
     observations.addAll(prove(alive));
-    ParallelTasks.each(alive, FaultNotInjected.class, HostNetwork::removePartition);
+    Peers.each(alive, HostNetwork::removePartition);
     cut = false;
     observations.add("all rules of Minos removed from " + names(alive));
     observations.addAll(skipped(alive));
@@ -187,13 +190,9 @@ public final class HostNetwork implements Network, HostNode.StartListener {
    * Sets the rules of all nodes at the same moment, even if shells start slowly on a busy machine.
    */
   private String setRules(List<Host> alive) throws FaultNotInjected {
-    List<Long> ready =
-        ParallelTasks.each(
-            alive, FaultNotInjected.class, node -> timed(node, PartitionScripts.hook()));
+    List<Long> ready = Peers.each(alive, node -> timed(node, PartitionScripts.hook()));
     String together = HostClock.await(HostClock.latest(ready) + SHELLS_START_MICROS);
-    List<Long> done =
-        ParallelTasks.each(
-            alive, FaultNotInjected.class, node -> timed(node, together + rules(node)));
+    List<Long> done = Peers.each(alive, node -> timed(node, together + rules(node)));
     return "rules set on %s within %.1f ms".formatted(names(alive), HostClock.spreadMillis(done));
   }
 
@@ -235,14 +234,22 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   }
 
   private void probe(List<Host> alive) throws FaultNotInjected {
-    ParallelTasks.each(
-        alive,
-        FaultNotInjected.class,
-        node -> Peers.run(node, PartitionScripts.probe(peers(node), inForce.manner())));
+    Peers.each(
+        alive, node -> Peers.run(node, PartitionScripts.probe(peers(node), inForce.manner())));
     if (inForce.namesClients()) {
       for (Host node : alive) {
-        ClientPartitionProbe.to(node.address(), PartitionScripts.PROBE_PORT);
+        probeAsClient(node);
       }
+    }
+  }
+
+  /** Sends one packet from this machine, where clients run; the node's counters show its fate. */
+  private static void probeAsClient(Host node) {
+    try (DatagramSocket socket = new DatagramSocket()) {
+      InetAddress address = InetAddress.getByName(node.address());
+      socket.send(new DatagramPacket(new byte[] {'m'}, 1, address, PartitionScripts.PROBE_PORT));
+    } catch (IOException e) {
+      // It has not arrived, so nothing is proven.
     }
   }
 
@@ -258,9 +265,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   }
 
   private Map<String, Map<String, Counter>> counters(List<Host> alive) throws FaultNotInjected {
-    List<String> printed =
-        ParallelTasks.each(
-            alive, FaultNotInjected.class, node -> Peers.run(node, PartitionScripts.read()));
+    List<String> printed = Peers.each(alive, node -> Peers.run(node, PartitionScripts.read()));
     Map<String, Map<String, Counter>> byNode = new TreeMap<>();
     for (int i = 0; i < printed.size(); i++) {
       Host node = alive.get(i);

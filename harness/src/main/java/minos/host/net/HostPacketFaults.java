@@ -10,7 +10,6 @@ import minos.cluster.Evidence;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Trouble;
 import minos.host.Host;
-import minos.host.ParallelTasks;
 
 /**
  * Disturbs packets between hosts with iptables and tc(8). The rules are set again when a process
@@ -39,12 +38,11 @@ final class HostPacketFaults {
       return new Evidence(List.copyOf(lines));
     }
     inForce = Optional.of(disturbance);
-    ParallelTasks.each(alive, FaultNotInjected.class, this::set);
+    Peers.each(alive, this::set);
     List<String> observations = new ArrayList<>();
     observations.add(disturbance + ", made by " + means(disturbance.trouble()));
-    ParallelTasks.each(
+    Peers.each(
         alive,
-        FaultNotInjected.class,
         node ->
             Peers.run(
                 node,
@@ -80,7 +78,7 @@ final class HostPacketFaults {
 
   synchronized void onStart(Host node) throws FaultNotInjected {
     set(node);
-    relay.onStart(node);
+    relay.set(node);
   }
 
   /** Tries netem inside one of the nodes. */

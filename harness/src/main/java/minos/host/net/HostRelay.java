@@ -9,8 +9,6 @@ import minos.cluster.Disturbance;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Trouble;
 import minos.host.Host;
-import minos.host.ParallelTasks;
-import minos.host.net.RelayInsertionScripts.Carried;
 import minos.host.net.RelayInsertionScripts.Ways;
 import minos.text.BundledText;
 
@@ -53,11 +51,11 @@ public final class HostRelay {
   List<String> disturb(Disturbance disturbance, List<Host> alive) throws FaultNotInjected {
     removeFrom(alive);
     inForce = Optional.of(disturbance);
-    ParallelTasks.each(alive, FaultNotInjected.class, node -> set(node));
-    List<List<String>> seen =
-        ParallelTasks.each(alive, FaultNotInjected.class, node -> seen(node, alive, disturbance));
-    List<String> lines = new ArrayList<>();
-    seen.forEach(lines::addAll);
+    Peers.each(alive, this::set);
+    List<String> lines =
+        Peers.each(alive, node -> seen(node, alive, disturbance)).stream()
+            .flatMap(List::stream)
+            .toList();
     if (lines.isEmpty()) {
       throw new FaultNotInjected(disturbance + ": it affected no connection between running nodes");
     }
@@ -80,11 +78,8 @@ public final class HostRelay {
     return lines;
   }
 
-  void onStart(Host node) throws FaultNotInjected {
-    set(node);
-  }
-
-  private String set(Host node) throws FaultNotInjected {
+  /** Starts the relay of a node that the active disturbance affects. */
+  String set(Host node) throws FaultNotInjected {
     Map<String, Ways> ways = ways(node, nodes);
     if (inForce.isEmpty() || ways.isEmpty()) {
       return "";
@@ -100,9 +95,8 @@ public final class HostRelay {
   }
 
   private static List<String> removeFrom(List<Host> alive) throws FaultNotInjected {
-    return ParallelTasks.each(
+    return Peers.each(
         alive,
-        FaultNotInjected.class,
         node -> {
           String left = Peers.run(node, RelayInsertionScripts.remove());
           if (RelayInsertionScripts.isLeft(left)) {
@@ -163,10 +157,10 @@ public final class HostRelay {
   }
 
   private List<String> totals(Host node, String printed) {
-    List<String> lines = new ArrayList<>();
-    Map<String, Carried> carried = RelayInsertionScripts.carried(printed);
-    carried.forEach((peer, much) ->
-        lines.add("%s to %s, by relay: %s".formatted(node.name(), cluster.name(peer), much)));
-    return lines;
+    return RelayInsertionScripts.carried(printed).entrySet().stream()
+        .map(to ->
+            "%s to %s, by relay: %s"
+                .formatted(node.name(), cluster.name(to.getKey()), to.getValue()))
+        .toList();
   }
 }

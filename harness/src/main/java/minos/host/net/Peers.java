@@ -67,4 +67,10 @@ record Peers(List<HostNode> nodes) {
     }
     return lines;
   }
+
+  /** Performs a task on all these hosts concurrently; returns the results in their order. */
+  static <R> List<R> each(List<Host> hosts, ParallelTasks.Work<Host, R, FaultNotInjected> task)
+      throws FaultNotInjected {
+    return ParallelTasks.each(hosts, FaultNotInjected.class, task);
+  }
 }

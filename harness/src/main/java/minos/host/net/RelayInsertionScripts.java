@@ -3,7 +3,6 @@ package minos.host.net;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -192,8 +191,7 @@ final class RelayInsertionScripts {
   }
 
   private static String order(String word) {
-    return "exec 3<>/dev/tcp/127.0.0.1/%d && echo %s >&3 && cat <&3\n"
-        .formatted(ORDERS_PORT, word.toLowerCase(Locale.ROOT));
+    return "exec 3<>/dev/tcp/127.0.0.1/%d && echo %s >&3 && cat <&3\n".formatted(ORDERS_PORT, word);
   }
 
   static boolean isLeft(String printed) {

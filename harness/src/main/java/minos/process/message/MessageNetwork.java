@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -13,7 +14,6 @@ import minos.cluster.Evidence;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Grudge;
 import minos.cluster.Latency;
-import minos.cluster.Mishap;
 import minos.cluster.Network;
 import minos.link.DelayDistribution;
 import minos.link.FaultyLinks;
@@ -27,9 +27,20 @@ import minos.time.Time;
  * delays there would only hide errors of the nodes. Thread-safe; delivers on the run's event loop.
  */
 public final class MessageNetwork implements Network {
+  private static final long MICROSECOND = 1_000;
+  private static final long MILLISECOND = 1_000_000;
+
+  /** A fast local network: 0.1 to 0.5 ms, one message in a hundred up to 5 ms. */
+  private static final DelayDistribution FAST =
+      new DelayDistribution(100 * MICROSECOND, 500 * MICROSECOND, 0.01, 5 * MILLISECOND);
+
+  /** The delay of a corrupted message that is retransmitted. */
+  private static final DelayDistribution RESEND =
+      new DelayDistribution(200 * MILLISECOND, 400 * MILLISECOND, 0, 400 * MILLISECOND);
+
   private final Time time;
   private final List<String> nodes;
-  private final Conditions conditions;
+  private final Optional<Latency> latency;
   private final long seed;
   private final MessageLog log;
   private final Map<String, Consumer<ObjectNode>> receivers = new HashMap<>();
@@ -46,44 +57,17 @@ public final class MessageNetwork implements Network {
   private long withServices;
 
   /**
-   * The latency and loss of messages while no fault is active.
-   *
-   * @param latency of messages between nodes
-   * @param resend delay of a corrupted message that is retransmitted
-   * @param mishaps mishaps of single messages between nodes
+   * @param latency of messages between nodes; empty for that of a fast local network
    */
-  record Conditions(LatencySource latency, DelayDistribution resend, List<Mishap> mishaps) {
-    private static final long MICROSECOND = 1_000;
-    private static final long MILLISECOND = 1_000_000;
-
-    /** A fast local network: 0.1 to 0.5 ms, one message in a hundred up to 5 ms. */
-    static final Conditions FAIR =
-        new Conditions(
-            new DelayDistribution(100 * MICROSECOND, 500 * MICROSECOND, 0.01, 5 * MILLISECOND)
-                ::draw,
-            new DelayDistribution(200 * MILLISECOND, 400 * MILLISECOND, 0, 400 * MILLISECOND),
-            List.of());
-
-    /** A copy with this latency between nodes. */
-    Conditions apart(Latency between) {
-      return new Conditions(between::draw, resend, between.mishaps());
-    }
-  }
-
-  /** The latency of messages. */
-  interface LatencySource {
-    /** Draws a latency in nanoseconds. */
-    long draw(SplittableRandom random);
-  }
-
-  MessageNetwork(Time time, List<String> nodes, Conditions conditions, long seed, MessageLog log) {
+  MessageNetwork(
+      Time time, List<String> nodes, Optional<Latency> latency, long seed, MessageLog log) {
     this.time = time;
     this.nodes = nodes;
-    this.conditions = conditions;
+    this.latency = latency;
     this.seed = seed;
     this.log = log;
-    this.mishaps = new MessageDeliveryFaults(conditions.mishaps());
-    this.faults = new FaultyLinks(nodes, conditions::resend, time::nanos, "Minos' own network");
+    this.mishaps = new MessageDeliveryFaults(latency.map(Latency::mishaps).orElse(List.of()));
+    this.faults = new FaultyLinks(nodes, () -> RESEND, time::nanos, "Minos' own network");
   }
 
   /** Adds a receiver for all messages to this name. */
@@ -118,13 +102,13 @@ public final class MessageNetwork implements Network {
         || from == to) {
       boolean far = services.contains(source) || services.contains(target);
       withServices += far ? 1 : 0;
-      long usual = far ? conditions.latency().draw(chance(source, target)) : 0;
+      long usual = far ? drawLatency(chance(source, target)) : 0;
       time.after(usual, () -> arrive(id, source, target, message));
       return;
     }
     betweenNodes++;
     SplittableRandom chance = chance(source, target);
-    long usual = conditions.latency().draw(chance);
+    long usual = drawLatency(chance);
     List<Long> copies = mishaps.next(source, target).orElseGet(() -> faults.fate(from, to, chance));
     if (copies.isEmpty()) {
       log.ended(id, time.nanos(), "lost", source, target);
@@ -132,6 +116,10 @@ public final class MessageNetwork implements Network {
     for (long more : copies) {
       time.after(usual + more, () -> arrive(id, source, target, message));
     }
+  }
+
+  private long drawLatency(SplittableRandom chance) {
+    return latency.isPresent() ? latency.get().draw(chance) : FAST.draw(chance);
   }
 
   private SplittableRandom chance(String source, String target) {

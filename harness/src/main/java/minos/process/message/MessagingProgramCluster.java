@@ -17,7 +17,6 @@ import minos.cluster.Node;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.local.MachineLoad;
 import minos.process.ClusterPrograms;
-import minos.process.message.MessageNetwork.Conditions;
 import minos.time.Time;
 import minos.time.WallClock;
 
@@ -40,9 +39,8 @@ public final class MessagingProgramCluster implements Cluster {
     this.words = setup.deployment().program();
     this.log = new MessageLog(folder);
     log.began(time.nanos(), WallClock.system().now());
-    Conditions conditions =
-        setup.deployment().latency().map(Conditions.FAIR::apart).orElse(Conditions.FAIR);
-    this.post = new MessageNetwork(time, setup.nodes(), conditions, setup.seed(), log);
+    this.post =
+        new MessageNetwork(time, setup.nodes(), setup.deployment().latency(), setup.seed(), log);
     this.programs =
         new ClusterPrograms(
             setup,

@@ -61,8 +61,7 @@ public final class RelayedServers implements Servers {
     this.plan = plan;
     Duration delay = MachineLoad.here().map(MachineLoad::delay).orElse(Duration.ZERO);
     this.startLimit = plan.startLimit().plus(delay);
-    this.programs =
-        new ClusterPrograms(setup, folder, time, writings -> new ServerLauncher(writings));
+    this.programs = new ClusterPrograms(setup, folder, time, ServerLauncher::new);
     this.log = new MessageLog(folder);
     this.messages = new RelayedMessageLog(log, time, setup.nodes());
     this.relay =

@@ -21,55 +21,33 @@ final class RelayedStream {
 
   private final TcpRelay relay;
   private final Time time;
-  private final Socket from;
-  private final Socket to;
-  private final int source;
-  private final int target;
+  private final End from;
+  private final End to;
   private final RelayedMessageLog log;
   private final RelayedMessageNamer names = new RelayedMessageNamer();
   private final DelayQueue<DelayedChunk> underWay = new DelayQueue<>();
   private final Semaphore room = new Semaphore(ROOM_BYTES);
 
-  /**
-   * @param source index of the sending node
-   */
-  RelayedStream(
-      TcpRelay relay,
-      Time time,
-      Socket from,
-      Socket to,
-      int source,
-      int target,
-      RelayedMessageLog log) {
-    this.log = log;
+  /** One end of a connection, and the index of the node there. */
+  record End(Socket socket, int node) {}
+
+  RelayedStream(TcpRelay relay, Time time, End from, End to, RelayedMessageLog log) {
     this.relay = relay;
     this.time = time;
     this.from = from;
     this.to = to;
-    this.source = source;
-    this.target = target;
+    this.log = log;
   }
 
-  /** A part of the stream; empty for its end. */
-  private static final class DelayedChunk implements Delayed {
-    private final Time time;
-    private final long due;
-    private final byte[] bytes;
-
-    /** Whether the stream ended with a reset. */
-    private final boolean broken;
-
-    /** The id of the message that begins with this part, see {@link RelayedMessageLog}. */
-    private final long message;
-
-    DelayedChunk(Time time, long due, byte[] bytes, boolean broken, long message) {
-      this.message = message;
-      this.time = time;
-      this.due = due;
-      this.bytes = bytes;
-      this.broken = broken;
-    }
-
+  /**
+   * A part of the stream; empty for its end.
+   *
+   * @param message the id of the message that begins with this part, see {@link RelayedMessageLog}
+   * @param broken whether the stream ended with a reset
+   */
+  @SuppressWarnings("ArrayRecordComponent") // compared only by its time
+  private record DelayedChunk(Time time, long due, byte[] bytes, boolean broken, long message)
+      implements Delayed {
     @Override
     public long getDelay(TimeUnit unit) {
       return unit.convert(due - time.nanos(), TimeUnit.NANOSECONDS);
@@ -90,12 +68,12 @@ final class RelayedStream {
     byte[] buffer = new byte[CHUNK_BYTES];
     long due = 0;
     try {
-      InputStream in = from.getInputStream();
+      InputStream in = from.socket.getInputStream();
       for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-        long message = log.sent(source, target, names.of(buffer, count));
-        OptionalLong travel = relay.travel(source, target, count);
+        long message = log.sent(from.node, to.node, names.of(buffer, count));
+        OptionalLong travel = relay.travel(from.node, to.node, count);
         if (travel.isEmpty()) {
-          log.ended(message, source, target, "lost");
+          log.ended(message, from.node, to.node, "lost");
           swallow(in, buffer);
           return;
         }
@@ -127,21 +105,21 @@ final class RelayedStream {
 
   private void write() {
     try {
-      OutputStream out = to.getOutputStream();
+      OutputStream out = to.socket.getOutputStream();
       while (true) {
         DelayedChunk next = underWay.take();
-        if (!relay.awaitPassage(source, target) || next.broken) {
-          log.ended(next.message, source, target, "cut");
+        if (!relay.awaitPassage(from.node, to.node) || next.broken) {
+          log.ended(next.message, from.node, to.node, "cut");
           break;
         }
         if (next.bytes.length == 0) {
-          to.shutdownOutput();
-          if (from.isOutputShutdown()) {
-            relay.close(from, to); // Both directions have ended.
+          to.socket.shutdownOutput();
+          if (from.socket.isOutputShutdown()) {
+            relay.close(from.socket, to.socket); // Both directions have ended.
           }
           return;
         }
-        log.ended(next.message, source, target, "arrived");
+        log.ended(next.message, from.node, to.node, "arrived");
         out.write(next.bytes);
         room.release(next.bytes.length);
       }
@@ -150,9 +128,9 @@ final class RelayedStream {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    reset(from);
-    reset(to);
-    relay.close(from, to);
+    reset(from.socket);
+    reset(to.socket);
+    relay.close(from.socket, to.socket);
   }
 
   /** Closes a connection with a reset. */

@@ -128,8 +128,10 @@ final class TcpRelay implements Network, AutoCloseable {
       Socket server = site.connect(port);
       open.add(caller);
       open.add(server);
-      new RelayedStream(this, time, caller, server, source, target, log).start();
-      new RelayedStream(this, time, server, caller, target, source, log).start();
+      RelayedStream.End from = new RelayedStream.End(caller, source);
+      RelayedStream.End to = new RelayedStream.End(server, target);
+      new RelayedStream(this, time, from, to, log).start();
+      new RelayedStream(this, time, to, from, log).start();
     } catch (IOException e) {
       RelayedStream.reset(caller); // As if nobody listened.
     }

@@ -73,15 +73,16 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     this.sites = started.fromHere();
     this.time = time;
     this.late = new CopyOnWriteArrayList<>(sites);
-    this.sender = new RequestSender(store.server().folder());
+    this.sender = new RequestSender(store.server().program().folder());
     this.probe = new ServerProbe(store, started, sender);
     this.faults =
         new FaultCommandInjector(
-            store.faults(),
+            store.control().faults(),
             new HostShell(servers::host, started.inside(), new LocalServerShell(sender, sites)));
     this.versions = new RunningVersions(store.versions(), sites, probe::serves, started.upgrade());
     this.members =
         store
+            .control()
             .members()
             .map(calls ->
                 new DescribedStoreMembers(
@@ -94,12 +95,14 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   private Optional<LeaderWatch.Question> leaderQuestion() {
     return store
+        .control()
         .leader()
         .request()
         .<LeaderWatch.Question>map(
             call -> node -> probe.term(call, LocalServerShell.server(sites, node)))
         .or(() ->
             store
+                .control()
                 .leader()
                 .logFormat()
                 .filter(ServerLogFormat::hasRoles)
@@ -111,7 +114,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   public boolean isReady() {
     late.removeIf(probe::hasStarted);
     return late.isEmpty()
-        && (store.leader().request().isEmpty()
+        && (store.control().leader().request().isEmpty()
             || !StoreWorld.of(setup.deployment().world()).waitsForLeader()
             || !primaries().isEmpty());
   }
@@ -119,7 +122,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   @Override
   public String whyNotReady() {
     return late.isEmpty()
-        ? store.place("leads") + ": the request 'leads' succeeds on no server"
+        ? store.source().place("leads") + ": the request 'leads' succeeds on no server"
         : probe.whyNotStarted(late.getFirst());
   }
 
@@ -172,7 +175,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
         : List.of(
             "%s: these services were not started, so the store was tested without them: %s; 'nodes' selects services"
                 .formatted(
-                    store.compose().services().getFirst().file(),
+                    store.compose().services().getFirst().place().file(),
                     String.join(", ", store.compose().others())));
   }
 
@@ -206,12 +209,12 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   @Override
   public Duration takeover() {
-    return store.leader().takeover();
+    return store.control().leader().takeover();
   }
 
   @Override
   public Map<String, String> description() {
-    return Map.of("store", store.text());
+    return Map.of("store", store.source().text());
   }
 
   @Override
@@ -226,7 +229,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   @Override
   public boolean answersWhoLeads() {
-    return store.leader().request().isPresent();
+    return store.control().leader().request().isPresent();
   }
 
   @Override

@@ -114,10 +114,10 @@ final class DescribedStoreMembers implements Members {
     boolean isAnyDone = calls.areAutomatic();
     for (Wish wish : wishes) {
       switch (wish) {
-        case Wish.Add(String node) -> isAnyDone |= change(calls, node, true, outcomes);
+        case Wish.Add(String node) -> isAnyDone |= change(node, true, outcomes);
         case Wish.Remove(List<String> nodes) -> {
           for (String node : nodes) {
-            isAnyDone |= change(calls, node, false, outcomes);
+            isAnyDone |= change(node, false, outcomes);
           }
         }
         case Wish.Learn learn ->
@@ -135,15 +135,14 @@ final class DescribedStoreMembers implements Members {
   /**
    * Sends the request to one server after the other, to the changed one last, until one accepts it.
    */
-  private boolean change(MembershipRequests by, String node, boolean joins, List<String> outcomes) {
+  private boolean change(String node, boolean joins, List<String> outcomes) {
     String what = (joins ? "add " : "remove ") + node + ": ";
-    if (by.areAutomatic()) {
+    if (calls.areAutomatic()) {
       outcomes.add(what + "servers join by themselves");
       return true;
     }
-    RequestDescription call = (joins ? by.add() : by.remove()).orElseThrow();
-    ServerLocation changed =
-        servers.stream().filter(server -> server.node().equals(node)).findFirst().orElseThrow();
+    RequestDescription call = (joins ? calls.add() : calls.remove()).orElseThrow();
+    ServerLocation changed = LocalServerShell.server(servers, node);
     List<ServerLocation> asked = new ArrayList<>(servers);
     asked.remove(changed);
     asked.add(changed);

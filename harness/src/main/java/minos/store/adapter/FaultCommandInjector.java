@@ -32,7 +32,8 @@ record FaultCommandInjector(Map<String, FaultCommand> faults, ServerShell shell)
     if (described.crashes()) {
       node.mayEnd(true);
     }
-    List<String> seen = new ArrayList<>(List.of(succeeded(described.command(), node)));
+    List<String> seen =
+        new ArrayList<>(List.of(evidence(shell.run(described.command(), node.name()), node)));
     if (described.proof().isPresent()) {
       seen.add(proven(described.proof().get(), node));
     }
@@ -50,12 +51,10 @@ record FaultCommandInjector(Map<String, FaultCommand> faults, ServerShell shell)
     }
     Optional<TextTemplate> heal = described.heal();
     seen.add(
-        heal.isPresent() ? succeeded(heal.get(), node) : node.name() + ": " + fault + " has ended");
+        heal.isPresent()
+            ? evidence(shell.run(heal.get(), node.name()), node)
+            : node.name() + ": " + fault + " has ended");
     return new Evidence(seen);
-  }
-
-  private String succeeded(TextTemplate command, Node node) throws FaultNotInjected {
-    return evidence(shell.run(command, node.name()), node);
   }
 
   private String proven(TextTemplate proof, Node node) throws FaultNotInjected {

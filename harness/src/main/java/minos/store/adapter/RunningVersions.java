@@ -9,7 +9,6 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.NodeVersions;
 import minos.host.cluster.ServerLocation;
-import minos.store.description.ServerDescription;
 import minos.store.description.StoreVersion;
 import minos.store.description.StoreVersions;
 import minos.store.world.StoreWorld;
@@ -52,11 +51,6 @@ final class RunningVersions implements NodeVersions {
     return Objects.requireNonNull(running.get(node));
   }
 
-  /** Describes how to start a server in its current version. */
-  private ServerDescription server(String node) {
-    return version(node).server();
-  }
-
   @Override
   public void choose(String node, String version) throws FaultNotInjected {
     StoreVersion chosen = versions.named(version);
@@ -69,7 +63,8 @@ final class RunningVersions implements NodeVersions {
     ServerLocation server = LocalServerShell.server(servers, node.name());
     boolean ready =
         Polling.until(
-            server(node.name()).startLimit(), () -> node.state().isGone() || serves.test(server));
+            version(node.name()).server().startLimit(),
+            () -> node.state().isGone() || serves.test(server));
     if (!ready || node.state().isGone()) {
       throw new FaultNotInjected(
           "%s does not serve with version %s: %s"

@@ -48,6 +48,7 @@ record ServerProbe(StoreDescription store, StoreWorld.Started started, RequestSe
   /** Without the request {@code ready}, it must accept connections and pass its health check. */
   private boolean serves(ServerLocation server, Function<RequestDescription, Duration> patience) {
     return store
+        .control()
         .ready()
         .map(call -> call.isOk(ask(call, server, patience.apply(call))))
         .orElseGet(() -> server.silentPorts().isEmpty() && isHealthy(server));
@@ -70,13 +71,13 @@ record ServerProbe(StoreDescription store, StoreWorld.Started started, RequestSe
     List<String> silent = server.silentPorts();
     if (silent.isEmpty()) {
       return "%s: %s accepts connections, but the request 'ready' does not succeed"
-          .formatted(store.place("ready"), server.node());
+          .formatted(store.source().place("ready"), server.node());
     }
     return host(server).filter(host -> isLocal(host, inside(server))).isPresent()
         ? "%s: %s listens only at 127.0.0.1, which no other container reaches; let the server listen on 0.0.0.0 or {address}"
             .formatted(store.placeOfServer(), server.node())
         : "%s: nothing in %s listens on port %s; correct the port"
-            .formatted(store.place("ports"), server.node(), silent.getFirst());
+            .formatted(store.source().place("ports"), server.node(), silent.getFirst());
   }
 
   /** Asks process 1, since the script itself may have no place in the /proc of a container. */
@@ -105,6 +106,7 @@ record ServerProbe(StoreDescription store, StoreWorld.Started started, RequestSe
   void sendAnyRequest(ServerLocation server) {
     Optional<RequestDescription> call =
         store
+            .control()
             .ready()
             .or(() -> Optional.ofNullable(store.clients().calls().get(StoreOperation.READ)));
     call.ifPresent(it -> {

@@ -6,14 +6,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import minos.cluster.ClientContractViolationException;
 import minos.host.cluster.ServerLocation;
 import minos.process.ClientPrograms;
 import minos.store.description.ClientProgramDescription;
-import minos.store.request.Placeholders;
-import minos.store.request.StoreCommandFactory;
 import minos.time.Time;
 
 /**
@@ -82,12 +79,8 @@ public final class ClientProgramPool implements AutoCloseable {
     ServerLocation server = servers.get(place);
     ClientProgramSession connection = new ClientProgramSession(place, server.node(), time, this);
     String name = "client-" + started++;
-    Map<String, String> values = Placeholders.ofClient(server, command.words());
-    List<String> words = command.words().stream().map(word -> word.fill(values)).toList();
     try {
-      connection.runs(
-          programs.start(
-              name, StoreCommandFactory.of(words, command.folder(), Map.of()), connection));
+      connection.runs(programs.start(name, command.command(server), connection));
     } catch (IOException e) {
       reject("does not start: " + e.getMessage());
       requireUsable();
@@ -112,7 +105,7 @@ public final class ClientProgramPool implements AutoCloseable {
    * Handles the exit of a program; ends the run if no program has ever answered. During faults this
    * is normal, but if no program ever answered, the command is wrong.
    */
-  void endedWithoutAnswer(String node, String how) {
+  void endedWithoutAnswer(String how) {
     failedStarts++;
     if (!answered && failedStarts >= FAILED_STARTS_MAX) {
       // The first that was started may still be running.

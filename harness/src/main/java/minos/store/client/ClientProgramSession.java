@@ -145,7 +145,7 @@ final class ClientProgramSession implements ClientProgram.Listener {
     }
     ended = true;
     if (!answered) {
-      pool.endedWithoutAnswer(node, how);
+      pool.endedWithoutAnswer(how);
     }
     Map<Long, Request> lost = new TreeMap<>(unanswered);
     unanswered.clear();

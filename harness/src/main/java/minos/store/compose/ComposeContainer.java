@@ -21,15 +21,15 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
    * the image do not apply.
    */
   public List<String> command() {
-    List<String> words = new ArrayList<>(service.entrypoint().orElse(image.entrypoint()));
-    List<String> usual = service.entrypoint().isPresent() ? List.of() : image.arguments();
-    words.addAll(service.command().orElse(usual));
+    List<String> words = new ArrayList<>(service.program().entrypoint().orElse(image.entrypoint()));
+    List<String> usual = service.program().entrypoint().isPresent() ? List.of() : image.arguments();
+    words.addAll(service.program().command().orElse(usual));
     return words;
   }
 
   /** Whether the service replaces the command of the image. */
   public boolean hasOwnCommand() {
-    return service.entrypoint().isPresent() || service.command().isPresent();
+    return service.program().entrypoint().isPresent() || service.program().command().isPresent();
   }
 
   /**
@@ -76,10 +76,10 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
     }
     return new ContainerSettings(
         false,
-        service.hostNames(),
+        service.network().hostNames(),
         readOnly,
-        service.user().orElse(""),
-        service.workingFolder().orElse(""),
+        service.program().user().orElse(""),
+        service.program().workingFolder().orElse(""),
         "");
   }
 }

@@ -3,7 +3,6 @@ package minos.store.compose;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,16 +64,16 @@ public record ComposeFile(String file, Map<String, ComposeService> services) {
    * image. Empty if there are several such groups.
    */
   public List<String> likelyNodes() {
-    Map<Object, List<String>> groups =
+    Map<ComposeService.Image, List<String>> groups =
         services.values().stream()
             .collect(
                 Collectors.groupingBy(
-                    service -> List.of(service.image(), service.build()),
+                    ComposeService::image,
                     LinkedHashMap::new,
                     Collectors.mapping(ComposeService::name, Collectors.toList())));
     int most = groups.values().stream().mapToInt(List::size).max().orElse(0);
     List<List<String>> largest =
-        new ArrayList<>(groups.values().stream().filter(group -> group.size() == most).toList());
+        groups.values().stream().filter(group -> group.size() == most).toList();
     return largest.size() == 1 ? largest.getFirst() : List.of();
   }
 

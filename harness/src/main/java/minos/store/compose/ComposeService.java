@@ -8,38 +8,47 @@ import minos.docker.ImageBuild;
 /**
  * A service of a {@link ComposeFile}, with everything that a node needs.
  *
- * @param file and line of its name, for messages
- * @param image name of its image; if it is built, the name that the result gets
- * @param entrypoint replaces that of the image
- * @param command replaces that of the image
+ * @param place of its name, for messages
  * @param mounts its volumes and folders
- * @param ports on which it listens in its container
  * @param healthCheck command that succeeds in its container when it is ready
- * @param hostNames its own host name, and further ones under which others find it
- * @param user and working folder, where they are not those of the image
  * @param ignored keys that Minos does not apply, although they may matter
  */
 public record ComposeService(
     String name,
-    String file,
-    int line,
-    Optional<String> image,
-    Optional<ImageBuild> build,
-    Optional<List<String>> entrypoint,
-    Optional<List<String>> command,
-    Map<String, String> environment,
+    Place place,
+    Image image,
+    Program program,
     List<Mount> mounts,
-    List<Integer> ports,
+    Network network,
     List<String> healthCheck,
-    List<String> hostNames,
-    Optional<String> user,
-    Optional<String> workingFolder,
     List<String> ignored) {
 
-  /** The file and the line, for messages. */
-  public String place() {
-    return file + ":" + line;
+  /** A line of a compose file. */
+  public record Place(String file, int line) {
+    @Override
+    public String toString() {
+      return file + ":" + line;
+    }
   }
+
+  /**
+   * @param name if the image is built, the name that the result gets
+   */
+  public record Image(Optional<String> name, Optional<ImageBuild> build) {}
+
+  /** How the server is started, as far as the service replaces the defaults of its image. */
+  public record Program(
+      Optional<List<String>> entrypoint,
+      Optional<List<String>> command,
+      Map<String, String> environment,
+      Optional<String> user,
+      Optional<String> workingFolder) {}
+
+  /**
+   * @param ports on which it listens in its container
+   * @param hostNames its own host name, and further ones under which others find it
+   */
+  public record Network(List<Integer> ports, List<String> hostNames) {}
 
   /**
    * A file or folder that is mounted into the container.

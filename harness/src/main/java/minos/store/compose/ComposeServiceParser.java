@@ -16,8 +16,13 @@ import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 import minos.yaml.YamlNode;
 
-/** Parses one service of a compose file. */
-final class ComposeServiceParser {
+/**
+ * Parses one service of a compose file.
+ *
+ * @param line of its name
+ * @param folder of the compose file
+ */
+record ComposeServiceParser(String name, int line, YamlFields service, Path folder) {
   /** Keys that change what a server can do, and that Minos does not apply. */
   private static final List<String> NOT_APPLIED =
       List.of(
@@ -42,41 +47,23 @@ final class ComposeServiceParser {
           "ulimits",
           "volumes_from");
 
-  private final String name;
-  private final int line;
-  private final YamlFields service;
-  private final Path folder;
-
-  /**
-   * @param line of its name
-   * @param folder of the compose file
-   */
-  ComposeServiceParser(String name, int line, YamlFields service, Path folder) {
-    this.name = name;
-    this.line = line;
-    this.service = service;
-    this.folder = folder;
-  }
-
   ComposeService parse() throws MalformedYamlException {
     if (service.node("extends").isPresent()) {
       throw service.error("extends", "is not supported; write the keys of that service here");
     }
     return new ComposeService(
         name,
-        service.file(),
-        line,
-        service.text("image"),
-        build(),
-        words("entrypoint"),
-        words("command"),
-        environment(),
+        new ComposeService.Place(service.file(), line),
+        new ComposeService.Image(service.text("image"), build()),
+        new ComposeService.Program(
+            words("entrypoint"),
+            words("command"),
+            environment(),
+            service.text("user"),
+            service.text("working_dir")),
         mounts(),
-        ports(),
+        new ComposeService.Network(ports(), hostNames()),
         healthCheck(),
-        hostNames(),
-        service.text("user"),
-        service.text("working_dir"),
         NOT_APPLIED.stream().filter(key -> service.node(key).isPresent()).toList());
   }
 

@@ -18,26 +18,31 @@ import minos.store.request.TextTemplate;
 /**
  * Describes how to start the servers of a store.
  *
- * @param folder working directory of commands
- * @param arguments further words of the command; in a container they follow its entry point
  * @param member how the command line names another server
- * @param environment environment variables of a server, in addition to those of Minos
  * @param logs files that a server writes, collected after each run
  * @param data folders in a container that disk faults strike; empty for all volumes
  * @param startLimit how long a server may take to start
  * @param restarts whether to restart a server that exits by itself
  */
 public record ServerDescription(
-    Path folder,
-    List<TextTemplate> command,
-    List<TextTemplate> arguments,
+    Program program,
     List<ServerPort> ports,
     Optional<TextTemplate> member,
-    Map<String, TextTemplate> environment,
     List<TextTemplate> logs,
     List<String> data,
     Duration startLimit,
     boolean restarts) {
+
+  /**
+   * @param folder working directory of commands
+   * @param arguments further words of the command; in a container they follow its entry point
+   * @param environment environment variables of a server, in addition to those of Minos
+   */
+  public record Program(
+      Path folder,
+      List<TextTemplate> command,
+      List<TextTemplate> arguments,
+      Map<String, TextTemplate> environment) {}
 
   /** Whether Minos relays the connections between the servers. */
   public boolean hasLinks() {
@@ -62,9 +67,9 @@ public record ServerDescription(
   }
 
   private List<TextTemplate> texts() {
-    List<TextTemplate> texts = new ArrayList<>(command);
-    texts.addAll(arguments);
-    texts.addAll(environment.values());
+    List<TextTemplate> texts = new ArrayList<>(program.command);
+    texts.addAll(program.arguments);
+    texts.addAll(program.environment.values());
     return texts;
   }
 
@@ -75,22 +80,22 @@ public record ServerDescription(
    */
   public LocalProgram command(ServerLocation server, List<ServerLocation> all) {
     LocalProgram described = commandInContainer(server, all);
-    return StoreCommandFactory.of(described.words(), folder, described.environment());
+    return StoreCommandFactory.of(described.words(), program.folder, described.environment());
   }
 
   /** The same command for a container, which has programs of its own. */
   public LocalProgram commandInContainer(ServerLocation server, List<ServerLocation> all) {
-    List<String> words = new ArrayList<>(filled(command, server, all));
+    List<String> words = new ArrayList<>(filled(program.command, server, all));
     words.addAll(arguments(server, all));
     Map<String, String> values = values(server, groups(server, all));
     Map<String, String> variables = new TreeMap<>();
-    environment.forEach((name, text) -> variables.put(name, text.fill(values)));
-    return new LocalProgram(words, folder, variables);
+    program.environment.forEach((name, text) -> variables.put(name, text.fill(values)));
+    return new LocalProgram(words, program.folder, variables);
   }
 
   /** The additional arguments of a server's command. */
   public List<String> arguments(ServerLocation server, List<ServerLocation> all) {
-    return filled(arguments, server, all);
+    return filled(program.arguments, server, all);
   }
 
   /** What {@code {members}} and {@code {others}} stand for. */
@@ -131,7 +136,7 @@ public record ServerDescription(
   /** The log files of a server; relative paths refer to the folder of the description. */
   public List<FileGlob> logs(ServerLocation server) {
     return logs.stream()
-        .map(path -> folder.resolve(path.fill(Placeholders.values(server))).toString())
+        .map(path -> program.folder.resolve(path.fill(Placeholders.values(server))).toString())
         .map(FileGlob::new)
         .toList();
   }

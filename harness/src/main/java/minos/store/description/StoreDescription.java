@@ -15,29 +15,49 @@ import minos.store.request.RequestDescription;
 /**
  * Describes a store: how to start its servers, and how to read and write.
  *
- * @param file path of the description, as the user gave it
- * @param text the whole file
  * @param name name of the store in reports
  * @param versions how to start the servers of each version
- * @param ready request that succeeds once a server is ready (default: its ports accept connections)
- * @param members requests that change the members; empty if unknown
  * @param promises what the store is checked for
- * @param faults faults that the store defines itself, by name
- * @param secrets passwords and tokens that the file has or refers to
  */
 public record StoreDescription(
-    String file,
-    String text,
+    Source source,
     String name,
     StoreVersions versions,
     Compose compose,
     StoreClients clients,
-    Optional<RequestDescription> ready,
-    Leader leader,
-    Optional<MembershipRequests> members,
     Promises promises,
-    Map<String, FaultCommand> faults,
-    Secrets secrets) {
+    Control control) {
+
+  /**
+   * @param file path of the description, as the user gave it
+   * @param text the whole file
+   * @param secrets passwords and tokens that the file has or refers to
+   */
+  public record Source(String file, String text, Secrets secrets) {
+    /** The file and the line of a key, for messages. */
+    public String place(String key) {
+      List<String> lines = text.lines().toList();
+      return IntStream.range(0, lines.size())
+          .filter(i -> lines.get(i).startsWith(key + ":"))
+          .mapToObj(i -> file + ":" + (i + 1))
+          .findFirst()
+          .orElse(file);
+    }
+  }
+
+  /**
+   * How Minos observes and changes the running servers.
+   *
+   * @param ready request that succeeds once a server is ready (default: its ports accept
+   *     connections)
+   * @param members requests that change the members; empty if unknown
+   * @param faults faults that the store defines itself, by name
+   */
+  public record Control(
+      Optional<RequestDescription> ready,
+      Leader leader,
+      Optional<MembershipRequests> members,
+      Map<String, FaultCommand> faults) {}
 
   /**
    * @param services of a compose file, one for each node; empty without such a file
@@ -68,7 +88,7 @@ public record StoreDescription(
   public boolean hasPeers() {
     return server().hasPeers()
         || compose.services().size() > 1
-        || ready.stream().anyMatch(call -> call.request().contains(Placeholders.MEMBERS));
+        || control.ready().stream().anyMatch(call -> call.request().contains(Placeholders.MEMBERS));
   }
 
   /** The image of the first server; empty if the servers run only as processes. */
@@ -76,36 +96,17 @@ public record StoreDescription(
     return versions.initial(1).image();
   }
 
-  /** The file and the line of a key, for messages. */
-  public String place(String key) {
-    List<String> lines = text.lines().toList();
-    return IntStream.range(0, lines.size())
-        .filter(i -> lines.get(i).startsWith(key + ":"))
-        .mapToObj(i -> file + ":" + (i + 1))
-        .findFirst()
-        .orElse(file);
-  }
-
   /** The file and the line that define what a server runs, for messages. */
   public String placeOfServer() {
-    return server().command().isEmpty() ? image().orElseThrow().place() : place("command");
+    return server().program().command().isEmpty()
+        ? image().orElseThrow().place()
+        : source.place("command");
   }
 
   /** A copy that uses another image. */
   public StoreDescription inImage(String other) {
     StoreImage chosen = new StoreImage(other, Optional.empty(), "--image " + other);
     return new StoreDescription(
-        file,
-        text,
-        name,
-        versions.inImage(chosen),
-        compose,
-        clients,
-        ready,
-        leader,
-        members,
-        promises,
-        faults,
-        secrets);
+        source, name, versions.inImage(chosen), compose, clients, promises, control);
   }
 }

@@ -89,9 +89,7 @@ record EtcdOperationTranslator(
   }
 
   private static EtcdOperationTranslator compareAndSet(Op op, String key) {
-    if (!(op.value() instanceof List<?> pair && pair.size() == 2)) {
-      throw new IllegalArgumentException("cas needs [old, new], not " + op.value());
-    }
+    List<?> pair = OperationArguments.pair(op);
     String expected = Long.toString(OperationArguments.number(op, pair.getFirst()));
     String next = Long.toString(OperationArguments.number(op, pair.getLast()));
     ObjectNode transaction = JSON.createObjectNode();

@@ -171,9 +171,7 @@ final class RedisConnection implements StoreConnection {
    */
   private @Nullable Object compareAndSet(Op op, String key)
       throws IOException, DefiniteFailureException {
-    if (!(op.value() instanceof List<?> pair && pair.size() == 2)) {
-      throw new IllegalArgumentException("cas needs [old, new], not " + op.value());
-    }
+    List<?> pair = OperationArguments.pair(op);
     List<@Nullable Object> state =
         calls(List.of(List.of("WATCH", key), List.of("GET", key), List.of("MULTI")));
     Object found = value(state.get(1));

@@ -98,9 +98,7 @@ final class SqlStatements {
   }
 
   private @Nullable Object compareAndSet(Op op) throws SQLException, DefiniteFailureException {
-    if (!(op.value() instanceof List<?> pair && pair.size() == 2)) {
-      throw new IllegalArgumentException("cas needs [old, new], not " + op.value());
-    }
+    List<?> pair = OperationArguments.pair(op);
     String sql = "UPDATE minos_register SET val = ? WHERE id = ? AND val = ?";
     if (update(sql, pair.getLast(), op.key(), pair.getFirst()) == 0) {
       throw DefiniteFailureException.because("another value");

@@ -93,16 +93,20 @@ public enum StoreProtocol {
   public StoreDriver driver(DriverSettings settings, Time time) {
     return switch (this) {
       case REDIS ->
-          new BlockingDriver(
+          StoreDriver.blocking(
               settings,
               server -> RedisConnection.open(server, settings.user(), settings.password()),
               time);
       case JDBC -> {
         SqlTables tables = new SqlTables();
-        yield new BlockingDriver(
+        yield StoreDriver.blocking(
             settings, server -> SqlConnection.open(server, settings, tables), time);
       }
-      case ETCD -> new EtcdDriver(settings, time);
+      case ETCD -> {
+        EtcdGateway gateway = new EtcdGateway(settings.user(), settings.password());
+        yield new StoreDriver(
+            process -> new EtcdClient(gateway, settings.servers(), process, time), gateway::close);
+      }
     };
   }
 }

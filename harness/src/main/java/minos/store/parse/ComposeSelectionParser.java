@@ -99,17 +99,21 @@ final class ComposeSelectionParser {
       throws MalformedYamlException {
     ComposeService first = services.getFirst();
     for (ComposeService each : services) {
-      boolean isBuilt = first.build().isPresent();
-      if (isBuilt ? !each.build().equals(first.build()) : !each.image().equals(first.image())) {
+      boolean isBuilt = first.image().build().isPresent();
+      if (isBuilt
+          ? !each.image().build().equals(first.image().build())
+          : !each.image().name().equals(first.image().name())) {
         throw new MalformedYamlException(
-            each.file(),
-            each.line(),
+            each.place().file(),
+            each.place().line(),
             "'%s' has a different image than '%s'; all nodes need the same one"
                 .formatted(each.name(), first.name()));
       }
-      if (!isBuilt && each.image().isEmpty()) {
+      if (!isBuilt && each.image().name().isEmpty()) {
         throw new MalformedYamlException(
-            each.file(), each.line(), "'" + each.name() + "' has neither 'image' nor 'build'");
+            each.place().file(),
+            each.place().line(),
+            "'" + each.name() + "' has neither 'image' nor 'build'");
       }
     }
   }
@@ -118,17 +122,19 @@ final class ComposeSelectionParser {
   static StoreImage image(List<ComposeService> services, String store) {
     ComposeService first = services.getFirst();
     return first
+        .image()
         .build()
-        .map(build -> StoreImage.built(store, build, first.place()))
-        .orElseGet(
-            () -> new StoreImage(first.image().orElseThrow(), Optional.empty(), first.place()));
+        .map(build -> StoreImage.built(store, build, first.place().toString()))
+        .orElseGet(() ->
+            new StoreImage(
+                first.image().name().orElseThrow(), Optional.empty(), first.place().toString()));
   }
 
   /** The port for clients if the description lists no ports: the first one of the compose file. */
   static List<ServerPort> ports(List<ComposeService> services) {
     return services.stream()
         .limit(1)
-        .flatMap(service -> service.ports().stream().limit(1))
+        .flatMap(service -> service.network().ports().stream().limit(1))
         .map(port -> new ServerPort("client", false, OptionalInt.of(port)))
         .toList();
   }

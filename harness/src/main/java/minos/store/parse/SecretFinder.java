@@ -65,10 +65,10 @@ final class SecretFinder {
         .filter(line -> line.contains("#"))
         .forEach(line -> finder.search("", line.substring(line.indexOf('#'))));
     for (ComposeService service : services) {
-      service.environment().forEach(finder::search);
+      service.program().environment().forEach(finder::search);
       Stream.of(
-              service.command().orElse(List.of()),
-              service.entrypoint().orElse(List.of()),
+              service.program().command().orElse(List.of()),
+              service.program().entrypoint().orElse(List.of()),
               service.healthCheck())
           .forEach(words -> finder.search("", String.join(" ", words)));
     }

@@ -60,12 +60,13 @@ final class ServerDescriptionParser {
     String example = "./store --port {client} --data {data}";
     String command = hasImage ? root.text("command").orElse("") : root.required("command", example);
     return new ServerDescription(
-        folder,
-        Placeholders.words(root, "command", command, known),
-        Placeholders.words(root, "arguments", root.text("arguments").orElse(""), known),
+        new ServerDescription.Program(
+            folder,
+            Placeholders.words(root, "command", command, known),
+            Placeholders.words(root, "arguments", root.text("arguments").orElse(""), known),
+            environment(known)),
         ports,
         member,
-        environment(known),
         logs(),
         data(),
         startLimit(),

@@ -19,6 +19,7 @@ import minos.store.description.ClientProgramDescription;
 import minos.store.description.Promises;
 import minos.store.description.StoreClients;
 import minos.store.description.StoreDescription;
+import minos.store.description.StoreVersions;
 import minos.store.request.Placeholders;
 import minos.store.request.RequestDescription;
 import minos.store.request.StoreOperation;
@@ -106,23 +107,29 @@ public final class StoreDescriptionParser {
     if (driver.isEmpty()) {
       requireWorkload(client.map(ClientProgramDescription::operations).orElse(calls.keySet()));
     }
-    return new StoreDescription(
-        file,
-        text,
-        name(),
-        new StoreVersionParser(root, name(), folder, services).versions(),
+    StoreVersions versions = new StoreVersionParser(root, name(), folder, services).versions();
+    StoreDescription.Compose compose =
         new StoreDescription.Compose(
-            services, ComposeSelectionParser.others(root, folder, services)),
+            services, ComposeSelectionParser.others(root, folder, services));
+    return new StoreDescription(
+        new StoreDescription.Source(file, text, SecretFinder.in(text, root.mapping(), services)),
+        name(),
+        versions,
+        compose,
         new StoreClients(calls, client, driver),
+        Promises.parse(root),
+        control());
+  }
+
+  private StoreDescription.Control control() throws MalformedYamlException {
+    return new StoreDescription.Control(
         ready(),
         new StoreDescription.Leader(
             RequestDescriptionParser.question(root, "leads", places),
             ServerLogFormatParser.format(root),
             ServerDescriptionParser.duration(root, "takeover", TAKEOVER)),
         MembershipRequestsParser.members(root, places),
-        Promises.parse(root),
-        new FaultCommandParser(root, places).faults(),
-        SecretFinder.in(text, root.mapping(), services));
+        new FaultCommandParser(root, places).faults());
   }
 
   /** The request {@code ready}, at the top level or below {@code start}. */

@@ -19,8 +19,12 @@ import minos.yaml.YamlNode;
 /**
  * Parses the versions of a store. Each has the keys of the file, except for those that it sets
  * itself.
+ *
+ * @param store name of the store, after which images are called that are built
+ * @param services of a compose file, whose image versions have unless they set their own
  */
-final class StoreVersionParser {
+record StoreVersionParser(
+    YamlFields root, String store, Path folder, List<ComposeService> services) {
   static final List<String> KEYS = List.of("versions", "downgrade");
 
   /** The key below {@code start} that sets the versions at the beginning of a run. */
@@ -30,22 +34,6 @@ final class StoreVersionParser {
   private static final List<String> OWN_KEYS =
       List.of("command", "arguments", "image", "build", ENVIRONMENT);
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,39}");
-
-  private final YamlFields root;
-  private final String store;
-  private final Path folder;
-  private final List<ComposeService> services;
-
-  /**
-   * @param store name of the store, after which images are called that are built
-   * @param services of a compose file, whose image versions have unless they set their own
-   */
-  StoreVersionParser(YamlFields root, String store, Path folder, List<ComposeService> services) {
-    this.root = root;
-    this.store = store;
-    this.folder = folder;
-    this.services = services;
-  }
 
   StoreVersions versions() throws MalformedYamlException {
     Optional<YamlNode> node = root.node("versions");

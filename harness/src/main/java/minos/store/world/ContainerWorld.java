@@ -59,11 +59,11 @@ public final class ContainerWorld implements StoreWorld {
     Map<Capability, String> lacks = EngineFaultLimits.of(ToolsImage.NAME);
     lacks.putAll(ALWAYS);
     store
-        .filter(it -> it.members().isEmpty())
+        .filter(it -> it.control().members().isEmpty())
         .ifPresent(it ->
             lacks.putIfAbsent(
                 Capability.WIPE,
-                it.file()
+                it.source().file()
                     + " does not define in 'members' how a server that lost its disk rejoins"));
     EngineFaultLimits.add(
         lacks,
@@ -117,12 +117,12 @@ public final class ContainerWorld implements StoreWorld {
     Set<String> ignored = new TreeSet<>();
     store.compose().services().forEach(service -> ignored.addAll(service.ignored()));
     if (!ignored.isEmpty()) {
-      String file = store.compose().services().getFirst().file();
+      String file = store.compose().services().getFirst().place().file();
       layout.setup().progress().at(file + ": starting without " + String.join(", ", ignored), "");
     }
     VersionImages images =
         VersionImages.ensure(layout.versions(), engine, layout.setup().progress());
-    if (store.server().command().isEmpty()
+    if (store.server().program().command().isEmpty()
         && store.compose().services().isEmpty()
         && !images.of(store.versions().initial(1)).startsServer()) {
       throw new ClusterFailed(

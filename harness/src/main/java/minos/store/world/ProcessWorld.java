@@ -52,8 +52,9 @@ public final class ProcessWorld implements StoreWorld {
         Capability.PARTITION_CLIENT, "clients connect to the servers directly, not through Minos");
     store
         .filter(it -> !it.server().hasLinks())
-        .map(
-            it -> it.file() + " has no {PORT.link}, so Minos cannot relay messages between servers")
+        .map(it ->
+            it.source().file()
+                + " has no {PORT.link}, so Minos cannot relay messages between servers")
         .or(RelayedServers::whyUnsupported)
         .ifPresent(why -> BY_LINKS.forEach(network -> lacks.put(network, why)));
     return lacks;

@@ -71,7 +71,7 @@ record ServerContainerSpecs(StoreDescription store, Setup setup) {
     Optional<ComposeContainer> composed =
         service(server.node()).map(service -> new ComposeContainer(service, image));
     Map<String, String> environment = new TreeMap<>();
-    composed.ifPresent(it -> environment.putAll(it.service().environment()));
+    composed.ifPresent(it -> environment.putAll(it.service().program().environment()));
     environment.putAll(command.environment());
     List<String> data = data(node, image);
     ContainerSettings settings =
@@ -133,7 +133,8 @@ record ServerContainerSpecs(StoreDescription store, Setup setup) {
 
   /** Why the clocks of the servers cannot be changed; empty if they can, or if that is unknown. */
   static Optional<String> clockObstacle(StoreDescription store) {
-    List<String> command = store.server().command().stream().map(TextTemplate::text).toList();
+    List<String> command =
+        store.server().program().command().stream().map(TextTemplate::text).toList();
     return store.image().flatMap(image -> Containers.clockObstacle(image.name(), command));
   }
 
@@ -157,8 +158,9 @@ record ServerContainerSpecs(StoreDescription store, Setup setup) {
    * description names.
    */
   private int samePort(int port, ComposeService service) {
-    int place = store.compose().services().getFirst().ports().indexOf(port);
-    return place >= 0 && place < service.ports().size() ? service.ports().get(place) : port;
+    int place = store.compose().services().getFirst().network().ports().indexOf(port);
+    List<Integer> own = service.network().ports();
+    return place >= 0 && place < own.size() ? own.get(place) : port;
   }
 
   private ServerLocation location(

@@ -154,8 +154,7 @@ class ModelInferenceTest {
     CheckOptions judging = new CheckOptions();
     HistoryChecker judges = new HistoryChecker(judging, Optional.empty());
     return AmbiguousModelCheck.check(
-            judging.checkersForHistory("h", columns, JepsenTest.NONE),
-            choice -> judges.check("h", columns, choice))
+            judges, "h", columns, judging.checkersForHistory("h", columns, JepsenTest.NONE))
         .checkResult()
         .verdict()
         .validity();

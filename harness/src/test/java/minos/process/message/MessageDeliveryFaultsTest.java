@@ -17,7 +17,6 @@ import minos.cluster.Grudge;
 import minos.cluster.Latency;
 import minos.cluster.Mishap;
 import minos.cluster.Trouble;
-import minos.process.message.MessageNetwork.Conditions;
 import minos.time.VirtualTime;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -39,7 +38,7 @@ class MessageDeliveryFaultsTest {
   void of_a_run_happen_again_on_a_quiet_network() throws Exception {
     Path logs = Files.createDirectory(folder.resolve("first"));
     MessageLog log = new MessageLog(logs);
-    MessageNetwork first = post(Conditions.FAIR, log);
+    MessageNetwork first = post(Optional.empty(), log);
     first.disturb(new Disturbance(Trouble.LOSS, Map.of("n1", 300L)));
     converse(first);
     log.close();
@@ -49,7 +48,7 @@ class MessageDeliveryFaultsTest {
     List<Mishap> mishaps = MessageDeliveryFaults.in(logs, NODES);
     Latency quiet = Latency.quiet(Optional.empty(), mishaps);
     try (MessageLog again = new MessageLog(folder)) {
-      converse(post(Conditions.FAIR.apart(quiet), again));
+      converse(post(Optional.of(quiet), again));
     }
 
     assertTrue(mishaps.stream().anyMatch(mishap -> mishap.lateMicros().isEmpty()));
@@ -64,7 +63,7 @@ class MessageDeliveryFaultsTest {
   @Test
   void are_none_where_a_cut_took_a_message_or_all_arrived_in_order() throws Exception {
     MessageLog log = new MessageLog(folder);
-    MessageNetwork post = post(Conditions.FAIR.apart(Latency.parse("5ms")), log);
+    MessageNetwork post = post(Optional.of(Latency.parse("5ms")), log);
     post.send("n1", "n2", JsonNodeFactory.instance.objectNode());
     pass(Duration.ofMillis(10));
     post.drop(new Grudge(Map.of("n2", Set.of("n1"))));
@@ -75,8 +74,8 @@ class MessageDeliveryFaultsTest {
     assertEquals(List.of(), MessageDeliveryFaults.in(folder, NODES));
   }
 
-  private MessageNetwork post(Conditions conditions, MessageLog log) {
-    MessageNetwork post = new MessageNetwork(time, NODES, conditions, 7, log);
+  private MessageNetwork post(Optional<Latency> latency, MessageLog log) {
+    MessageNetwork post = new MessageNetwork(time, NODES, latency, 7, log);
     NODES.forEach(
         name -> post.join(name, message -> seen.add(name + " " + message.path("text").asText())));
     return post;

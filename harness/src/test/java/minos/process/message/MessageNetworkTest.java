@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import minos.cluster.Disturbance;
 import minos.cluster.FaultNotInjected;
@@ -43,13 +44,13 @@ class MessageNetworkTest {
   }
 
   private MessageNetwork post(long seed) {
-    return post(seed, MessageNetwork.Conditions.FAIR);
+    return post(seed, Optional.empty());
   }
 
-  private MessageNetwork post(long seed, MessageNetwork.Conditions conditions) {
+  private MessageNetwork post(long seed, Optional<Latency> latency) {
     MessageLog log = new MessageLog(folder);
     logs.add(log);
-    MessageNetwork made = new MessageNetwork(time, List.of("n1", "n2"), conditions, seed, log);
+    MessageNetwork made = new MessageNetwork(time, List.of("n1", "n2"), latency, seed, log);
     for (String name : List.of("n1", "n2", "client")) {
       made.join(name, message -> seen.add(name + " got " + message.path("text").asText()));
     }
@@ -84,7 +85,7 @@ class MessageNetworkTest {
 
   @Test
   void keeps_the_order_of_a_link_at_a_latency_of_0() {
-    MessageNetwork post = post(0, MessageNetwork.Conditions.FAIR.apart(Latency.parse("0s")));
+    MessageNetwork post = post(0, Optional.of(Latency.parse("0s")));
     for (int i = 10; i < 60; i++) {
       post.send("n1", "n2", text("m" + i));
     }

@@ -9,6 +9,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import minos.host.cluster.ServerLocation;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -45,7 +46,8 @@ class ListeningPortsTest {
   private static String reachedAt(String bound) throws IOException {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(bound))) {
       Map<String, Integer> ports = Map.of("client", socket.getLocalPort());
-      ServerLocation server = new ServerLocation("n1", 1, ADDRESS, Path.of("."), ports, Map.of());
+      ServerLocation server =
+          new ServerLocation("n1", 1, ADDRESS, Path.of("."), ports, Map.of(), Set.of());
       long self = ProcessHandle.current().pid();
 
       server.started(new ConnectionOwners(() -> Map.of("n1", List.of(self))).listening());

@@ -12,11 +12,6 @@ final class KeySequence {
     this.count = count;
   }
 
-  /** Creates a sequence that always returns the same key. */
-  static KeySequence one() {
-    return new KeySequence(1);
-  }
-
   String next() {
     last = last % count + 1;
     return name(last);

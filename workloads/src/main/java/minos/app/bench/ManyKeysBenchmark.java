@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 import minos.raft.NodeId;
 
 /** Measures a store with many keys: latency during snapshots, restart time, and memory. */
-final class ManyKeysBenchmark {
+record ManyKeysBenchmark(RaftServers servers, LongSupplier clock, Consumer<String> say) {
   private static final int OUTSTANDING = 64;
   private static final BenchLoad PUTS =
       new BenchLoad(BenchLoad.Kind.PUT, OUTSTANDING, Duration.ZERO, Duration.ZERO);
@@ -19,16 +19,6 @@ final class ManyKeysBenchmark {
   private static final Duration WORTH_A_FIGURE = Duration.ofSeconds(10);
 
   private static final double NANOS_PER_SECOND = 1e9;
-
-  private final RaftServers servers;
-  private final LongSupplier clock;
-  private final Consumer<String> say;
-
-  ManyKeysBenchmark(RaftServers servers, LongSupplier clock, Consumer<String> say) {
-    this.servers = servers;
-    this.clock = clock;
-    this.say = say;
-  }
 
   void run(int count) throws IOException {
     List<BenchConnection> lanes =

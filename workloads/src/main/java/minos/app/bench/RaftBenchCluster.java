@@ -28,7 +28,7 @@ final class RaftBenchCluster implements BenchCluster {
 
   @Override
   public BenchResult measure(BenchLoad load) throws IOException {
-    List<BenchConnection> lanes = open(load.connections(), KeySequence.one());
+    List<BenchConnection> lanes = open(load.connections(), new KeySequence(1));
     try {
       return new ClosedLoopLoad(clock, this::cpuNanos).run(lanes, load);
     } finally {

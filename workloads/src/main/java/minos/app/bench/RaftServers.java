@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import minos.local.LocalProgram;
@@ -67,7 +67,7 @@ final class RaftServers implements AutoCloseable {
             .and(JAVA_OPTIONS)
             .and("-cp", classPath(), "minos.node.NodeMain", "--id", server.name())
             .and("--peers", peers(), "--data", folder.resolve(server.name()).toString())
-            .and("--admin", text(of(admin, server)))
+            .and("--admin", text(Objects.requireNonNull(admin.get(server))))
             .words());
   }
 
@@ -101,11 +101,7 @@ final class RaftServers implements AutoCloseable {
   }
 
   InetSocketAddress address(NodeId server) {
-    return of(addresses, server);
-  }
-
-  private static InetSocketAddress of(Map<NodeId, InetSocketAddress> map, NodeId server) {
-    return Optional.ofNullable(map.get(server)).orElseThrow();
+    return Objects.requireNonNull(addresses.get(server));
   }
 
   /** Finds the leader in the status of the servers. */
@@ -157,7 +153,9 @@ final class RaftServers implements AutoCloseable {
   /** The status of a server. */
   private JsonNode status(NodeId server) throws IOException {
     URLConnection connection =
-        URI.create("http://" + text(of(admin, server)) + "/status").toURL().openConnection();
+        URI.create("http://" + text(Objects.requireNonNull(admin.get(server))) + "/status")
+            .toURL()
+            .openConnection();
     connection.setConnectTimeout(STATUS_MILLIS);
     connection.setReadTimeout(STATUS_MILLIS);
     try (InputStream in = connection.getInputStream()) {

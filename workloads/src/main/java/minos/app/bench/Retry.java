@@ -8,14 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /** Repeats an attempt until it succeeds or the time limit is reached. */
-final class Retry {
+record Retry(LongSupplier clock) {
   private static final long STEP_MILLIS = 20;
-
-  private final LongSupplier clock;
-
-  Retry(LongSupplier clock) {
-    this.clock = clock;
-  }
 
   /** A task that may fail at first. */
   interface Attempt<T> {

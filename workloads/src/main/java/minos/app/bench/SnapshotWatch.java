@@ -23,7 +23,7 @@ final class SnapshotWatch implements AutoCloseable {
 
   private final RaftServers servers;
   private final LongSupplier clock;
-  private final Thread thread;
+
   private volatile Moment now = Moment.UNKNOWN;
   private final AtomicLong quietNanos = new AtomicLong();
   private final AtomicLong busyNanos = new AtomicLong();
@@ -32,11 +32,10 @@ final class SnapshotWatch implements AutoCloseable {
   SnapshotWatch(RaftServers servers, LongSupplier clock) {
     this.servers = servers;
     this.clock = clock;
-    this.thread = Thread.ofPlatform().daemon().name("snapshot-watch").unstarted(this::watch);
   }
 
   void start() {
-    thread.start();
+    Thread.ofPlatform().daemon().name("snapshot-watch").start(this::watch);
   }
 
   Moment now() {

@@ -11,20 +11,11 @@ import java.util.function.Consumer;
 
 /**
  * Runs the same loads on all systems, one after another, and prints the medians of several rounds.
+ *
+ * @param systems the reference store first
  */
-final class SystemComparisonBenchmark {
+record SystemComparisonBenchmark(List<BenchCluster> systems, Consumer<String> say) {
   private static final int WARM_UP_OUTSTANDING = 64;
-
-  private final List<BenchCluster> systems;
-  private final Consumer<String> say;
-
-  /**
-   * @param systems the reference store first
-   */
-  SystemComparisonBenchmark(List<BenchCluster> systems, Consumer<String> say) {
-    this.systems = systems;
-    this.say = say;
-  }
 
   /** Runs puts and reads before the first measurement, so that the JVMs compile their code. */
   void warmUp(Duration time) throws IOException {

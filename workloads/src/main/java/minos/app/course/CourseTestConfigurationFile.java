@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.app.course.CourseTestConfiguration.Event;
@@ -82,12 +83,13 @@ final class CourseTestConfigurationFile {
   }
 
   private Read read() {
-    root.fieldNames()
-        .forEachRemaining(field -> {
-          if (!KNOWN.contains(field)) {
-            mistake(field, "unknown field; known fields: " + sorted(KNOWN));
-          }
-        });
+    for (Map.Entry<String, JsonNode> field : root.properties()) {
+      if (!KNOWN.contains(field.getKey())) {
+        mistake(
+            field.getKey(),
+            "unknown field; known fields: " + String.join(", ", new TreeSet<>(KNOWN)));
+      }
+    }
     double lifetime = required("lifetime", LIFETIME_MIN, DAY);
     int replicas = whole("replicas", REPLICAS_MIN, REPLICAS_MAX);
     int requests = whole("requests", 1, REQUESTS_MAX);
@@ -213,9 +215,5 @@ final class CourseTestConfigurationFile {
     return Stream.of(Kind.values())
         .map(CourseTestConfigurationFile::label)
         .collect(Collectors.joining(", "));
-  }
-
-  private static String sorted(Set<String> names) {
-    return names.stream().sorted().collect(Collectors.joining(", "));
   }
 }

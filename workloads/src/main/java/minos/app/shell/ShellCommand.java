@@ -104,10 +104,6 @@ final class ShellCommand implements Callable<Integer> {
       description = "File with the token that the servers require.")
   private @Nullable Path token;
 
-  ShellCommand(Console console) {
-    this(console, System.in);
-  }
-
   /**
    * @param input source of the commands, unless there is a terminal
    */

@@ -7,6 +7,6 @@ import minos.cli.Subcommand;
 public final class ShellCommandProvider implements Subcommand {
   @Override
   public Object command(Console console) {
-    return new ShellCommand(console);
+    return new ShellCommand(console, System.in);
   }
 }

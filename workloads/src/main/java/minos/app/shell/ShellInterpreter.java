@@ -13,15 +13,7 @@ import minos.text.ClosestMatch;
 import minos.time.Durations;
 
 /** Runs lines one after another, and prints the result and the duration of each. */
-final class ShellInterpreter {
-  private final ShellSession session;
-  private final Consumer<String> out;
-
-  ShellInterpreter(ShellSession session, Consumer<String> out) {
-    this.session = session;
-    this.out = out;
-  }
-
+record ShellInterpreter(ShellSession session, Consumer<String> out) {
   /** Runs one line and prints the result. Ignores blank lines and comments. */
   VerbResult run(String line) {
     if (line.isBlank() || line.strip().startsWith("#")) {

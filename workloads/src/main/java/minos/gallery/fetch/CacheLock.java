@@ -33,19 +33,12 @@ final class CacheLock {
     Path file = parent.resolve(folder.getFileName() + ".lock");
     ReentrantLock threads = THREADS.computeIfAbsent(file, key -> new ReentrantLock());
     threads.lock();
-    try {
-      holdingFile(file, work);
-    } finally {
-      threads.unlock();
-    }
-  }
-
-  private static void holdingFile(Path file, FolderWork work)
-      throws IOException, PackagesUnavailableException {
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       FileLock unused = channel.lock();
       work.run();
+    } finally {
+      threads.unlock();
     }
   }
 }

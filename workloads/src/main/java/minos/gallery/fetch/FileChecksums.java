@@ -1,18 +1,19 @@
 package minos.gallery.fetch;
 
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.text.Sha256;
 
 /**
  * SHA-256 checksums of all files in a folder.
@@ -20,7 +21,6 @@ import java.util.stream.Stream;
  * @param files by path from the folder
  */
 record FileChecksums(Map<String, String> files) {
-  private static final int BUFFER = 1 << 16;
 
   static FileChecksums of(Path folder) throws IOException {
     Map<String, String> sums = new TreeMap<>();
@@ -64,15 +64,8 @@ record FileChecksums(Map<String, String> files) {
   }
 
   private static String sum(Path file) throws IOException {
-    try (InputStream in = Files.newInputStream(file)) {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      byte[] buffer = new byte[BUFFER];
-      for (int size = in.read(buffer); size >= 0; size = in.read(buffer)) {
-        digest.update(buffer, 0, size);
-      }
-      return HexFormat.of().formatHex(digest.digest());
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is missing in this JDK", e);
-    }
+    MessageDigest digest = Sha256.newDigest();
+    Files.copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+    return HexFormat.of().formatHex(digest.digest());
   }
 }

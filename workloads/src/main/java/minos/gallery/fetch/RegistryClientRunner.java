@@ -1,13 +1,10 @@
 package minos.gallery.fetch;
 
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -46,17 +43,9 @@ record RegistryClientRunner(String path, StartProgress progress) {
 
   /** Why a client cannot be used on this machine; empty if it can. */
   Optional<String> unavailable(RegistryClient client) {
-    return find(client.program()).isPresent()
+    return LocalProgram.find(client.program(), path).isPresent()
         ? Optional.empty()
         : Optional.of(client.program() + " is missing: " + client.install());
-  }
-
-  private Optional<Path> find(String program) {
-    return Arrays.stream(path.split(File.pathSeparator))
-        .filter(folder -> !folder.isEmpty())
-        .map(folder -> Path.of(folder, program))
-        .filter(Files::isExecutable)
-        .findFirst();
   }
 
   /**
@@ -73,7 +62,7 @@ record RegistryClientRunner(String path, StartProgress progress) {
       throw new PackagesUnavailableException(missing.get());
     }
     LocalProgram program =
-        LocalProgram.of(find(client.program()).orElseThrow().toString())
+        LocalProgram.of(LocalProgram.find(client.program(), path).orElseThrow().toString())
             .and(arguments)
             .in(folder)
             .with("PATH", path)

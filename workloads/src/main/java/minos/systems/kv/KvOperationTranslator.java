@@ -18,17 +18,9 @@ import minos.systems.kv.KvRequest.Answer;
  * set}, {@code list}, {@code queue} {@code lock}, or {@code cluster} for membership changes.
  * Without the field it is a register. Pure, and the same in every world.
  */
-public final class KvOperationTranslator {
+public record KvOperationTranslator(Op invocation, KvRequest exchange) {
   /** Field of an operation: the kind of object. */
   private static final String OBJECT = "object";
-
-  private final Op invocation;
-  private final KvRequest exchange;
-
-  private KvOperationTranslator(Op invocation, KvRequest exchange) {
-    this.invocation = invocation;
-    this.exchange = exchange;
-  }
 
   /** What to do after a reply. */
   public sealed interface Step {
@@ -46,23 +38,18 @@ public final class KvOperationTranslator {
     Object object = op.extra().getOrDefault(OBJECT, "register");
     KvRequest first =
         switch (object.toString()) {
-          case "register" -> RegisterOperationTranslator.of(op);
-          case "counter" -> CounterOperationTranslator.of(op);
-          case "set" -> SetOperationTranslator.of(op);
-          case "list" -> ListOperationTranslator.of(op);
+          case "register" -> ObjectOperationTranslator.ofRegister(op);
+          case "counter" -> ObjectOperationTranslator.ofCounter(op);
+          case "set" -> ObjectOperationTranslator.ofSet(op);
+          case "list" -> ObjectOperationTranslator.ofList(op);
           case "queue" -> QueueOperationTranslator.of(op);
-          case "lock" -> LockOperationTranslator.of(op);
+          case "lock" -> ObjectOperationTranslator.ofLock(op);
           case "cluster" -> MembershipOperationTranslator.of(op);
           default ->
               throw new IllegalArgumentException(
                   "raft-kv supports register, counter, set, list, queue and lock, not " + object);
         };
     return new KvOperationTranslator(op, first);
-  }
-
-  /** The request as an input for the client of the store. */
-  ClientCore.Event event() {
-    return exchange.event();
   }
 
   /**
@@ -72,7 +59,7 @@ public final class KvOperationTranslator {
    * @param readsAnywhere whether any server may answer a read, instead of only the leader
    */
   public ClientCore.Event event(long call, boolean readsAnywhere) {
-    return switch (event()) {
+    return switch (exchange.event()) {
       case ClientCore.Event.Ask(long any, StateQuery query, boolean anywhere) ->
           new ClientCore.Event.Ask(call, query, anywhere || readsAnywhere);
       case ClientCore.Event.Change(long any, var change) ->

@@ -12,21 +12,11 @@ import minos.time.Time;
 
 /**
  * A client of the reference store over sockets; it reports answers on the event loop of the run.
+ *
+ * @param readsAnywhere whether any server answers reads, instead of only the leader
  */
-public final class SocketKvClient implements Client {
-  private final SocketClient client;
-  private final boolean readsAnywhere;
-  private final Time time;
-
-  /**
-   * @param readsAnywhere whether any server answers reads, instead of only the leader
-   */
-  public SocketKvClient(SocketClient client, boolean readsAnywhere, Time time) {
-    this.client = client;
-    this.readsAnywhere = readsAnywhere;
-    this.time = time;
-  }
-
+public record SocketKvClient(SocketClient client, boolean readsAnywhere, Time time)
+    implements Client {
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
     if (invocation.extra().get(CONTINUE_AT) instanceof String node) {

@@ -22,7 +22,7 @@ class KeySequenceTest {
 
   @Test
   void may_be_one_and_the_same() {
-    KeySequence keys = KeySequence.one();
+    KeySequence keys = new KeySequence(1);
 
     assertEquals(List.of(BenchLoad.KEY, BenchLoad.KEY), List.of(keys.next(), keys.next()));
   }

@@ -134,7 +134,7 @@ class DescribedStoreMembersTest {
         servers.stream().map(DescribedStoreMembersTest::inContainer).toList();
     return new DescribedStoreMembers(
         store,
-        store.members().orElseThrow(),
+        store.control().members().orElseThrow(),
         servers,
         inside,
         new RequestSender(folder),
@@ -149,11 +149,12 @@ class DescribedStoreMembersTest {
         server.node(),
         server.data(),
         server.ports(),
-        server.links());
+        server.links(),
+        Set.of());
   }
 
   private ServerLocation location(int number) {
     Map<String, Integer> ports = Map.of("client", server.getAddress().getPort());
-    return new ServerLocation("n" + number, number, "127.0.0.1", folder, ports, ports);
+    return new ServerLocation("n" + number, number, "127.0.0.1", folder, ports, ports, Set.of());
   }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import minos.cluster.Capability;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
@@ -154,9 +155,10 @@ class FaultCommandInjectorTest {
   private FaultCommandInjector faults(String yaml) throws Exception {
     Path file = Files.writeString(folder.resolve("store.yaml"), STORE + "  " + yaml + "\n");
     StoreDescription store = StoreDescriptionParser.read(file);
-    ServerLocation server = new ServerLocation("n1", 1, "127.0.0.1", folder, Map.of(), Map.of());
+    ServerLocation server =
+        new ServerLocation("n1", 1, "127.0.0.1", folder, Map.of(), Map.of(), Set.of());
     return new FaultCommandInjector(
-        store.faults(), new LocalServerShell(new RequestSender(folder), List.of(server)));
+        store.control().faults(), new LocalServerShell(new RequestSender(folder), List.of(server)));
   }
 
   private SystemUnderTest store(String yaml) throws Exception {

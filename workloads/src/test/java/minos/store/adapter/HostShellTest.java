@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import minos.host.Host;
 import minos.host.cluster.ServerLocation;
 import minos.local.CommandResult;
@@ -60,7 +61,8 @@ class HostShellTest {
    * @param exit code of every command in the container
    */
   private static ServerShell shell(int exit) {
-    ServerLocation server = new ServerLocation("n1", 1, "n1", Path.of("/data"), Map.of(), Map.of());
+    ServerLocation server =
+        new ServerLocation("n1", 1, "n1", Path.of("/data"), Map.of(), Map.of(), Set.of());
     return new HostShell(
         node -> Optional.of(new ExitingHost(node, exit)),
         List.of(server),

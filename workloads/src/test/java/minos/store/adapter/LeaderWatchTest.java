@@ -36,7 +36,7 @@ class LeaderWatchTest {
             "n2", status(12, 13, 3),
             "n3", status(13, 13, 3),
             "n4", new RequestResult.NoAnswer("timeout"));
-    RequestDescription leads = etcd().leader().request().orElseThrow();
+    RequestDescription leads = etcd().control().leader().request().orElseThrow();
 
     try (LeaderWatch watch =
         watch(node -> leads.term(answers.getOrDefault(node, new RequestResult.NotSent(""))))) {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import minos.cluster.Client;
 import minos.cluster.Client.Completion;
 import minos.history.Op;
@@ -130,6 +131,6 @@ class DescribedStoreClientTest {
 
   private ServerLocation location(int number) {
     Map<String, Integer> ports = Map.of("client", server.getAddress().getPort());
-    return new ServerLocation("n" + number, number, "127.0.0.1", folder, ports, Map.of());
+    return new ServerLocation("n" + number, number, "127.0.0.1", folder, ports, Map.of(), Set.of());
   }
 }

@@ -55,9 +55,10 @@ class ComposeFileTest {
     ComposeService db1 = service(file, "db1");
     ComposeService db2 = service(file, "db2");
 
-    assertEquals(Optional.of("redis:7.2-alpine"), db1.image());
-    assertEquals(Map.of("LEVEL", "debug", "MODE", "a b", "ID", "1"), db1.environment());
-    assertEquals(Map.of("LEVEL", "debug", "MODE", "own", "PRICE", "$5"), db2.environment());
+    assertEquals(Optional.of("redis:7.2-alpine"), db1.image().name());
+    assertEquals(Map.of("LEVEL", "debug", "MODE", "a b", "ID", "1"), db1.program().environment());
+    assertEquals(
+        Map.of("LEVEL", "debug", "MODE", "own", "PRICE", "$5"), db2.program().environment());
   }
 
   @Test
@@ -76,8 +77,8 @@ class ComposeFileTest {
                 """),
             "db");
 
-    assertEquals(List.of(7000, 7001, 7002), db.ports());
-    assertEquals(List.of("first", "db", "master"), db.hostNames());
+    assertEquals(List.of(7000, 7001, 7002), db.network().ports());
+    assertEquals(List.of("first", "db", "master"), db.network().hostNames());
   }
 
   @Test

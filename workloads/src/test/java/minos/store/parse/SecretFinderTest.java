@@ -47,7 +47,7 @@ class SecretFinderTest {
         "# password: s3cr3t"
       })
   void include_literals_whose_place_shows_what_they_are(String line) throws MalformedYamlException {
-    assertEquals(line.replace("s3cr3t", "***"), described(line).secrets().mask(line));
+    assertEquals(line.replace("s3cr3t", "***"), described(line).source().secrets().mask(line));
   }
 
   @ParameterizedTest
@@ -60,7 +60,7 @@ class SecretFinderTest {
         "arguments: --skip-password --port 1234"
       })
   void leave_out_switches_files_and_placeholders(String line) throws MalformedYamlException {
-    assertTrue(described(line).secrets().isEmpty());
+    assertTrue(described(line).source().secrets().isEmpty());
   }
 
   @Test
@@ -70,8 +70,10 @@ class SecretFinderTest {
 
     assertEquals(
         List.of("a" + path, "${env.PATH}"),
-        store.server().environment().values().stream().map(text -> text.fill(Map.of())).toList());
-    assertEquals("got ***", store.secrets().mask("got " + path));
+        store.server().program().environment().values().stream()
+            .map(text -> text.fill(Map.of()))
+            .toList());
+    assertEquals("got ***", store.source().secrets().mask("got " + path));
   }
 
   @ParameterizedTest
@@ -87,7 +89,7 @@ class SecretFinderTest {
       })
   void are_masked_as_servers_and_messages_repeat_them(String line, String text, String masked)
       throws MalformedYamlException {
-    assertEquals(masked, described(line).secrets().mask(text));
+    assertEquals(masked, described(line).source().secrets().mask(text));
   }
 
   @Test

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import minos.host.cluster.ServerLocation;
 import minos.host.cluster.ServerPort;
 import minos.store.description.ServerDescription;
@@ -38,7 +39,8 @@ class StoreDescriptionParserTest {
         "127.0.9." + number,
         Path.of("/data", "n" + number),
         Map.of("client", 100 + number, "peer", 200 + number),
-        Map.of("client", 300 + number, "peer", 400 + number));
+        Map.of("client", 300 + number, "peer", 400 + number),
+        Set.of());
   }
 
   @Test
@@ -106,7 +108,7 @@ class StoreDescriptionParserTest {
         store.server().command(site(1), List.of(site(1), site(2))).environment());
     assertEquals(Duration.ofSeconds(90), store.server().startLimit());
     assertTrue(store.server().restarts());
-    assertTrue(store.ready().isPresent());
+    assertTrue(store.control().ready().isPresent());
     assertEquals(
         List.of(
             new ServerPort("client"),

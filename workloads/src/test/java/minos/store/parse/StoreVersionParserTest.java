@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import minos.check.Validity;
 import minos.fault.FaultRecord;
@@ -136,7 +137,7 @@ class StoreVersionParserTest {
 
   private static LocalProgram command(StoreVersion version) {
     ServerLocation server =
-        new ServerLocation("n1", 1, "127.0.0.1", Path.of("/data"), Map.of(), Map.of());
+        new ServerLocation("n1", 1, "127.0.0.1", Path.of("/data"), Map.of(), Map.of(), Set.of());
     return version.server().command(server, List.of(server));
   }
 

@@ -53,7 +53,7 @@ class ShellQuotingTest {
 
     assertEquals(
         List.of("env", "/bin/bash", "-e", "-c", "store 'a b'", "a b"),
-        store.server().command().stream().map(word -> word.fill(values)).toList());
+        store.server().program().command().stream().map(word -> word.fill(values)).toList());
     assertEquals(
         "a b",
         Objects.requireNonNull(store.clients().calls().get(StoreOperation.READ))

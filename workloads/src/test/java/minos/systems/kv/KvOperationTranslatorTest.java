@@ -47,15 +47,19 @@ class KvOperationTranslatorTest {
 
   @Test
   void asks_for_what_the_operation_says() {
-    assertEquals(new ClientCore.Event.Ask(1, new StateQuery.Get("x")), READ.event());
-    assertEquals(new ClientCore.Event.Change(1, new Change.Put("x", "3")), WRITE.event());
+    assertEquals(new ClientCore.Event.Ask(1, new StateQuery.Get("x")), READ.exchange().event());
     assertEquals(
-        new ClientCore.Event.Change(1, new Change.CompareAndSet("x", "3", "4")), CAS.event());
+        new ClientCore.Event.Change(1, new Change.Put("x", "3")), WRITE.exchange().event());
+    assertEquals(
+        new ClientCore.Event.Change(1, new Change.CompareAndSet("x", "3", "4")),
+        CAS.exchange().event());
     assertEquals(
         new ClientCore.Event.Change(1, new Change.Delete("x")),
-        KvOperationTranslator.of(op("delete", "x", null)).event());
-    assertEquals(READ.event(), KvOperationTranslator.of(op("get", "x", null)).event());
-    assertEquals(WRITE.event(), KvOperationTranslator.of(op("put", "x", 3L)).event());
+        KvOperationTranslator.of(op("delete", "x", null)).exchange().event());
+    assertEquals(
+        READ.exchange().event(), KvOperationTranslator.of(op("get", "x", null)).exchange().event());
+    assertEquals(
+        WRITE.exchange().event(), KvOperationTranslator.of(op("put", "x", 3L)).exchange().event());
   }
 
   @Test
@@ -81,10 +85,10 @@ class KvOperationTranslatorTest {
   void keeps_objects_apart_by_their_keys_and_has_one_for_operations_without() {
     assertEquals(
         new ClientCore.Event.Ask(1, new StateQuery.Get("7")),
-        KvOperationTranslator.of(op("read", 7L, null)).event());
+        KvOperationTranslator.of(op("read", 7L, null)).exchange().event());
     assertEquals(
-        KvOperationTranslator.of(op("read", null, null)).event(),
-        KvOperationTranslator.of(op("read", null, null)).event());
+        KvOperationTranslator.of(op("read", null, null)).exchange().event(),
+        KvOperationTranslator.of(op("read", null, null)).exchange().event());
   }
 
   @Test
@@ -131,19 +135,25 @@ class KvOperationTranslatorTest {
 
   @Test
   void means_the_object_that_the_operation_names() {
-    assertEquals(change(new StoredCounter.Add("x", -2)), of("counter", "add", -2L).event());
-    assertEquals(ask(new StoredCounter.Read("x")), of("counter", "read", null).event());
-    assertEquals(change(new StoredSet.Add("x", "2")), of("set", "add", 2L).event());
-    assertEquals(change(new StoredSet.Remove("x", "2")), of("set", "remove", 2L).event());
-    assertEquals(ask(new StoredSet.Contains("x", "2")), of("set", "contains", 2L).event());
-    assertEquals(ask(new StoredSet.Read("x")), of("set", "read", null).event());
-    assertEquals(change(new StoredList.Append("x", "2")), of("list", "append", 2L).event());
-    assertEquals(ask(new StoredList.Read("x")), of("list", "read", null).event());
     assertEquals(
-        change(new StoredLock.Acquire("x", "process 0")), of("lock", "acquire", null).event());
+        change(new StoredCounter.Add("x", -2)), of("counter", "add", -2L).exchange().event());
+    assertEquals(ask(new StoredCounter.Read("x")), of("counter", "read", null).exchange().event());
+    assertEquals(change(new StoredSet.Add("x", "2")), of("set", "add", 2L).exchange().event());
     assertEquals(
-        change(new StoredLock.Release("x", "process 0")), of("lock", "release", null).event());
-    assertEquals(ask(new StoredLock.Read("x")), of("lock", "read", null).event());
+        change(new StoredSet.Remove("x", "2")), of("set", "remove", 2L).exchange().event());
+    assertEquals(
+        ask(new StoredSet.Contains("x", "2")), of("set", "contains", 2L).exchange().event());
+    assertEquals(ask(new StoredSet.Read("x")), of("set", "read", null).exchange().event());
+    assertEquals(
+        change(new StoredList.Append("x", "2")), of("list", "append", 2L).exchange().event());
+    assertEquals(ask(new StoredList.Read("x")), of("list", "read", null).exchange().event());
+    assertEquals(
+        change(new StoredLock.Acquire("x", "process 0")),
+        of("lock", "acquire", null).exchange().event());
+    assertEquals(
+        change(new StoredLock.Release("x", "process 0")),
+        of("lock", "release", null).exchange().event());
+    assertEquals(ask(new StoredLock.Read("x")), of("lock", "read", null).exchange().event());
   }
 
   @Test
@@ -160,7 +170,8 @@ class KvOperationTranslatorTest {
             Map.of("object", "lock", "owner", "anna"));
 
     assertEquals(
-        change(new StoredLock.Acquire("x", "anna")), KvOperationTranslator.of(acquire).event());
+        change(new StoredLock.Acquire("x", "anna")),
+        KvOperationTranslator.of(acquire).exchange().event());
   }
 
   @Test
@@ -208,10 +219,10 @@ class KvOperationTranslatorTest {
     KvOperationTranslator push = next(create, new Reply.QueueId(OptionalLong.of(4)));
     KvOperationTranslator known = next(enqueue, new Reply.QueueId(OptionalLong.of(4)));
 
-    assertEquals(ask(new StoredQueue.IdOf("x")), enqueue.event());
-    assertEquals(change(new StoredQueue.Create("x")), create.event());
-    assertEquals(change(new StoredQueue.Push(4, "3")), push.event());
-    assertEquals(push.event(), known.event());
+    assertEquals(ask(new StoredQueue.IdOf("x")), enqueue.exchange().event());
+    assertEquals(change(new StoredQueue.Create("x")), create.exchange().event());
+    assertEquals(change(new StoredQueue.Push(4, "3")), push.exchange().event());
+    assertEquals(push.exchange().event(), known.exchange().event());
     assertEquals(ok(3L), completion(push, answer(new Reply.Done()), N2));
   }
 
@@ -222,9 +233,9 @@ class KvOperationTranslatorTest {
     KvOperationTranslator peek = next(of("queue", "peek", null), four);
     KvOperationTranslator size = next(of("queue", "size", null), four);
 
-    assertEquals(change(new StoredQueue.Pop(4)), dequeue.event());
-    assertEquals(ask(new StoredQueue.Top(4)), peek.event());
-    assertEquals(ask(new StoredQueue.Size(4)), size.event());
+    assertEquals(change(new StoredQueue.Pop(4)), dequeue.exchange().event());
+    assertEquals(ask(new StoredQueue.Top(4)), peek.exchange().event());
+    assertEquals(ask(new StoredQueue.Size(4)), size.exchange().event());
     assertEquals(ok(8L), completion(dequeue, answer(new Reply.Value(Optional.of("8"))), N2));
     assertEquals(ok(null), completion(peek, answer(new Reply.Value(Optional.empty())), N2));
     assertEquals(ok(2L), completion(size, answer(new Reply.Amount(2)), N2));

@@ -133,9 +133,7 @@ public final class CheckOptions {
 
   /** Rejects mistakes before any file is read. */
   public void validate() throws BadArguments {
-    if (threads < 1) {
-      throw new BadArguments("--threads " + threads + ": must be at least 1");
-    }
+    BadArguments.unless(threads >= 1, "--threads " + threads + ": must be at least 1");
     if (modelJar != null && model == null) {
       throw new BadArguments("--model-jar needs --model NAME, to select one of its models");
     }

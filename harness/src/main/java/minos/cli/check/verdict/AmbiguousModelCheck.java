@@ -7,6 +7,8 @@ import minos.check.Validity;
 import minos.check.Verdict;
 import minos.cli.BadArguments;
 import minos.cli.check.choice.ChosenChecker;
+import minos.cli.check.verdict.HistoryChecker.CheckResult;
+import minos.history.Columns;
 import minos.model.FifoQueue;
 import minos.report.terminal.VerdictLine;
 
@@ -22,37 +24,29 @@ public final class AmbiguousModelCheck {
    *
    * @param isDecided whether the verdict is that of a single model
    */
-  public record Result(
-      ChosenChecker choice, HistoryChecker.CheckResult checkResult, boolean isDecided) {
-    Result(ChosenChecker choice, HistoryChecker.CheckResult checkResult) {
-      this(choice, checkResult, true);
-    }
-  }
-
-  /** Checks a history with one model. */
-  public interface SingleModelCheck {
-    HistoryChecker.CheckResult check(ChosenChecker choice)
-        throws BadArguments, HistoryChecker.CheckersDisagree;
-  }
+  public record Result(ChosenChecker choice, CheckResult checkResult, boolean isDecided) {}
 
   /**
+   * @param name of the history, for messages
    * @param choices one for each model, the most likely first; the others are checked without
    *     explanations
    */
-  public static Result check(List<ChosenChecker> choices, SingleModelCheck check)
+  public static Result check(
+      HistoryChecker checker, String name, Columns columns, List<ChosenChecker> choices)
       throws BadArguments, HistoryChecker.CheckersDisagree {
     ChosenChecker first = choices.getFirst();
-    List<Result> all = new ArrayList<>(List.of(new Result(first, check.check(first))));
+    List<Result> all =
+        new ArrayList<>(List.of(new Result(first, checker.check(name, columns, first), true)));
     // Enqueue and dequeue mean FIFO; another order matters only if it explains a violation.
     if (first.model().name().equals(new FifoQueue().name())
         && validity(all.getFirst()) == Validity.VALID) {
       return all.getFirst();
     }
     for (ChosenChecker other : choices.subList(1, choices.size())) {
-      if (all.getLast().checkResult().verdict().validity() == Validity.UNKNOWN) {
+      if (validity(all.getLast()) == Validity.UNKNOWN) {
         break;
       }
-      all.add(new Result(other, check.check(other.brief())));
+      all.add(new Result(other, checker.check(name, columns, other.brief()), true));
     }
     Validity validity = validity(all.getFirst());
     return all.stream().allMatch(one -> validity(one) == validity)
@@ -80,7 +74,7 @@ public final class AmbiguousModelCheck {
     long nanos = all.stream().mapToLong(one -> one.checkResult().nanos()).sum();
     return new Result(
         choices.getFirst().named(String.join(" or ", names)),
-        new HistoryChecker.CheckResult(
+        new CheckResult(
             new Verdict(Validity.UNKNOWN, first.checker(), List.of(reason), parts),
             nanos,
             all.getFirst().checkResult().checkerNote()),

@@ -16,7 +16,6 @@ import minos.cli.check.choice.ChosenChecker;
 import minos.cli.options.KnossosOptions;
 import minos.execution.TimedCheck;
 import minos.history.Columns;
-import minos.history.read.LoadedHistory;
 import minos.history.read.jepsen.JepsenResults;
 import minos.report.terminal.VerdictLine;
 
@@ -88,28 +87,21 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
     return knossos.isPresent();
   }
 
-  /** Checks the history of a run with the checker that the run itself used. */
-  public CheckResult check(LoadedHistory loaded, Checker checker) {
-    TimedCheck.TimedVerdict answer =
-        new TimedCheck(options.limits()).check(loaded.columns(), checker);
-    return new CheckResult(answer.verdict(), answer.nanos(), "");
-  }
-
   /**
    * @param name of the history, for messages
    */
   public CheckResult check(String name, Columns columns, ChosenChecker choice)
       throws BadArguments, CheckersDisagree {
     return switch (options.algorithm()) {
-      case AUTO, SEARCH -> byMinos(columns, choice);
+      case AUTO, SEARCH -> byMinos(columns, choice.checker());
       case KNOSSOS -> byKnossos(columns, choice);
-      case BOTH -> combine(name, byMinos(columns, choice), byKnossos(columns, choice));
+      case BOTH -> combine(name, byMinos(columns, choice.checker()), byKnossos(columns, choice));
     };
   }
 
-  private CheckResult byMinos(Columns columns, ChosenChecker choice) {
-    TimedCheck.TimedVerdict answer =
-        new TimedCheck(options.limits()).check(columns, choice.checker());
+  /** Checks a history with Minos alone. */
+  public CheckResult byMinos(Columns columns, Checker checker) {
+    TimedCheck.TimedVerdict answer = new TimedCheck(options.limits()).check(columns, checker);
     return new CheckResult(answer.verdict(), answer.nanos(), "");
   }
 

@@ -30,16 +30,11 @@ import minos.report.Contradiction;
  * Suggests {@code --initial} if only a wrong initial value makes a history invalid: checks the
  * history again with a value that was read but never written.
  */
-final class InitialValueHint {
-
+record InitialValueHint(Columns columns, Checker checker, Limits limits) {
   private static final int STEP_PARTS = 3;
 
   /** The anomaly of transactions that read a value that nobody wrote. */
   private static final String UNWRITTEN = "garbage-read";
-
-  private final Columns columns;
-  private final Checker checker;
-  private final Limits limits;
 
   /**
    * A suggestion.
@@ -47,12 +42,6 @@ final class InitialValueHint {
    * @param explainsAll whether the history is valid with it
    */
   record Hint(String text, boolean explainsAll) {}
-
-  InitialValueHint(Columns columns, Checker checker, Limits limits) {
-    this.columns = columns;
-    this.checker = checker;
-    this.limits = limits;
-  }
 
   /** The suggestion for a violation, if there is one. */
   Optional<Hint> of(Verdict verdict) {

@@ -17,6 +17,7 @@ import minos.check.linear.Linearizability;
 import minos.cli.check.choice.AssumedModel;
 import minos.cli.check.choice.ChosenChecker;
 import minos.cli.check.infer.JepsenTest;
+import minos.cli.check.verdict.HistoryChecker.CheckResult;
 import minos.execution.TimedCheck;
 import minos.history.Columns;
 import minos.model.Models;
@@ -52,7 +53,7 @@ public final class ViolationHints {
             limits.time().compareTo(PATIENCE) < 0 ? limits.time() : PATIENCE, limits.memoryBytes());
   }
 
-  public HistoryChecker.CheckResult addTo(HistoryChecker.CheckResult result) {
+  public CheckResult addTo(CheckResult result) {
     if (result.verdict().validity() != Validity.INVALID) {
       return result;
     }

@@ -3,9 +3,8 @@ package minos.report.html.markup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
+import minos.text.Sha256;
 
 /** The script of a page, and the content security policy that blocks all other scripts. */
 public enum PageScript {
@@ -26,7 +25,7 @@ public enum PageScript {
   public String policy() {
     return "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none';"
         + " script-src 'sha256-"
-        + digest()
+        + Base64.getEncoder().encodeToString(Sha256.of(text))
         + "'";
   }
 
@@ -38,15 +37,6 @@ public enum PageScript {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new IllegalStateException(file + " cannot be read", e);
-    }
-  }
-
-  private String digest() {
-    try {
-      MessageDigest sha = MessageDigest.getInstance("SHA-256");
-      return Base64.getEncoder().encodeToString(sha.digest(text.getBytes(StandardCharsets.UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
     }
   }
 }

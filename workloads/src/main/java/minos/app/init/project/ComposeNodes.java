@@ -38,7 +38,7 @@ record ComposeNodes(String file, List<String> names, Optional<String> port) {
     Optional<String> port =
         compose.services().values().stream()
             .filter(each -> names.contains(each.name()))
-            .flatMap(each -> each.ports().stream())
+            .flatMap(each -> each.network().ports().stream())
             .map(String::valueOf)
             .findFirst();
     return names.isEmpty() ? Optional.empty() : Optional.of(new ComposeNodes(file, names, port));

@@ -137,7 +137,8 @@ final class MemberVerbs {
         }
         change = change.and(joining.apply(one.node(), address));
       }
-      CallOutcome outcome = ask(session, change);
+      MembershipChange whole = change;
+      CallOutcome outcome = session.administer((client, done) -> client.change(whole, done));
       taken = !(outcome instanceof CallOutcome.Rejected);
       return afterChange(session, before, outcome);
     } finally {
@@ -147,10 +148,6 @@ final class MemberVerbs {
         }
       }
     }
-  }
-
-  private static CallOutcome ask(ShellSession session, MembershipChange change) {
-    return session.administer((client, done) -> client.change(change, done));
   }
 
   private static VerbResult afterChange(

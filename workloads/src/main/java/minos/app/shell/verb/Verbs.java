@@ -6,11 +6,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** All commands of the shell. */
 public final class Verbs {
   private static final List<Verb> OBJECTS = ObjectVerbs.all();
-  private static final List<Verb> SERVERS = servers();
+  private static final List<Verb> SERVERS =
+      Stream.of(ClusterVerbs.all(), MemberVerbs.all(), List.of(WatchVerb.verb()))
+          .flatMap(List::stream)
+          .toList();
   private static final List<Verb> SHELL =
       List.of(
           Verb.of("help [COMMAND]", "show this list, or help for one command", Verbs::help),
@@ -30,13 +34,6 @@ public final class Verbs {
    */
   public static Optional<Verb> named(String name) {
     return Optional.ofNullable(BY_NAME.get(name.toLowerCase(Locale.ROOT)));
-  }
-
-  private static List<Verb> servers() {
-    List<Verb> verbs = new ArrayList<>(ClusterVerbs.all());
-    verbs.addAll(MemberVerbs.all());
-    verbs.add(WatchVerb.verb());
-    return List.copyOf(verbs);
   }
 
   private static Map<String, Verb> byName() {
