@@ -112,6 +112,18 @@ public final class ColumnsBuilder {
         op.extra().isEmpty() ? Values.NIL : values.of(op.extra()));
   }
 
+  /**
+   * Adds an op that is known to fit.
+   *
+   * @throws IllegalArgumentException with the objection, if it does not
+   */
+  public void addOrThrow(Op op) {
+    Optional<String> objection = add(op);
+    if (objection.isPresent()) {
+      throw new IllegalArgumentException(objection.get());
+    }
+  }
+
   private Optional<String> nemesis(Op op) {
     if (op.index() <= lastIndex || op.time() < lastTime) {
 

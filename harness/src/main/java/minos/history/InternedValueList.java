@@ -2,6 +2,7 @@ package minos.history;
 
 import java.util.AbstractList;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 
@@ -23,10 +24,7 @@ final class InternedValueList extends AbstractList<@Nullable Object> implements 
 
   @Override
   public @Nullable Object get(int place) {
-    if (place < 0 || place >= size()) {
-      throw new IndexOutOfBoundsException(place);
-    }
-    return values.get(numbers[from + place]);
+    return values.get(numbers[from + Objects.checkIndex(place, size())]);
   }
 
   @Override
@@ -36,9 +34,7 @@ final class InternedValueList extends AbstractList<@Nullable Object> implements 
 
   @Override
   public InternedValueList subList(int first, int end) {
-    if (first < 0 || first > end || end > size()) {
-      throw new IndexOutOfBoundsException(first + " to " + end);
-    }
+    Objects.checkFromToIndex(first, end, size());
     return new InternedValueList(values, numbers, from + first, from + end);
   }
 

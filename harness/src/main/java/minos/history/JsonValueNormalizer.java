@@ -13,8 +13,6 @@ import org.jspecify.annotations.Nullable;
  * becomes a long.
  */
 public final class JsonValueNormalizer {
-  private static final BigInteger LONG_MIN = BigInteger.valueOf(Long.MIN_VALUE);
-  private static final BigInteger LONG_MAX = BigInteger.valueOf(Long.MAX_VALUE);
 
   private JsonValueNormalizer() {}
 
@@ -31,7 +29,8 @@ public final class JsonValueNormalizer {
       case Short number -> (long) number;
       case Byte number -> (long) number;
       case Double number when Double.isFinite(number) -> number;
-      case BigInteger number -> narrowed(number);
+      case BigInteger number when number.bitLength() < Long.SIZE -> number.longValue();
+      case BigInteger number -> number;
       case List<?> list -> canonicalList(list);
       case Map<?, ?> map -> map.isEmpty() ? Map.of() : canonicalMap(map);
       default ->
@@ -42,11 +41,6 @@ public final class JsonValueNormalizer {
 
   public static Map<String, Object> canonicalFields(Map<String, Object> fields) {
     return fields.isEmpty() ? Map.of() : canonicalMap(fields);
-  }
-
-  private static Object narrowed(BigInteger number) {
-    boolean fits = number.compareTo(LONG_MIN) >= 0 && number.compareTo(LONG_MAX) <= 0;
-    return fits ? (Object) number.longValueExact() : number;
   }
 
   private static List<@Nullable Object> canonicalList(List<?> list) {

@@ -17,6 +17,13 @@ final class CollectionModelFunctions {
     return call.argument();
   }
 
+  /** Adds the argument at the end. */
+  static Optional<List<Object>> append(Model<?> model, List<Object> elements, Call call) {
+    List<Object> longer = new ArrayList<>(elements);
+    longer.add(element(model, call));
+    return Optional.of(List.copyOf(longer));
+  }
+
   /** Removes the element at a position; empty if the call cannot have returned it. */
   static Optional<List<Object>> take(List<Object> elements, int at, Call call) {
     if (elements.isEmpty()) {

@@ -1,6 +1,5 @@
 package minos.model;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,11 +23,7 @@ public record FifoQueue() implements Model<List<Object>> {
   @Override
   public Optional<List<Object>> step(List<Object> queue, Call call) {
     return switch (call.f()) {
-      case "enqueue" -> {
-        List<Object> longer = new ArrayList<>(queue);
-        longer.add(CollectionModelFunctions.element(this, call));
-        yield Optional.of(List.copyOf(longer));
-      }
+      case "enqueue" -> CollectionModelFunctions.append(this, queue, call);
       case "dequeue" -> CollectionModelFunctions.take(queue, 0, call);
       default -> throw CollectionModelFunctions.unknown(this, "enqueue and dequeue", call);
     };

@@ -1,6 +1,5 @@
 package minos.model;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,11 +22,7 @@ public record ListAppend() implements Model<List<Object>> {
   @Override
   public Optional<List<Object>> step(List<Object> list, Call call) {
     return switch (call.f()) {
-      case "append" -> {
-        List<Object> longer = new ArrayList<>(list);
-        longer.add(CollectionModelFunctions.element(this, call));
-        yield Optional.of(List.copyOf(longer));
-      }
+      case "append" -> CollectionModelFunctions.append(this, list, call);
       case "read" -> read(list, call);
       default -> throw CollectionModelFunctions.unknown(this, "append and read", call);
     };

@@ -23,7 +23,7 @@ public record Mutex() implements Model<Boolean> {
     return switch (call.f()) {
       case "acquire" -> held ? Optional.empty() : Optional.of(true);
       case "release" -> held ? Optional.of(false) : Optional.empty();
-      default -> throw unknown(call);
+      default -> throw CollectionModelFunctions.unknown(this, "acquire and release", call);
     };
   }
 
@@ -33,16 +33,12 @@ public record Mutex() implements Model<Boolean> {
     return switch (call.f()) {
       case "acquire" -> Optional.of(Access.swap(FREE, HELD));
       case "release" -> Optional.of(Access.swap(HELD, FREE));
-      default -> throw unknown(call);
+      default -> throw CollectionModelFunctions.unknown(this, "acquire and release", call);
     };
   }
 
   @Override
   public String describe(Boolean held) {
     return held ? HELD : FREE;
-  }
-
-  private static IllegalArgumentException unknown(Call call) {
-    return new IllegalArgumentException("mutex supports acquire and release, not " + call.f());
   }
 }

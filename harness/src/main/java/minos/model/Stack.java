@@ -1,6 +1,5 @@
 package minos.model;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,11 +23,7 @@ public record Stack() implements Model<List<Object>> {
   @Override
   public Optional<List<Object>> step(List<Object> stack, Call call) {
     return switch (call.f()) {
-      case "push" -> {
-        List<Object> higher = new ArrayList<>(stack);
-        higher.add(CollectionModelFunctions.element(this, call));
-        yield Optional.of(List.copyOf(higher));
-      }
+      case "push" -> CollectionModelFunctions.append(this, stack, call);
       case "pop" -> CollectionModelFunctions.take(stack, stack.size() - 1, call);
       default -> throw CollectionModelFunctions.unknown(this, "push and pop", call);
     };

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
@@ -106,7 +105,10 @@ public record FieldNames(Map<String, String> theirs) {
         throw new IllegalArgumentException(
             ("\"%s\": expected NAME=FIELD with a name among %s, TYPE=WORD with a type among %s, or"
                     + " OPERATION=WORD, such as enqueue=offer")
-                .formatted(one, String.join(", ", PARTS) + ", call, return, result", types()));
+                .formatted(
+                    one,
+                    String.join(", ", PARTS) + ", call, return, result",
+                    String.join(", ", TYPES)));
       }
       if (theirs.put(part, both[1].strip()) != null) {
         throw new IllegalArgumentException(part + " occurs twice");
@@ -245,9 +247,5 @@ public record FieldNames(Map<String, String> theirs) {
    */
   public boolean mayNameProcesses() {
     return theirs.containsKey("process");
-  }
-
-  private static String types() {
-    return TYPES.stream().collect(Collectors.joining(", "));
   }
 }

@@ -83,7 +83,7 @@ public final class HistoryReader {
    */
   public static Reading read(InputStream in, String name)
       throws IOException, MalformedHistoryException {
-    LoadedHistory loaded = load(in, name, false);
+    LoadedHistory loaded = load(in, name, false, FieldNames.USUAL);
     try {
       return new Reading(loaded.columns().history(), loaded.warnings());
     } catch (OutOfMemoryError e) {
@@ -93,17 +93,7 @@ public final class HistoryReader {
 
   /** Reads a file into columns. */
   public static LoadedHistory load(Path file) throws IOException, MalformedHistoryException {
-    return load(file, false);
-  }
-
-  /**
-   * Reads a file into columns.
-   *
-   * @param lenient whether to skip malformed lines
-   */
-  static LoadedHistory load(Path file, boolean lenient)
-      throws IOException, MalformedHistoryException {
-    return load(file, lenient, FieldNames.USUAL);
+    return load(file, false, FieldNames.USUAL);
   }
 
   /**
@@ -119,17 +109,6 @@ public final class HistoryReader {
             Files.newInputStream(file), file.toString(), Files.size(file))) {
       return load(in, file.toString(), lenient, names);
     }
-  }
-
-  /**
-   * Reads a stream to its end into columns, without closing it.
-   *
-   * @param name for messages
-   * @param lenient whether to skip malformed lines
-   */
-  public static LoadedHistory load(InputStream in, String name, boolean lenient)
-      throws IOException, MalformedHistoryException {
-    return load(in, name, lenient, FieldNames.USUAL);
   }
 
   /**

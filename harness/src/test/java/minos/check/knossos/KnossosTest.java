@@ -22,6 +22,7 @@ import minos.check.Verdict;
 import minos.check.linear.Linearizability;
 import minos.history.Columns;
 import minos.history.convert.KnossosFolderWriter;
+import minos.history.format.FieldNames;
 import minos.history.read.HistoryReader;
 import minos.model.CasRegister;
 import minos.model.Models;
@@ -66,7 +67,10 @@ class KnossosTest {
         """;
     Columns columns =
         HistoryReader.load(
-                new ByteArrayInputStream(history.getBytes(StandardCharsets.UTF_8)), "h", false)
+                new ByteArrayInputStream(history.getBytes(StandardCharsets.UTF_8)),
+                "h",
+                false,
+                FieldNames.USUAL)
             .columns();
     Linearizability ofAny = new Linearizability(new CasRegister(null, NilReads.ANY));
 
@@ -338,6 +342,7 @@ class KnossosTest {
 
   private static Columns columns(String log) throws Exception {
     byte[] bytes = log.replace(';', '\n').getBytes(StandardCharsets.UTF_8);
-    return HistoryReader.load(new ByteArrayInputStream(bytes), "h", false).columns();
+    return HistoryReader.load(new ByteArrayInputStream(bytes), "h", false, FieldNames.USUAL)
+        .columns();
   }
 }

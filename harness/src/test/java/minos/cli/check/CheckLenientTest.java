@@ -20,6 +20,7 @@ import minos.cli.check.verdict.HistoryTrustCheck;
 import minos.execution.TimedCheck;
 import minos.history.Columns;
 import minos.history.convert.HistoryConverter;
+import minos.history.format.FieldNames;
 import minos.history.format.HistoryFormat;
 import minos.history.read.HistoryReader;
 import minos.history.read.LoadedHistory;
@@ -131,7 +132,10 @@ class CheckLenientTest {
 
   private static LoadedHistory load(String text) throws Exception {
     return HistoryReader.load(
-        new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "h", true);
+        new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
+        "h",
+        true,
+        FieldNames.USUAL);
   }
 
   private static Verdict verdict(Model<?> model, LoadedHistory loaded) {

@@ -20,6 +20,7 @@ import minos.cli.check.infer.ModelInference;
 import minos.cli.check.verdict.AmbiguousModelCheck;
 import minos.cli.check.verdict.HistoryChecker;
 import minos.history.Columns;
+import minos.history.format.FieldNames;
 import minos.history.read.HistoryReader;
 import minos.history.write.JsonLines;
 import minos.model.FifoQueue;
@@ -182,7 +183,10 @@ class ModelInferenceTest {
       edn.append(event.formatted(":ok", call[0], result));
     }
     return HistoryReader.load(
-            new ByteArrayInputStream(edn.toString().getBytes(StandardCharsets.UTF_8)), "h", false)
+            new ByteArrayInputStream(edn.toString().getBytes(StandardCharsets.UTF_8)),
+            "h",
+            false,
+            FieldNames.USUAL)
         .columns();
   }
 }

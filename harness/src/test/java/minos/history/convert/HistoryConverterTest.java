@@ -14,6 +14,7 @@ import minos.history.AnyHistory;
 import minos.history.Columns;
 import minos.history.History;
 import minos.history.Op;
+import minos.history.format.FieldNames;
 import minos.history.format.HistoryFormat;
 import minos.history.read.HistoryReader;
 import minos.history.read.LoadedHistory;
@@ -185,6 +186,9 @@ class HistoryConverterTest {
 
   private static LoadedHistory read(String text) throws Exception {
     return HistoryReader.load(
-        new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "h", false);
+        new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
+        "h",
+        false,
+        FieldNames.USUAL);
   }
 }

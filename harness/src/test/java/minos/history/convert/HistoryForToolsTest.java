@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import minos.history.Columns;
+import minos.history.format.FieldNames;
 import minos.history.read.HistoryReader;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -164,7 +165,10 @@ class HistoryForToolsTest {
 
   private static Columns columns(String text) throws Exception {
     return HistoryReader.load(
-            new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "h", false)
+            new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
+            "h",
+            false,
+            FieldNames.USUAL)
         .columns();
   }
 }

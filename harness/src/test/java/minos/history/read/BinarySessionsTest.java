@@ -10,6 +10,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import minos.history.format.FieldNames;
 import minos.history.format.MalformedHistoryException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -151,6 +152,6 @@ class BinarySessionsTest {
   }
 
   private static LoadedHistory read(byte[] bytes) throws IOException, MalformedHistoryException {
-    return HistoryReader.load(new ByteArrayInputStream(bytes), "h", false);
+    return HistoryReader.load(new ByteArrayInputStream(bytes), "h", false, FieldNames.USUAL);
   }
 }

@@ -146,7 +146,7 @@ class ColumnsTest {
   }
 
   private static Columns load(String text) throws IOException, MalformedHistoryException {
-    return HistoryReader.load(in(text), "h", false).columns();
+    return HistoryReader.load(in(text), "h", false, FieldNames.USUAL).columns();
   }
 
   private static ByteArrayInputStream in(String text) {

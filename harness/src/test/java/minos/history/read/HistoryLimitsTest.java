@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import minos.history.format.FieldNames;
 import minos.history.format.MalformedHistoryException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -42,7 +43,9 @@ class HistoryLimitsTest {
             new Endless());
 
     MalformedHistoryException refused =
-        assertThrows(MalformedHistoryException.class, () -> HistoryReader.load(in, "h", false));
+        assertThrows(
+            MalformedHistoryException.class,
+            () -> HistoryReader.load(in, "h", false, FieldNames.USUAL));
 
     assertTrue(String.valueOf(refused.getMessage()).contains(message), refused.getMessage());
   }
@@ -63,7 +66,9 @@ class HistoryLimitsTest {
     InputStream in = new ByteArrayInputStream(nested.getBytes(StandardCharsets.UTF_8));
 
     MalformedHistoryException refused =
-        assertThrows(MalformedHistoryException.class, () -> HistoryReader.load(in, "h", false));
+        assertThrows(
+            MalformedHistoryException.class,
+            () -> HistoryReader.load(in, "h", false, FieldNames.USUAL));
 
     assertTrue(
         String.valueOf(refused.getMessage())

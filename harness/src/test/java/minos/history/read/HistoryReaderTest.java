@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 import minos.history.Columns;
 import minos.history.Op;
+import minos.history.format.FieldNames;
 import minos.history.format.MalformedHistoryException;
 import minos.history.write.JsonLines;
 import org.junit.jupiter.api.DisplayName;
@@ -62,7 +63,8 @@ class HistoryReaderTest {
       for (int before = 8_100; before < 8_200; before++) {
         byte[] bytes = ("\uFEFF" + " ".repeat(before) + text).getBytes(wide);
         Columns columns =
-            HistoryReader.load(new ByteArrayInputStream(bytes), "wide.edn", false).columns();
+            HistoryReader.load(new ByteArrayInputStream(bytes), "wide.edn", false, FieldNames.USUAL)
+                .columns();
         assertEquals("\uD83D\uDE00é", columns.operation(0).invocation().value());
       }
     }
@@ -109,7 +111,8 @@ class HistoryReaderTest {
                     new SequenceInputStream(
                         new ByteArrayInputStream(new byte[] {'{', '"'}), endless),
                     "soak.jsonl",
-                    false));
+                    false,
+                    FieldNames.USUAL));
 
     assertTrue(
         String.valueOf(refused.getMessage()).startsWith("soak.jsonl: too long for a heap of "),
@@ -201,7 +204,7 @@ class HistoryReaderTest {
             """
                 .formatted(json, json.replace(",", ", "), json))) {
       InputStream in = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
-      Columns columns = HistoryReader.load(in, "txns", false).columns();
+      Columns columns = HistoryReader.load(in, "txns", false, FieldNames.USUAL).columns();
 
       assertEquals(columns.argument(0), columns.result(0), text);
       assertEquals(columns.argument(0), columns.argument(columns.size() - 1), text);

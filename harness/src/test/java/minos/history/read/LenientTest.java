@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import minos.history.format.FieldNames;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -96,6 +97,6 @@ class LenientTest {
 
   private static LoadedHistory load(String text) throws Exception {
     byte[] bytes = text.replace(';', '\n').getBytes(StandardCharsets.UTF_8);
-    return HistoryReader.load(new ByteArrayInputStream(bytes), "h", true);
+    return HistoryReader.load(new ByteArrayInputStream(bytes), "h", true, FieldNames.USUAL);
   }
 }

@@ -12,6 +12,7 @@ import java.util.Map;
 import minos.history.Columns;
 import minos.history.Op;
 import minos.history.Operation;
+import minos.history.format.FieldNames;
 import minos.history.format.MalformedHistoryException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -286,6 +287,7 @@ class RecorderFormatsTest {
     return HistoryReader.load(
         new ByteArrayInputStream(text.replace('|', '\n').getBytes(StandardCharsets.UTF_8)),
         "h",
-        false);
+        false,
+        FieldNames.USUAL);
   }
 }

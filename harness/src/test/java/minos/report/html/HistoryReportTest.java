@@ -10,6 +10,7 @@ import minos.check.Budget;
 import minos.check.Verdict;
 import minos.check.linear.Linearizability;
 import minos.history.Columns;
+import minos.history.format.FieldNames;
 import minos.history.read.HistoryReader;
 import minos.history.read.event.MissingEventCounts;
 import minos.model.Register;
@@ -35,7 +36,10 @@ class HistoryReportTest {
         "1 :invoke :write 2\n1 :ok :write 2\n" + READ.repeat(before) + WRONG + READ.repeat(after);
     Columns history =
         HistoryReader.load(
-                new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "h", false)
+                new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
+                "h",
+                false,
+                FieldNames.USUAL)
             .columns();
     Verdict verdict =
         new Linearizability(new Register())

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -141,7 +140,7 @@ public final class CsvHistoryReader {
     try {
       switch (plain.parse(row)) {
         case ADDED -> {}
-        case OUT_OF_PLACE -> problems.reportOutOfOrder(rows.line(), 1, plain.objection(), columns);
+        case OUT_OF_PLACE -> problems.reportOutOfOrder(rows.line(), 1, columns);
         case NOT_PLAIN -> add(row);
       }
       if (hasEvents && rows.isAtEnd() && !row.getLast().quoted()) {
@@ -187,10 +186,7 @@ public final class CsvHistoryReader {
       operations.add(fields);
       return;
     }
-    Optional<String> objection = columns.add(events.op(fields));
-    if (objection.isPresent()) {
-      problems.reportOutOfOrder(rows.line(), 1, objection.get(), columns);
-    }
+    problems.addOrReport(rows.line(), 1, events.op(fields), columns);
   }
 
   private static @Nullable String text(Cell cell) {

@@ -1,7 +1,6 @@
 package minos.history.read.csv;
 
 import java.util.List;
-import java.util.Optional;
 import minos.history.Op;
 import minos.history.Values;
 import minos.history.format.CsvSyntax;
@@ -24,7 +23,6 @@ final class FastCsvParser {
   private final int[] places;
 
   private final boolean isUsual;
-  private Optional<String> objection = Optional.empty();
 
   /**
    * @param names of the columns
@@ -34,11 +32,6 @@ final class FastCsvParser {
     this.places = CsvSyntax.COLUMNS.stream().mapToInt(names::indexOf).toArray();
     this.isUsual =
         CsvSyntax.COLUMNS.containsAll(names) && names.containsAll(List.of("process", "type", "f"));
-  }
-
-  /** Why the last op was rejected. */
-  String objection() {
-    return objection.orElseThrow();
   }
 
   Outcome parse(List<Cell> row) {
@@ -61,17 +54,15 @@ final class FastCsvParser {
     if (!isPlain || type == null) {
       return Outcome.NOT_PLAIN;
     }
-    objection =
-        columns.add(
-            index,
-            columns.numbering().orderedTimeFrom(time),
-            (int) process,
-            type,
-            f,
-            key,
-            value,
-            Values.NIL);
-    return objection.isPresent() ? Outcome.OUT_OF_PLACE : Outcome.ADDED;
+    return columns.add(
+        index,
+        columns.numbering().orderedTimeFrom(time),
+        (int) process,
+        type,
+        f,
+        key,
+        value,
+        Values.NIL);
   }
 
   private static Op.@Nullable Type type(String text) {

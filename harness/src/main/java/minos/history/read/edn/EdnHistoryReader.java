@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import minos.history.IndependentTuples;
 import minos.history.Op;
@@ -109,7 +108,7 @@ public final class EdnHistoryReader {
     Outcome outcome = names.theirs().isEmpty() ? plain.parse(in) : Outcome.NOT_PLAIN;
     switch (outcome) {
       case ADDED -> columns.noteKeys(plain.hasKey());
-      case OUT_OF_PLACE -> problems.reportOutOfOrder(line, column, plain.objection(), columns);
+      case OUT_OF_PLACE -> problems.reportOutOfOrder(line, column, columns);
       case NOT_PLAIN -> {
         Object form;
         try {
@@ -162,10 +161,7 @@ public final class EdnHistoryReader {
         throw new IllegalArgumentException(
             "expected an operation, such as {:process 0, :type :invoke, :f :read, :value nil}");
       }
-      Optional<String> objection = columns.add(op(withUsualNames(map)));
-      if (objection.isPresent()) {
-        problems.reportOutOfOrder(line, column, objection.get(), columns);
-      }
+      problems.addOrReport(line, column, op(withUsualNames(map)), columns);
     } catch (EdnValueConverter.NoSuchValue e) {
       problems.report(e.form.line(), e.form.column(), e.form.problem(), omission(form));
     } catch (IllegalArgumentException e) {

@@ -122,7 +122,7 @@ public final class EdnReader {
     while (!leave('}')) {
       Object key = form();
       if (key == null) {
-        key = noValue("nil", in.line(), in.column(), "nil cannot be a key");
+        key = new NoValue("nil", in.line(), in.column(), "nil cannot be a key");
       }
       if (map.containsKey(key)) {
         throw tokens.malformed("key " + text(key) + " occurs twice");
@@ -155,11 +155,11 @@ public final class EdnReader {
       return sequence('}');
     }
     if (in.peek() == '<') {
-      return noValue("#" + tokens.angled(), line, column, "an object that cannot be read");
+      return new NoValue("#" + tokens.angled(), line, column, "an object that cannot be read");
     }
     if (in.peek() == '#') {
       String word = "#" + tokens.word();
-      return noValue(word, line, column, word + " is no valid number");
+      return new NoValue(word, line, column, word + " is no valid number");
     }
     if (!Character.isLetter(in.peek())) {
       throw tokens.malformed("found # without a tag or set, expected a value");
@@ -197,7 +197,8 @@ public final class EdnReader {
       try {
         return number(text);
       } catch (NumberFormatException e) {
-        return noValue(text, beginLine, beginColumn, TextExcerpt.of(text) + " is no valid number");
+        return new NoValue(
+            text, beginLine, beginColumn, TextExcerpt.of(text) + " is no valid number");
       }
     }
     return switch (text) {
@@ -206,10 +207,6 @@ public final class EdnReader {
       case "false" -> false;
       default -> new Word(text);
     };
-  }
-
-  private static NoValue noValue(String text, long line, long column, String problem) {
-    return new NoValue(text, line, column, problem);
   }
 
   private static boolean isDigit(char c) {

@@ -1,7 +1,6 @@
 package minos.history.read.edn;
 
 import java.io.IOException;
-import java.util.Optional;
 import minos.history.Op;
 import minos.history.Values;
 import minos.history.read.event.EventNumbering;
@@ -27,18 +26,13 @@ final class FastEdnParser {
   private final HistoryAssembler columns;
   private final FastScanner map;
   private final FastEdnValues values;
-  private Optional<String> objection = Optional.empty();
+
   private int present;
 
   FastEdnParser(HistoryAssembler columns, EdnNameConflicts spellings) {
     this.columns = columns;
     this.map = new FastScanner(columns.values());
     this.values = new FastEdnValues(columns.values(), spellings, map, false);
-  }
-
-  /** Why the last op was rejected. */
-  String objection() {
-    return objection.orElseThrow();
   }
 
   /** Whether the last op has a key. */
@@ -94,17 +88,8 @@ final class FastEdnParser {
     if (!map.plain || (present & REQUIRED) != REQUIRED || process > Integer.MAX_VALUE) {
       return Outcome.NOT_PLAIN;
     }
-    objection =
-        columns.add(
-            index,
-            columns.numbering().timeFrom(time),
-            (int) process,
-            type,
-            f,
-            key,
-            value,
-            Values.NIL);
-    return objection.isPresent() ? Outcome.OUT_OF_PLACE : Outcome.ADDED;
+    return columns.add(
+        index, columns.numbering().timeFrom(time), (int) process, type, f, key, value, Values.NIL);
   }
 
   /** Reads a key and the blanks after it; returns its bit, or 0 if it is unknown. */

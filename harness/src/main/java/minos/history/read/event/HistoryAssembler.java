@@ -7,6 +7,7 @@ import java.util.Optional;
 import minos.history.ColumnsBuilder;
 import minos.history.Op;
 import minos.history.Values;
+import minos.history.read.text.FastScanner.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,8 @@ public final class HistoryAssembler {
 
   /** The last rejected event; null if it was the nemesis's. */
   private @Nullable Op refused;
+
+  private String objection = "";
 
   private boolean hasKeys;
 
@@ -70,55 +73,60 @@ public final class HistoryAssembler {
     hasKeys |= found;
   }
 
-  /** Adds an op; returns what is wrong with it if it violates a rule. */
-  public Optional<String> add(Op op) {
-    Optional<String> objection =
+  /** Adds an op; returns false if it violates a rule. */
+  boolean add(Op op) {
+    Optional<String> wrong =
         op.isByNemesis()
             ? builder.add(op)
             : afterEarlyCompletions(op.type()).or(() -> builder.add(underCurrentProcess(op)));
-    if (objection.isEmpty()) {
-      numbering.advanceTo(op.index(), op.time());
-    } else {
+    if (wrong.isPresent()) {
       refused = op.isByNemesis() ? null : op;
+      objection = wrong.get();
+      return false;
     }
-    return objection;
+    numbering.advanceTo(op.index(), op.time());
+    return true;
   }
 
   /** Adds a client's op whose name, key, value and further fields are given by their numbers. */
-  @SuppressWarnings("unchecked")
-  public // further fields are a map of names
-  Optional<String> add(
+  @SuppressWarnings("unchecked") // further fields are a map of names
+  public Outcome add(
       long index, long time, int by, Op.Type type, int name, int key, int value, int extra) {
-    Optional<String> objection = afterEarlyCompletions(type);
-    if (objection.isEmpty()) {
-      objection = builder.add(index, time, current(by), type, name, key, value, extra);
+    Optional<String> wrong = afterEarlyCompletions(type);
+    if (wrong.isEmpty()) {
+      wrong = builder.add(index, time, current(by), type, name, key, value, extra);
     }
-    if (objection.isEmpty()) {
+    if (wrong.isEmpty()) {
       numbering.advanceTo(index, time);
-    } else {
-      Values values = values();
-      Map<String, Object> further =
-          values.get(extra) instanceof Map<?, ?> fields ? (Map<String, Object>) fields : Map.of();
-      refused =
-          new Op(
-              index,
-              time,
-              by,
-              type,
-              String.valueOf(values.get(name)),
-              values.get(key),
-              values.get(value),
-              further);
+      return Outcome.ADDED;
     }
+    Values values = values();
+    Map<String, Object> further =
+        values.get(extra) instanceof Map<?, ?> fields ? (Map<String, Object>) fields : Map.of();
+    refused =
+        new Op(
+            index,
+            time,
+            by,
+            type,
+            String.valueOf(values.get(name)),
+            values.get(key),
+            values.get(value),
+            further);
+    objection = wrong.get();
+    return Outcome.OUT_OF_PLACE;
+  }
+
+  /** What is wrong with the last rejected event. */
+  String objection() {
     return objection;
   }
 
   /** Adds an op that the caller has put in a valid order. */
   public void addInOrder(Op op) {
-    add(op)
-        .ifPresent(objection -> {
-          throw new IllegalStateException(op + " " + objection);
-        });
+    if (!add(op)) {
+      throw new IllegalStateException(op + " " + objection);
+    }
   }
 
   private Optional<String> afterEarlyCompletions(Op.Type type) {
@@ -178,8 +186,8 @@ public final class HistoryAssembler {
     return refused != null && hasEarlyCompletions();
   }
 
-  /** Adds the rejected invocation instead of its early completions; returns what is still wrong. */
-  Optional<String> dropEarlyCompletions() {
+  /** Adds the rejected invocation instead of its early completions; returns false if that fails. */
+  boolean dropEarlyCompletions() {
     early.clear();
     return add(Objects.requireNonNull(refused));
   }

@@ -78,17 +78,26 @@ public final class InvalidInputHandler {
     }
   }
 
+  /** Adds an op to a history, or reports that it contradicts earlier ones. */
+  public void addOrReport(long line, long column, Op op, HistoryAssembler columns)
+      throws MalformedHistoryException {
+    if (!columns.add(op)) {
+      reportOutOfOrder(line, column, columns);
+    }
+  }
+
   /**
    * Reports an event that contradicts earlier ones.
    *
    * @param columns that rejected it
    */
-  public void reportOutOfOrder(long line, long column, String what, HistoryAssembler columns)
+  public void reportOutOfOrder(long line, long column, HistoryAssembler columns)
       throws MalformedHistoryException {
     if (isRemark(columns)) {
       return;
     }
-    MalformedHistoryException malformed = new MalformedHistoryException(file, line, column, what);
+    MalformedHistoryException malformed =
+        new MalformedHistoryException(file, line, column, columns.objection());
     Optional<MissingEventKind> kept = columns.keepEarlyCompletion();
     if (kept.isPresent()) {
       early.add(new EarlyCompletion(malformed, kept.get()));
@@ -100,9 +109,8 @@ public final class InvalidInputHandler {
       for (EarlyCompletion orphan : orphans) {
         report(orphan.malformed(), orphan.omission());
       }
-      Optional<String> objection = columns.dropEarlyCompletions();
-      if (objection.isPresent()) {
-        reportOutOfOrder(line, column, objection.get(), columns);
+      if (!columns.dropEarlyCompletions()) {
+        reportOutOfOrder(line, column, columns);
       }
       return;
     }

@@ -1,6 +1,5 @@
 package minos.history.read.jepsen;
 
-import java.util.Optional;
 import minos.history.Op;
 import minos.history.Values;
 import minos.history.read.edn.EdnNameConflicts;
@@ -17,17 +16,11 @@ final class FastJepsenLogParser {
   private final HistoryAssembler columns;
   private final FastScanner line;
   private final FastEdnValues values;
-  private Optional<String> objection = Optional.empty();
 
   FastJepsenLogParser(HistoryAssembler columns, EdnNameConflicts spellings) {
     this.columns = columns;
     this.line = new FastScanner(columns.values());
     this.values = new FastEdnValues(columns.values(), spellings, line, true);
-  }
-
-  /** Why the last event was rejected. */
-  String objection() {
-    return objection.orElseThrow();
   }
 
   /** The number of keywords in values. */
@@ -61,16 +54,14 @@ final class FastJepsenLogParser {
     if (!line.plain || line.at != line.end || process > Integer.MAX_VALUE) {
       return Outcome.NOT_PLAIN;
     }
-    objection =
-        columns.add(
-            columns.numbering().nextIndex(),
-            time,
-            (int) process,
-            type,
-            f,
-            Values.NIL,
-            value,
-            Values.NIL);
-    return objection.isPresent() ? Outcome.OUT_OF_PLACE : Outcome.ADDED;
+    return columns.add(
+        columns.numbering().nextIndex(),
+        time,
+        (int) process,
+        type,
+        f,
+        Values.NIL,
+        value,
+        Values.NIL);
   }
 }

@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import minos.history.Op;
@@ -178,7 +177,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     }
     switch (plain.parse(bytes, from + prefix.length(), length - prefix.length(), time(prefix))) {
       case ADDED -> hadError = false;
-      case OUT_OF_PLACE -> problems.reportOutOfOrder(line, 1, plain.objection(), columns);
+      case OUT_OF_PLACE -> problems.reportOutOfOrder(line, 1, columns);
       case NOT_PLAIN -> readSlowly(bytes, from, length, prefix);
     }
   }
@@ -228,10 +227,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
       return;
     }
     hadError = op.extra().containsKey("error");
-    Optional<String> objection = columns.add(op);
-    if (objection.isPresent()) {
-      problems.reportOutOfOrder(line, 1, objection.get(), columns);
-    }
+    problems.addOrReport(line, 1, op, columns);
   }
 
   private Op op(TextInput in, JepsenLogPrefix prefix)

@@ -3,7 +3,6 @@ package minos.history.read.json;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import minos.history.Op;
 import minos.history.Values;
 import minos.history.format.FieldNames;
@@ -24,7 +23,6 @@ final class FastJsonParser {
 
   private final HistoryAssembler columns;
   private final FastScanner line;
-  private Optional<String> objection = Optional.empty();
 
   /**
    * A cache of maps that contain one further field each: from the numbers of the field's name and
@@ -46,11 +44,6 @@ final class FastJsonParser {
 
   boolean hasValues() {
     return (seen & VALUE) != 0;
-  }
-
-  /** Why the last op was rejected. */
-  String objection() {
-    return objection.orElseThrow();
   }
 
   Outcome parse(byte[] bytes, int from, int length) {
@@ -91,8 +84,7 @@ final class FastJsonParser {
       return Outcome.NOT_PLAIN;
     }
     seen |= present;
-    objection = columns.add(index, time, (int) process, type, f, key, value, extra);
-    return objection.isPresent() ? Outcome.OUT_OF_PLACE : Outcome.ADDED;
+    return columns.add(index, time, (int) process, type, f, key, value, extra);
   }
 
   private boolean more() {

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.Optional;
 import minos.history.format.FieldNames;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.event.EventFieldsParser;
@@ -61,11 +60,7 @@ public final class JsonDocumentReader {
             json -> {
               JsonLocation at = json.currentTokenLocation();
               Map<String, @Nullable Object> fields = parser.object(json);
-              Optional<String> objection = columns.add(events.op(fields));
-              if (objection.isPresent()) {
-                problems.reportOutOfOrder(
-                    at.getLineNr(), at.getColumnNr(), objection.get(), columns);
-              }
+              problems.addOrReport(at.getLineNr(), at.getColumnNr(), events.op(fields), columns);
             })
         .read(in, shape.within());
     columns.noteKeys(events.hasKeys);

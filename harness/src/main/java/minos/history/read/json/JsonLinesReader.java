@@ -6,7 +6,6 @@ import com.fasterxml.jackson.core.io.JsonEOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 import minos.history.Op;
 import minos.history.format.FieldNames;
 import minos.history.format.MalformedHistoryException;
@@ -68,7 +67,7 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
     }
     switch (isUsual ? plain.parse(bytes, from, length) : FastScanner.Outcome.NOT_PLAIN) {
       case ADDED -> {}
-      case OUT_OF_PLACE -> problems.reportOutOfOrder(line, 1, plain.objection(), columns);
+      case OUT_OF_PLACE -> problems.reportOutOfOrder(line, 1, columns);
       case NOT_PLAIN -> {
         try {
           accept(bytes, from, length);
@@ -110,10 +109,7 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
     try {
       events.hasValues |= plain.hasValues();
       Op op = parser.parse(bytes, from, length);
-      Optional<String> objection = columns.add(op);
-      if (objection.isPresent()) {
-        problems.reportOutOfOrder(line, 1, objection.get(), columns);
-      }
+      problems.addOrReport(line, 1, op, columns);
     } catch (IllegalArgumentException e) {
       problems.report(
           line,

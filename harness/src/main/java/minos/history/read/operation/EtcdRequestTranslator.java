@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import minos.history.Op;
+import minos.history.read.operation.OperationHistoryBuilder.Exchange;
 import minos.history.read.text.TextExcerpt;
 import org.jspecify.annotations.Nullable;
 
@@ -25,9 +26,6 @@ final class EtcdRequestTranslator {
 
   private int earlierReads;
 
-  /** An operation on the store. */
-  record StoreOperation(String f, Object argument, @Nullable Object result, Op.Type type) {}
-
   /** Whether the input of an operation is a request to etcd. */
   static boolean isRequest(@Nullable Object input) {
     return input instanceof Map<?, ?> map
@@ -41,7 +39,7 @@ final class EtcdRequestTranslator {
   }
 
   /** Returns the operation; empty if it neither reads nor writes. */
-  Optional<StoreOperation> operation(@Nullable Object input, @Nullable Object output) {
+  Optional<Exchange> operation(@Nullable Object input, @Nullable Object output) {
     Map<?, ?> request = map(input);
     Map<?, ?> response = map(output);
     boolean isKnown =
@@ -51,7 +49,7 @@ final class EtcdRequestTranslator {
             && !isTrue(response.get("Persisted"))
             && !isTrue(response.get("PartialResponse"));
     Op.Type type = isKnown ? Op.Type.OK : Op.Type.INFO;
-    Long revision = revision(response);
+    Long revision = positive(response.get("Revision"));
     return switch (String.valueOf(request.get("Type"))) {
       case "range" -> {
         Map<String, @Nullable Object> range = range(map(request.get("Range")));
@@ -59,12 +57,12 @@ final class EtcdRequestTranslator {
         boolean keysOnly = isTrue(map(request.get("Range")).get("KeysOnly"));
         Map<String, @Nullable Object> result = found(map(response.get("Range")), keysOnly);
         result.put("revision", revision);
-        yield Optional.of(new StoreOperation("range", range, isKnown ? result : null, type));
+        yield Optional.of(new Exchange("range", range, isKnown ? result : null, type));
       }
       case "txn" -> {
         Map<?, ?> txn = map(request.get("Txn"));
         Object result = isKnown ? results(txn, map(response.get("Txn")), revision) : null;
-        yield Optional.of(new StoreOperation("txn", transaction(txn), result, type));
+        yield Optional.of(new Exchange("txn", transaction(txn), result, type));
       }
       case "leaseGrant" -> ofLease("grant", map(request.get("LeaseGrant")), revision, type);
       case "leaseRevoke" -> ofLease("revoke", map(request.get("LeaseRevoke")), revision, type);
@@ -79,12 +77,12 @@ final class EtcdRequestTranslator {
    * Returns the operation on a lease; empty if the number of the lease was not returned, since
    * nobody can use such a lease.
    */
-  private static Optional<StoreOperation> ofLease(
+  private static Optional<Exchange> ofLease(
       String f, Map<?, ?> request, @Nullable Long revision, Op.Type type) {
     long lease = number(request.get("LeaseID"));
     return lease == 0
         ? Optional.empty()
-        : Optional.of(new StoreOperation(f, lease, type == Op.Type.OK ? revision : null, type));
+        : Optional.of(new Exchange(f, lease, type == Op.Type.OK ? revision : null, type));
   }
 
   private static Map<String, @Nullable Object> transaction(Map<?, ?> txn) {
@@ -123,8 +121,9 @@ final class EtcdRequestTranslator {
             case "put-operation" -> {
               Map<?, ?> put = map(operation.get("Put"));
               long lease = number(put.get("LeaseID"));
-              List<Object> step = List.of("put", key(put.get("Key")), value(put.get("Value")));
-              yield lease == 0 ? step : with(step, lease);
+              Object key = key(put.get("Key"));
+              Object value = value(put.get("Value"));
+              yield lease == 0 ? List.of("put", key, value) : List.of("put", key, value, lease);
             }
             case "delete-operation" ->
                 List.of("delete", key(map(operation.get("Delete")).get("Key")));
@@ -135,12 +134,6 @@ final class EtcdRequestTranslator {
           });
     }
     return steps;
-  }
-
-  private static List<Object> with(List<Object> step, Object more) {
-    List<Object> longer = new ArrayList<>(step);
-    longer.add(more);
-    return longer;
   }
 
   private static Map<String, @Nullable Object> range(Map<?, ?> range) {
@@ -200,11 +193,6 @@ final class EtcdRequestTranslator {
     result.put("found", found);
     result.put("count", number(answer.get("Count")));
     return result;
-  }
-
-  /** The revision in the header; null if none was recorded. */
-  private static @Nullable Long revision(Map<?, ?> response) {
-    return positive(response.get("Revision"));
   }
 
   private static @Nullable Long positive(@Nullable Object value) {

@@ -112,19 +112,11 @@ public final class OperationRecordParser {
       return;
     }
     etcd.operation(parts.get("input"), parts.get("output"))
-        .ifPresent(operation ->
-            records.add(
-                new Recorded(
-                    process,
-                    null,
-                    new Exchange(
-                        operation.f(),
-                        operation.argument(),
-                        operation.result(),
-                        returned == null ? Op.Type.INFO : operation.type()),
-                    call,
-                    end,
-                    Map.of())));
+        .map(said ->
+            returned == null
+                ? new Exchange(said.f(), said.argument(), said.result(), Op.Type.INFO)
+                : said)
+        .ifPresent(said -> records.add(new Recorded(process, null, said, call, end, Map.of())));
   }
 
   private String name(@Nullable Object f, Map<String, @Nullable Object> record) {
