@@ -63,9 +63,7 @@ final class AddOperationFinder {
               : Optional.of(" twice");
       if (objection.isPresent()) {
         tally.finding(
-            "%s found %s%s.".formatted(part.describe(read), element, objection.get()),
-            part.operation(read),
-            List.of(part.operation(read)));
+            "%s found %s%s.".formatted(part.describe(read), element, objection.get()), read);
         return;
       }
     }

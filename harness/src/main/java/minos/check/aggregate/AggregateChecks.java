@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import minos.check.Checker;
 import minos.check.aggregate.kafka.KafkaCheck;
 import minos.check.aggregate.visibility.AdyaG2Check;
@@ -26,15 +27,134 @@ public final class AggregateChecks {
   /** Stands for any whole number. */
   private static final String TOTAL = "TOTAL";
 
-  private static final Map<String, Entry> CHECKS = checks();
+  private static final List<Entry> CHECKS =
+      List.of(
+          strict(
+              "set",
+              Scope.OBJECT,
+              SetCheck::of,
+              "the last read has every acknowledged element, and only elements that a client tried "
+                  + "to add"),
+          new Entry(
+              "set-full",
+              Scope.OBJECT,
+              "no element that was acknowledged or read is missing in the end; with"
+                  + " set-full:linearizable, none is missing at any time",
+              List.of(LINEARIZABLE, STRICT),
+              (part, options) ->
+                  SetFullCheck.of(part, options.contains(LINEARIZABLE), options.contains(STRICT))),
+          strict(
+              "queue",
+              Scope.OBJECT,
+              QueueChecks::nothingFromNowhere,
+              "no element is dequeued before it is enqueued, or more often than it is enqueued"),
+          strict(
+              "total-queue",
+              Scope.OBJECT,
+              QueueChecks::allComesOut,
+              "every acknowledged element is dequeued, and only elements that a client tried to "
+                  + "enqueue"),
+          plain(
+              "at-least-once",
+              Scope.OBJECT,
+              QueueChecks::atLeastOnce,
+              "as total-queue, but unknown if a missing element may be in the queue, or with a"
+                  + " dequeue of unknown outcome"),
+          plain(
+              "counter",
+              Scope.OBJECT,
+              CounterCheck::of,
+              "every read is between the sum of acknowledged additions and that of all additions"),
+          // Of the checks for Maelstrom's workloads, Jepsen only has this one.
+          plain("unique-ids", Scope.HISTORY, UniqueIdsCheck::of, "no generated id is repeated"),
+          plain("echo", Scope.HISTORY, EchoCheck::of, "every echo returns its payload"),
+          plain(
+              "broadcast",
+              Scope.HISTORY,
+              BroadcastCheck::of,
+              "in the end every node has all added or broadcast elements, and no others"),
+          plain(
+              "eventual-counter",
+              Scope.HISTORY,
+              EventualCounterCheck::of,
+              "in the end every node has the sum of all additions; those of unknown outcome may"
+                  + " count"),
+          plain(
+              "kafka",
+              Scope.HISTORY,
+              KafkaCheck::of,
+              "clients receive every message of a log, once and in the order of the offsets"),
+          new Entry(
+              "bank",
+              Scope.HISTORY,
+              "transfers keep the total, and no balance is negative; bank:100 sets the total,"
+                  + " bank:negative-balances allows negative balances",
+              List.of(TOTAL, BELOW_ZERO, STRICT),
+              (part, options) ->
+                  BankCheck.of(
+                      part,
+                      total(options),
+                      options.contains(BELOW_ZERO),
+                      options.contains(STRICT))),
+          strict(
+              "long-fork",
+              Scope.HISTORY,
+              LongForkCheck::of,
+              "no two reads see two writes in opposite orders"),
+          plain(
+              "stats",
+              Scope.HISTORY,
+              OutcomeChecks::stats,
+              "every kind of operation succeeded at least once"),
+          strict(
+              "unhandled-exceptions",
+              Scope.HISTORY,
+              OutcomeChecks::exceptions,
+              "lists exceptions that clients did not expect; the verdict is valid, or unknown with"
+                  + " :strict if there are any"),
+          plain(
+              "monotonic",
+              Scope.OBJECT,
+              MonotonicCheck::of,
+              "values that only rise are never seen to fall"),
+          plain(
+              "adya-g2",
+              Scope.OBJECT,
+              AdyaG2Check::of,
+              "of two inserts that each look for the other's row, at most one succeeds"),
+          plain(
+              "causal",
+              Scope.OBJECT,
+              CausalRegisterCheck::of,
+              "each operation on a register sees the one that it is linked to"),
+          strict(
+              "causal-reverse",
+              Scope.OBJECT,
+              CausalReverseCheck::of,
+              "a read that finds a write also finds those that completed before that write began"),
+          plain(
+              "sequential",
+              Scope.HISTORY,
+              SubkeyOrderCheck::of,
+              "a read that finds a subkey also finds those that were written before it"),
+          strict(
+              "dirty-read",
+              Scope.HISTORY,
+              DirtyReadCheck::of,
+              "no read finds a write that failed or is missing in the end"));
 
   private AggregateChecks() {}
 
+  /** Whether a check takes each object separately, or the whole history as one object. */
+  private enum Scope {
+    OBJECT,
+    HISTORY
+  }
+
   /**
-   * @param byKey whether objects are checked separately
    * @param options all that the check has
    */
-  private record Entry(String summary, boolean byKey, List<String> options, Rule rule) {}
+  private record Entry(String name, Scope scope, String summary, List<String> options, Rule rule) {}
 
   private interface Rule {
     CheckFindings of(ObjectHistory part, Set<String> options);
@@ -43,7 +163,7 @@ public final class AggregateChecks {
   /** The requirement of each check in one line, by the check's name. */
   public static Map<String, String> all() {
     Map<String, String> summaries = new LinkedHashMap<>();
-    CHECKS.forEach((name, check) -> summaries.put(name, check.summary()));
+    CHECKS.forEach(check -> summaries.put(check.name(), check.summary()));
     return summaries;
   }
 
@@ -53,20 +173,20 @@ public final class AggregateChecks {
    */
   public static Optional<Checker> named(String asked) {
     List<String> words = List.of(asked.split(":", -1));
-    Entry check = CHECKS.get(words.getFirst());
+    Entry check = entry(words.getFirst()).orElse(null);
     List<String> options = words.subList(1, words.size());
     if (check == null || !areKnown(options, check.options())) {
       return Optional.empty();
     }
     Set<String> chosen = Set.copyOf(options);
     return Optional.of(
-        new AggregateChecker(asked, check.byKey(), part -> check.rule().of(part, chosen)));
+        new AggregateChecker(
+            asked, check.scope() == Scope.OBJECT, part -> check.rule().of(part, chosen)));
   }
 
   /** The possible options of a check; empty if there is no such check. */
   public static List<String> options(String name) {
-    Entry check = CHECKS.get(name);
-    return check == null ? List.of() : check.options();
+    return entry(name).map(Entry::options).orElse(List.of());
   }
 
   /** Whether all options are known and none occurs twice. */
@@ -81,172 +201,28 @@ public final class AggregateChecks {
     return option.matches("-?[0-9]{1,18}") ? TOTAL : option;
   }
 
-  private static Map<String, Entry> checks() {
-    Map<String, Entry> all = new LinkedHashMap<>();
-    ofObjects(all);
-    ofNodes(all);
-    ofWholeHistories(all);
-    ofVisibility(all);
-    return all;
+  /** A check without options. */
+  private static Entry plain(
+      String name, Scope scope, AggregateChecker.Count rule, String summary) {
+    return new Entry(name, scope, summary, List.of(), (part, options) -> rule.of(part));
   }
 
-  private static void ofObjects(Map<String, Entry> all) {
-    all.put(
-        "set",
-        new Entry(
-            "the last read has every acknowledged element, and only elements that a client tried "
-                + "to add",
-            true,
-            List.of(STRICT),
-            (part, options) -> SetCheck.of(part, options.contains(STRICT))));
-    all.put(
-        "set-full",
-        new Entry(
-            "no element that was acknowledged or read is missing in the end; with"
-                + " set-full:linearizable, none is missing at any time",
-            true,
-            List.of(LINEARIZABLE, STRICT),
-            (part, options) ->
-                SetFullCheck.of(part, options.contains(LINEARIZABLE), options.contains(STRICT))));
-    all.put(
-        "queue",
-        new Entry(
-            "no element is dequeued before it is enqueued, or more often than it is enqueued",
-            true,
-            List.of(STRICT),
-            (part, options) -> QueueChecks.nothingFromNowhere(part, options.contains(STRICT))));
-    all.put(
-        "total-queue",
-        new Entry(
-            "every acknowledged element is dequeued, and only elements that a client tried to "
-                + "enqueue",
-            true,
-            List.of(STRICT),
-            (part, options) -> QueueChecks.allComesOut(part, options.contains(STRICT))));
-    all.put(
-        "at-least-once",
-        new Entry(
-            "as total-queue, but unknown if a missing element may be in the queue, or with a"
-                + " dequeue of unknown outcome",
-            true,
-            List.of(),
-            (part, options) -> QueueChecks.atLeastOnce(part)));
-    all.put(
-        "counter",
-        new Entry(
-            "every read is between the sum of acknowledged additions and that of all additions",
-            true,
-            List.of(),
-            (part, options) -> CounterCheck.of(part)));
+  /** A check whose only option is {@code strict}. */
+  private static Entry strict(
+      String name,
+      Scope scope,
+      BiFunction<ObjectHistory, Boolean, CheckFindings> rule,
+      String summary) {
+    return new Entry(
+        name,
+        scope,
+        summary,
+        List.of(STRICT),
+        (part, options) -> rule.apply(part, options.contains(STRICT)));
   }
 
-  /** Adds the checks for Maelstrom's workloads, of which Jepsen only has {@code unique-ids}. */
-  private static void ofNodes(Map<String, Entry> all) {
-    all.put(
-        "unique-ids",
-        whole(
-            "no generated id is repeated", List.of(), (part, options) -> UniqueIdsCheck.of(part)));
-    all.put(
-        "echo",
-        whole("every echo returns its payload", List.of(), (part, options) -> EchoCheck.of(part)));
-    all.put(
-        "broadcast",
-        whole(
-            "in the end every node has all added or broadcast elements, and no others",
-            List.of(),
-            (part, options) -> BroadcastCheck.of(part)));
-    all.put(
-        "eventual-counter",
-        whole(
-            "in the end every node has the sum of all additions; those of unknown outcome may"
-                + " count",
-            List.of(),
-            (part, options) -> EventualCounterCheck.of(part)));
-    all.put(
-        "kafka",
-        whole(
-            "clients receive every message of a log, once and in the order of the offsets",
-            List.of(),
-            (part, options) -> KafkaCheck.of(part)));
-  }
-
-  private static void ofWholeHistories(Map<String, Entry> all) {
-    all.put(
-        "bank",
-        whole(
-            "transfers keep the total, and no balance is negative; bank:100 sets the total,"
-                + " bank:negative-balances allows negative balances",
-            List.of(TOTAL, BELOW_ZERO, STRICT),
-            (part, options) ->
-                BankCheck.of(
-                    part, total(options), options.contains(BELOW_ZERO), options.contains(STRICT))));
-    all.put(
-        "long-fork",
-        whole(
-            "no two reads see two writes in opposite orders",
-            List.of(STRICT),
-            (part, options) -> LongForkCheck.of(part, options.contains(STRICT))));
-    all.put(
-        "stats",
-        whole(
-            "every kind of operation succeeded at least once",
-            List.of(),
-            (part, options) -> OutcomeChecks.stats(part)));
-    all.put(
-        "unhandled-exceptions",
-        whole(
-            "lists exceptions that clients did not expect; the verdict is valid, or unknown with"
-                + " :strict if there are any",
-            List.of(STRICT),
-            (part, options) -> OutcomeChecks.exceptions(part, options.contains(STRICT))));
-  }
-
-  private static void ofVisibility(Map<String, Entry> all) {
-    all.put(
-        "monotonic",
-        new Entry(
-            "values that only rise are never seen to fall",
-            true,
-            List.of(),
-            (part, options) -> MonotonicCheck.of(part)));
-    all.put(
-        "adya-g2",
-        new Entry(
-            "of two inserts that each look for the other's row, at most one succeeds",
-            true,
-            List.of(),
-            (part, options) -> AdyaG2Check.of(part)));
-    all.put(
-        "causal",
-        new Entry(
-            "each operation on a register sees the one that it is linked to",
-            true,
-            List.of(),
-            (part, options) -> CausalRegisterCheck.of(part)));
-    all.put(
-        "causal-reverse",
-        new Entry(
-            "a read that finds a write also finds those that completed before that write began",
-            true,
-            List.of(STRICT),
-            (part, options) -> CausalReverseCheck.of(part, options.contains(STRICT))));
-    all.put(
-        "sequential",
-        whole(
-            "a read that finds a subkey also finds those that were written before it",
-            List.of(),
-            (part, options) -> SubkeyOrderCheck.of(part)));
-    all.put(
-        "dirty-read",
-        whole(
-            "no read finds a write that failed or is missing in the end",
-            List.of(STRICT),
-            (part, options) -> DirtyReadCheck.of(part, options.contains(STRICT))));
-  }
-
-  /** A check that treats the history as one object. */
-  private static Entry whole(String summary, List<String> options, Rule rule) {
-    return new Entry(summary, false, options, rule);
+  private static Optional<Entry> entry(String name) {
+    return CHECKS.stream().filter(check -> check.name().equals(name)).findFirst();
   }
 
   private static Optional<Long> total(Set<String> options) {

@@ -21,7 +21,7 @@ final class BankCheck {
   private BankCheck(ObjectHistory part, boolean belowZero, boolean strict) {
     this.part = part;
     this.belowZero = belowZero;
-    this.tally = new CheckFindings(strict);
+    this.tally = new CheckFindings(part, strict);
   }
 
   /**
@@ -81,8 +81,8 @@ final class BankCheck {
                   sum(read).toPlainString(),
                   part.describe(before),
                   sum(before).toPlainString()),
-          part.operation(read),
-          List.of(part.operation(before), part.operation(read)));
+          read,
+          before);
     }
   }
 
@@ -95,8 +95,8 @@ final class BankCheck {
                   balances(read).keySet(),
                   part.describe(before),
                   balances(before).keySet()),
-          part.operation(read),
-          List.of(part.operation(before), part.operation(read)));
+          read,
+          before);
     }
   }
 
@@ -128,9 +128,6 @@ final class BankCheck {
   }
 
   private void wrong(int read, String what) {
-    tally.wrong(
-        "%s found that %s.".formatted(part.describe(read), what),
-        part.operation(read),
-        List.of(part.operation(read)));
+    tally.wrong("%s found that %s.".formatted(part.describe(read), what), read);
   }
 }

@@ -20,7 +20,7 @@ final class BroadcastCheck {
 
   private final ObjectHistory part;
   private final AddOperationFinder added;
-  private final CheckFindings tally = new CheckFindings();
+  private final CheckFindings tally;
   private final List<Integer> reads = new ArrayList<>();
 
   /** For each element, the operation whose completion first proves that the element was added. */
@@ -28,6 +28,7 @@ final class BroadcastCheck {
 
   private BroadcastCheck(ObjectHistory part) {
     this.part = part;
+    this.tally = new CheckFindings(part);
     this.added = new AddOperationFinder(part);
   }
 
@@ -99,8 +100,8 @@ final class BroadcastCheck {
                   missing.getFirst().getKey(),
                   part.describe(known),
                   part.describe(read)),
-          part.operation(read),
-          List.of(part.operation(known), part.operation(read)));
+          read,
+          known);
     }
   }
 }

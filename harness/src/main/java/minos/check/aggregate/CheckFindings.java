@@ -1,9 +1,9 @@
 package minos.check.aggregate;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import minos.check.Counterexample;
 import minos.check.Validity;
 import minos.check.Verdict;
@@ -12,6 +12,7 @@ import minos.history.Operation;
 
 /** The findings of one check: violations, open questions, and notes. */
 public final class CheckFindings {
+  private final ObjectHistory part;
   private final boolean strict;
   private final List<String> wrong = new ArrayList<>();
   private final List<String> unsure = new ArrayList<>();
@@ -21,14 +22,15 @@ public final class CheckFindings {
   private Optional<Counterexample> shown = Optional.empty();
 
   /** Creates the findings of a check without options. */
-  public CheckFindings() {
-    this(true);
+  public CheckFindings(ObjectHistory part) {
+    this(part, true);
   }
 
   /**
    * @param strict whether a {@link #finding} is a violation
    */
-  public CheckFindings(boolean strict) {
+  public CheckFindings(ObjectHistory part, boolean strict) {
+    this.part = part;
     this.strict = strict;
   }
 
@@ -40,34 +42,28 @@ public final class CheckFindings {
   }
 
   /**
-   * @param refused the operation that cannot be right beside the others
-   * @param core all operations that contradict each other, in order of invocation
-   */
-  void wrong(String sentence, Operation refused, List<Operation> core) {
-    if (shown.isEmpty()) {
-      shown =
-          Optional.of(
-              new Counterexample(
-                  refused, List.of(), new Certificate.Told("miscount", core, sentence)));
-    }
-    wrong.add(sentence);
-  }
-
-  /**
    * Adds a violation by the numbers of its operations.
    *
    * @param refused the operation that cannot be right beside the others
    */
-  public void wrong(String sentence, ObjectHistory part, int refused, int... others) {
-    int[] core = Arrays.copyOf(others, others.length + 1);
-    core[others.length] = refused;
-    wrong(sentence, part.operation(refused), part.sorted(core));
+  public void wrong(String sentence, int refused, int... others) {
+    if (shown.isEmpty()) {
+      List<Operation> core =
+          IntStream.concat(IntStream.of(others), IntStream.of(refused))
+              .sorted()
+              .distinct()
+              .mapToObj(part::operation)
+              .toList();
+      Certificate told = new Certificate.Told("miscount", core, sentence);
+      shown = Optional.of(new Counterexample(part.operation(refused), List.of(), told));
+    }
+    wrong.add(sentence);
   }
 
   /** Adds a deviation that only the strict form of the check reports as a violation. */
-  public void finding(String sentence, Operation refused, List<Operation> core) {
+  public void finding(String sentence, int refused, int... others) {
     if (strict) {
-      wrong(sentence, refused, core);
+      wrong(sentence, refused, others);
     } else {
       firstAllowed = firstAllowed.or(() -> Optional.of(sentence));
       allowed++;

@@ -15,7 +15,7 @@ final class CounterCheck {
   private static final List<String> KNOWN = List.of("add", "increment", "decrement", "read");
 
   private final ObjectHistory part;
-  private final CheckFindings tally = new CheckFindings();
+  private final CheckFindings tally;
 
   /** Sum of acknowledged additions. */
   private Sum certain = new Sum(0, 0);
@@ -28,6 +28,7 @@ final class CounterCheck {
 
   private CounterCheck(ObjectHistory part) {
     this.part = part;
+    this.tally = new CheckFindings(part);
   }
 
   /**
@@ -84,8 +85,7 @@ final class CounterCheck {
       tally.wrong(
           "%s found %,d, but the additions by then sum up to between %,d and %,d."
               .formatted(part.describe(read), found, least, most),
-          part.operation(read),
-          List.of(part.operation(read)));
+          read);
     }
   }
 }

@@ -10,7 +10,7 @@ final class EchoCheck {
   private EchoCheck() {}
 
   static CheckFindings of(ObjectHistory part) {
-    CheckFindings tally = new CheckFindings();
+    CheckFindings tally = new CheckFindings(part);
     int[] judged = {0};
     part.each(
         "echo",
@@ -25,8 +25,7 @@ final class EchoCheck {
                 "%s sent %s, but got %s back."
                     .formatted(
                         part.describe(operation), part.argument(operation), part.result(operation)),
-                part.operation(operation),
-                List.of(part.operation(operation)));
+                operation);
           }
         });
     if (judged[0] == 0) {

@@ -18,7 +18,7 @@ final class EventualCounterCheck {
   private static final long SPAN_MAX = 1 << 22;
 
   private final ObjectHistory part;
-  private final CheckFindings tally = new CheckFindings();
+  private final CheckFindings tally;
   private long certain;
   private long most;
   private long least;
@@ -31,6 +31,7 @@ final class EventualCounterCheck {
 
   private EventualCounterCheck(ObjectHistory part) {
     this.part = part;
+    this.tally = new CheckFindings(part);
   }
 
   static CheckFindings of(ObjectHistory part) {
@@ -82,10 +83,10 @@ final class EventualCounterCheck {
     }
     long found = number(read, part.result(read));
     if (found < least || found > most) {
-      wrong(
-          read,
+      tally.wrong(
           "%s found %,d, but the additions begun by then sum up to between %,d and %,d."
-              .formatted(part.describe(read), found, least, most));
+              .formatted(part.describe(read), found, least, most),
+          read);
     }
   }
 
@@ -98,10 +99,10 @@ final class EventualCounterCheck {
       long found = number(held.read(), held.value());
       long above = found - certain - doubtfulLeast;
       if (above < 0 || above >= doubtful.bitLength() || !doubtful.testBit((int) above)) {
-        wrong(
-            held.read(),
+        tally.wrong(
             "%s has %,d in the end, but the acknowledged additions sum up to %,d%s."
-                .formatted(held.node(), found, certain, inDoubt()));
+                .formatted(held.node(), found, certain, inDoubt()),
+            held.read());
       }
     }
   }
@@ -118,9 +119,5 @@ final class EventualCounterCheck {
       return number;
     }
     throw part.wrong(read, "a read of a counter returns a whole number, not " + found);
-  }
-
-  private void wrong(int read, String sentence) {
-    tally.wrong(sentence, part.operation(read), List.of(part.operation(read)));
   }
 }

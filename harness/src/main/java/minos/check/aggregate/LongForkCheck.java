@@ -32,7 +32,7 @@ final class LongForkCheck {
 
   private LongForkCheck(ObjectHistory part, boolean strict) {
     this.part = part;
-    this.tally = new CheckFindings(strict);
+    this.tally = new CheckFindings(part, strict);
   }
 
   private record Step(boolean reads, Object key, @Nullable Object value) {}
@@ -94,8 +94,7 @@ final class LongForkCheck {
             tally.finding(
                 "%s read %s as %s, which nobody wrote."
                     .formatted(part.describe(operation), step.getKey(), step.getValue()),
-                part.operation(operation),
-                List.of(part.operation(operation))));
+                operation));
   }
 
   private boolean isWritten(Object key, Object value) {
@@ -155,8 +154,8 @@ final class LongForkCheck {
                     only(more, fewer),
                     only(fewer, more),
                     part.describe(fewer.operation())),
-            part.operation(second),
-            List.of(part.operation(first), part.operation(second)));
+            second,
+            first);
         return;
       }
     }

@@ -88,11 +88,6 @@ public record ObjectHistory(Columns columns, int[] events) {
     return atEnd != null ? atEnd : columns.furtherFields(invoked(operation)).get(name);
   }
 
-  /** The operations with these numbers, in order of invocation. */
-  public List<Operation> sorted(int... operations) {
-    return Arrays.stream(operations).sorted().distinct().mapToObj(this::operation).toList();
-  }
-
   public int invoked(int operation) {
     return columns.invoked(operation);
   }

@@ -28,7 +28,7 @@ final class OutcomeChecks {
           counts.fail += part.isFailed(operation) ? 1 : 0;
           counts.info += part.isUnknown(operation) && part.hasEnded(operation) ? 1 : 0;
         });
-    CheckFindings tally = new CheckFindings();
+    CheckFindings tally = new CheckFindings(part);
     if (byF.values().stream().allMatch(counts -> counts.ok + counts.fail + counts.info == 0)) {
       tally.unsure("Not checked: no operation ended.");
     }
@@ -66,7 +66,7 @@ final class OutcomeChecks {
                   Thrown thrown = byType.computeIfAbsent(type(exception), none -> new Thrown());
                   thrown.example = thrown.count++ == 0 ? part.describe(operation) : thrown.example;
                 }));
-    CheckFindings tally = new CheckFindings();
+    CheckFindings tally = new CheckFindings(part);
     byType.forEach((type, thrown) -> {
       String sentence =
           "Clients threw %s %,d %s, first in %s."

@@ -38,7 +38,7 @@ final class QueueChecks {
   private QueueChecks(ObjectHistory part, boolean total, boolean strict) {
     this.part = part;
     this.total = total;
-    this.tally = new CheckFindings(strict);
+    this.tally = new CheckFindings(part, strict);
   }
 
   /**
@@ -123,9 +123,9 @@ final class QueueChecks {
     String sentence =
         "%s returned %s, %s.".formatted(part.describe(operation), element, why(element));
     if (allowed) {
-      tally.finding(sentence, part.operation(operation), List.of(part.operation(operation)));
+      tally.finding(sentence, operation);
     } else {
-      tally.wrong(sentence, part.operation(operation), List.of(part.operation(operation)));
+      tally.wrong(sentence, operation);
     }
   }
 
@@ -232,7 +232,6 @@ final class QueueChecks {
     tally.wrong(
         "Never dequeued: %s. The first was enqueued by %s.%s"
             .formatted(ObjectHistory.some(lost), part.describe(witness), hint),
-        part.operation(witness),
-        List.of(part.operation(witness)));
+        witness);
   }
 }

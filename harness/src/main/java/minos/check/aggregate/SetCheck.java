@@ -29,7 +29,7 @@ final class SetCheck {
             added.add(operation);
           }
         });
-    CheckFindings tally = new CheckFindings(strict);
+    CheckFindings tally = new CheckFindings(part, strict);
     List<Integer> reads = part.okByEnd("read");
     if (reads.isEmpty()) {
       tally.unsure("Not checked: no read completed.");
@@ -77,8 +77,8 @@ final class SetCheck {
                     ? " But that read began before the add was acknowledged, so the set may be"
                         + " right: end the test with a read that begins after all adds."
                     : ""),
-        part.operation(read),
-        List.of(part.operation(first), part.operation(read)));
+        read,
+        first);
   }
 
   private static boolean unexpected(
@@ -93,8 +93,7 @@ final class SetCheck {
       tally.wrong(
           "The last read, %s, found %s that nobody tried to add."
               .formatted(part.describe(read), ObjectHistory.some(unexpected)),
-          part.operation(read),
-          List.of(part.operation(read)));
+          read);
     }
     return !unexpected.isEmpty();
   }

@@ -51,7 +51,7 @@ final class SetFullCheck {
   private SetFullCheck(ObjectHistory part, boolean strict) {
     this.part = part;
     this.added = new AddOperationFinder(part);
-    this.tally = new CheckFindings(strict);
+    this.tally = new CheckFindings(part, strict);
     this.reads =
         part.okByEnd("read").stream().sorted(Comparator.comparingInt(part::invoked)).toList();
     this.begins = reads.stream().mapToInt(part::invoked).toArray();
@@ -223,7 +223,7 @@ final class SetFullCheck {
                 first.element,
                 part.describe(first.known),
                 part.describe(read)),
-        part.operation(read),
-        List.of(part.operation(first.known), part.operation(read)));
+        read,
+        first.known);
   }
 }

@@ -17,7 +17,7 @@ final class UniqueIdsCheck {
   static CheckFindings of(ObjectHistory part) {
     Map<Id, Integer> first = new HashMap<>();
     List<String> again = new ArrayList<>();
-    CheckFindings tally = new CheckFindings();
+    CheckFindings tally = new CheckFindings(part);
     part.each(
         "unique-ids",
         List.of("generate"),
@@ -35,10 +35,7 @@ final class UniqueIdsCheck {
                       part.describe(operation), part.result(operation), part.describe(before));
           again.add(words);
           if (again.size() <= SHOWN_MAX) {
-            tally.wrong(
-                words,
-                part.operation(operation),
-                List.of(part.operation(before), part.operation(operation)));
+            tally.wrong(words, operation, before);
           }
         });
     if (again.size() > SHOWN_MAX) {

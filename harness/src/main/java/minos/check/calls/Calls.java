@@ -2,6 +2,7 @@ package minos.check.calls;
 
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import minos.history.Columns;
 import minos.history.Operation;
 
@@ -33,6 +34,15 @@ public record Calls(
 
   public Operation operation(int call) {
     return columns.operation(op[call]);
+  }
+
+  /** The name of the call's operation. */
+  public String f(int call) {
+    return columns.fAt(columns.f(op[call]));
+  }
+
+  public List<Operation> operations(BitSet some) {
+    return some.stream().mapToObj(this::operation).toList();
   }
 
   /** Whether the first call returned before the second was invoked. */

@@ -112,6 +112,14 @@ public final class CallsByObject {
     return StateTransitions.resumed(same, kinds.kinds, calls, starts);
   }
 
+  /** The call that an operation of the columns stands for. */
+  public static Call call(Columns columns, int op) {
+    boolean known = columns.isOk(op);
+    Object argument = columns.values().get(columns.argument(op));
+    Object result = known ? columns.values().get(columns.result(op)) : null;
+    return new Call(columns.fAt(columns.f(op)), argument, known, result);
+  }
+
   private Calls calls(int key, IntPredicate assertsNothing) {
     int from = byKey.starts()[key];
     int to = byKey.starts()[key + 1];
@@ -165,7 +173,7 @@ public final class CallsByObject {
     boolean assertsNothing(int op) {
       int kind = number(op);
       if (kind == kinds.size()) {
-        Call call = call(op);
+        Call call = call(columns, op);
         try {
           kinds.add(call);
           assertsNothing.add(changesNothing(model, call) && !call.known());
@@ -184,14 +192,6 @@ public final class CallsByObject {
       long result = known ? columns.result(op) : 0;
       int value = values.of((long) columns.argument(op) << 32 | result);
       return numbers.of((long) value << 32 | 2L * columns.f(op) | (known ? 1 : 0));
-    }
-
-    private Call call(int op) {
-      Object argument = columns.values().get(columns.argument(op));
-      return columns.isOk(op)
-          ? new Call(
-              columns.fAt(columns.f(op)), argument, true, columns.values().get(columns.result(op)))
-          : new Call(columns.fAt(columns.f(op)), argument, false, null);
     }
 
     private static <S> boolean changesNothing(Model<S> model, Call call) {

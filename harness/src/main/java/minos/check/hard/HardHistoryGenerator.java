@@ -76,14 +76,7 @@ public final class HardHistoryGenerator {
   /** Returns the whole history; the same shape gives the same history. */
   public static Columns of(HistoryShape shape) {
     ColumnsBuilder columns = new ColumnsBuilder();
-    record(
-        shape,
-        op ->
-            columns
-                .add(op)
-                .ifPresent(wrong -> {
-                  throw new IllegalStateException(wrong);
-                }));
+    record(shape, columns::addOrThrow);
     return columns.columns();
   }
 

@@ -176,11 +176,7 @@ public final class HardTransactionGenerator {
   }
 
   private void take(Worker worker, Op.Type type, List<List<?>> steps) {
-    Op op = new Op(events, events++, worker.process, type, "txn", null, steps, Map.of());
-    history
-        .add(op)
-        .ifPresent(objection -> {
-          throw new IllegalStateException(objection);
-        });
+    history.addOrThrow(
+        new Op(events, events++, worker.process, type, "txn", null, steps, Map.of()));
   }
 }

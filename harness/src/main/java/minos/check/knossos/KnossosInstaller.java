@@ -19,22 +19,15 @@ import minos.local.LocalProgram;
 /**
  * Installs Knossos, which Minos does not include, and the libraries that it needs into a folder of
  * the user, with Maven.
+ *
+ * @param folder that the libraries are in, and nothing else
  */
-public final class KnossosInstaller {
+public record KnossosInstaller(Path folder) {
   /** Where Knossos is published. */
   public static final String CLOJARS = "https://repo.clojars.org";
 
   private static final long LIMIT_MINUTES = 5;
   private static final int CONNECT_MILLIS = 5_000;
-
-  private final Path folder;
-
-  /**
-   * @param folder that the libraries are in, and nothing else
-   */
-  KnossosInstaller(Path folder) {
-    this.folder = folder;
-  }
 
   /** Creates an installer for a folder in the user's cache. */
   public static KnossosInstaller inCache(Map<String, String> environment) {
@@ -42,10 +35,6 @@ public final class KnossosInstaller {
     Path root =
         cache.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(cache);
     return new KnossosInstaller(root.resolve("minos").resolve("knossos"));
-  }
-
-  Path folder() {
-    return folder;
   }
 
   /** The class path of Knossos; empty if it was not fetched. */

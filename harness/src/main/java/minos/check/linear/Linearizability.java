@@ -1,6 +1,5 @@
 package minos.check.linear;
 
-import java.util.List;
 import java.util.Optional;
 import minos.check.Budget;
 import minos.check.Checker;
@@ -93,7 +92,8 @@ public final class Linearizability implements Checker {
     if (columns.keys() == 0 && manner.vacuousIsValid() && !columns.isEmpty()) {
       return Verdict.valid(NAME);
     }
-    return Verdict.of(NAME, judgeAll(columns, new CallsByObject(model, columns), budget));
+    CallsByObject layout = new CallsByObject(model, columns);
+    return Verdict.of(NAME, new ObjectCheckScheduler(layout, budget, threads, manner).check());
   }
 
   /**
@@ -117,13 +117,5 @@ public final class Linearizability implements Checker {
           "internal error: the order that was found is wrong: " + objection.get());
     }
     return witness;
-  }
-
-  private List<Verdict> judgeAll(Columns columns, CallsByObject layout, Budget budget) {
-    return new ObjectCheckScheduler(columns, layout, budget, threads, this::judge).check();
-  }
-
-  private Verdict judge(CallsByObject layout, int object, String name, SearchBudget effort) {
-    return new ObjectCheck(layout, object, effort, manner).check(name);
   }
 }

@@ -184,7 +184,7 @@ record ObjectCheck(
                 refused.f(),
                 refused.invocation().index(),
                 refused.completion().orElseThrow().index());
-    List<Operation> core = found.core().stream().mapToObj(judged.calls()::operation).toList();
+    List<Operation> core = judged.calls().operations(found.core());
     return new Counterexample(refused, List.of(), new Certificate.Told("no order", core, sentence));
   }
 

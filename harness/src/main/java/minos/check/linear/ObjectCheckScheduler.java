@@ -28,24 +28,19 @@ final class ObjectCheckScheduler {
   private final CallsByObject layout;
   private final Budget budget;
   private final int threads;
-  private final Task judging;
+  private final Linearizability.Options manner;
   private final long begun;
   private final long memoryBytes;
   private final Verdict[] verdicts;
   private final boolean[] isLate;
 
-  /** Checks one object. */
-  interface Task {
-    Verdict check(CallsByObject layout, int object, String name, SearchBudget effort);
-  }
-
   ObjectCheckScheduler(
-      Columns columns, CallsByObject layout, Budget budget, int threads, Task judging) {
-    this.columns = columns;
+      CallsByObject layout, Budget budget, int threads, Linearizability.Options manner) {
+    this.columns = layout.columns();
     this.layout = layout;
     this.budget = budget;
     this.threads = threads;
-    this.judging = judging;
+    this.manner = manner;
     begun = budget.nanoClock().getAsLong();
     long heap = Runtime.getRuntime().maxMemory();
     memoryBytes = Math.min(budget.limits().memoryBytes(), heap / HEAP_PART);
@@ -102,7 +97,7 @@ final class ObjectCheckScheduler {
     String name = key == null ? Linearizability.NAME : Linearizability.NAME + " key " + key;
     SearchBudget effort = new SearchBudget(nanos, budget, bytes);
     try {
-      verdicts[object] = judging.check(layout, object, name, effort);
+      verdicts[object] = new ObjectCheck(layout, object, effort, manner).check(name);
       isLate[object] =
           verdicts[object].validity() == Validity.UNKNOWN
               && (effort.timeIsUp() || effort.memoryIsUp());

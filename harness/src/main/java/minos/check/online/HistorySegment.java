@@ -66,10 +66,7 @@ final class HistorySegment<S> {
   }
 
   private void add(ColumnsBuilder builder, Op op, Set<Integer> open) {
-    Optional<String> objection = builder.add(op);
-    if (objection.isPresent()) {
-      throw new IllegalArgumentException(objection.get());
-    }
+    builder.addOrThrow(op);
     if (op.type() == Op.Type.INVOKE) {
       indices.add(op.index());
       open.add(op.process());

@@ -192,12 +192,7 @@ final class RecheckingObjectMonitor implements ObjectMonitor {
 
   private Columns columns() {
     ColumnsBuilder builder = new ColumnsBuilder(2 + kept.size());
-    for (Op op : kept) {
-      Optional<String> objection = builder.add(op);
-      if (objection.isPresent()) {
-        throw new IllegalArgumentException(objection.get());
-      }
-    }
+    kept.forEach(builder::addOrThrow);
     return builder.columns();
   }
 

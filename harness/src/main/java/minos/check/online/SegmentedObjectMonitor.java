@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.LongFunction;
 import minos.check.search.SearchBudget;
 import minos.history.Op;
@@ -233,7 +233,7 @@ final class SegmentedObjectMonitor<S> implements ObjectMonitor {
 
   /** Finds the states that are possible after some events. */
   private SegmentResult<S> judged(int length) {
-    return judged(length, part -> effort -> part.check(stands, effort));
+    return judged(length, (part, effort) -> part.check(stands, effort));
   }
 
   /**
@@ -241,14 +241,14 @@ final class SegmentedObjectMonitor<S> implements ObjectMonitor {
    * follows.
    */
   private SegmentResult<S> explained() {
-    return judged(events.size(), part -> effort -> part.checkLast(stands, effort));
+    return judged(events.size(), (part, effort) -> part.checkLast(stands, effort));
   }
 
   private SegmentResult<S> judged(
-      int length, Function<HistorySegment<S>, Function<SearchBudget, SegmentResult<S>>> judging) {
+      int length, BiFunction<HistorySegment<S>, SearchBudget, SegmentResult<S>> judging) {
     SearchBudget effort = efforts.apply(allowance);
     try {
-      return judging.apply(part(length)).apply(effort);
+      return judging.apply(part(length), effort);
     } catch (IllegalArgumentException | ArithmeticException e) {
       return new SegmentResult.Unjudged<>("Not checked: %s.".formatted(e.getMessage()));
     } finally {

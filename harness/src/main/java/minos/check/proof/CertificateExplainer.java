@@ -1,10 +1,17 @@
 package minos.check.proof;
 
+import static minos.check.proof.OperationFormatter.list;
+import static minos.check.proof.OperationFormatter.phrase;
+import static minos.check.proof.OperationFormatter.times;
+import static minos.check.proof.OperationFormatter.value;
+import static minos.check.proof.RealTimeOrder.began;
+import static minos.check.proof.RealTimeOrder.ended;
+import static minos.check.proof.RealTimeOrder.precedes;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import minos.history.Operation;
-import org.jspecify.annotations.Nullable;
 
 /** Explains a certificate step by step: what each operation did, and why that is impossible. */
 final class CertificateExplainer {
@@ -57,38 +64,30 @@ final class CertificateExplainer {
     String origin =
         it.sources().isEmpty()
             ? "The object began with %s, and no operation restored it.".formatted(value(it.value()))
-            : "Origin of %s: %s."
-                .formatted(value(it.value()), OperationFormatter.list(it.sources()));
+            : "Origin of %s: %s.".formatted(value(it.value()), list(it.sources()));
     String gone =
         it.evidence() == Certificate.Overwritten.Evidence.READ
             ? "Then %s, so %s had been replaced at index %d at the latest."
             : "Then %s, which replaced %s at index %d at the latest.";
     return List.of(
         origin,
-        gone.formatted(
-            OperationFormatter.of(it.since()), value(it.value()), RealTimeOrder.ended(it.since())),
+        gone.formatted(phrase(it.since()), value(it.value()), ended(it.since())),
         "The %s began only at index %d. It must find that value or a newer one, but found %s."
-            .formatted(noun, RealTimeOrder.began(it.finder()), value(it.value())));
+            .formatted(noun, began(it.finder()), value(it.value())));
   }
 
   private static List<String> cameBack(Certificate.CameBack it) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "%s, so by index %d somebody had written %s."
-            .formatted(
-                capital(OperationFormatter.of(it.seen())),
-                RealTimeOrder.ended(it.seen()),
-                value(it.value())));
+            .formatted(capital(phrase(it.seen())), ended(it.seen()), value(it.value())));
     if (!it.seen().equals(it.since())) {
-      lines.add("Then " + OperationFormatter.of(it.since()) + ".");
+      lines.add("Then " + phrase(it.since()) + ".");
     }
     lines.add(
         "So %s had been replaced at index %d at the latest. Yet an operation that began later, at index %d, found it: %s. Nothing can have written it again."
             .formatted(
-                value(it.value()),
-                RealTimeOrder.ended(it.since()),
-                RealTimeOrder.began(it.finder()),
-                OperationFormatter.of(it.finder())));
+                value(it.value()), ended(it.since()), began(it.finder()), phrase(it.finder())));
     return lines;
   }
 
@@ -104,22 +103,20 @@ final class CertificateExplainer {
     if (it.receivers().getLast().f().equals("acquire")) {
       return List.of(
           "The lock was acquired %d times: %s."
-              .formatted(it.receivers().size(), OperationFormatter.list(it.receivers())),
+              .formatted(it.receivers().size(), list(it.receivers())),
           it.sources().isEmpty()
               ? "Nobody ever released it."
-              : "It was released less often in between: %s."
-                  .formatted(OperationFormatter.list(it.sources())));
+              : "It was released less often in between: %s.".formatted(list(it.sources())));
     }
     int there = it.receivers().size() - 1;
     lines.add(
         "%s was there %s%s."
             .formatted(
                 value(it.value()),
-                there == 1 ? "once" : there + " times",
-                it.sources().isEmpty() ? "" : ": " + OperationFormatter.list(it.sources())));
+                times(there),
+                it.sources().isEmpty() ? "" : ": " + list(it.sources())));
     lines.add(
-        "But %d operations took it: %s."
-            .formatted(it.receivers().size(), OperationFormatter.list(it.receivers())));
+        "But %d operations took it: %s.".formatted(it.receivers().size(), list(it.receivers())));
     return lines;
   }
 
@@ -127,24 +124,21 @@ final class CertificateExplainer {
     List<String> lines = new ArrayList<>();
     lines.add(
         "Acknowledged first: %s. Only then did another enqueue begin: %s."
-            .formatted(OperationFormatter.list(it.ahead()), OperationFormatter.of(it.enqueue())));
+            .formatted(list(it.ahead()), phrase(it.enqueue())));
     lines.add(
         "But %s. By then, at index %d, %s."
             .formatted(
-                OperationFormatter.of(it.dequeue()),
-                RealTimeOrder.ended(it.dequeue()),
+                phrase(it.dequeue()),
+                ended(it.dequeue()),
                 it.later()
                     .map(later ->
                         "the value ahead was still in the queue, and came out only when "
-                            + OperationFormatter.of(later))
+                            + phrase(later))
                     .orElse(
                         it.open().isEmpty()
                             ? "nobody had dequeued the value ahead"
                             : "at most %d of the %d values ahead can have been dequeued: %s"
-                                .formatted(
-                                    it.open().size(),
-                                    it.ahead().size(),
-                                    OperationFormatter.list(it.open())))));
+                                .formatted(it.open().size(), it.ahead().size(), list(it.open())))));
     return lines;
   }
 
@@ -153,13 +147,13 @@ final class CertificateExplainer {
     lines.add(
         "%s, so the %s must have been empty at some moment between index %d and %d."
             .formatted(
-                capital(OperationFormatter.of(it.dequeue())),
+                capital(phrase(it.dequeue())),
                 OperationFormatter.container(it.dequeue()),
-                RealTimeOrder.began(it.dequeue()),
-                RealTimeOrder.ended(it.dequeue())));
+                began(it.dequeue()),
+                ended(it.dequeue())));
     lines.add(
         "But it always held some value that had been put in before and was taken out later or never: %s."
-            .formatted(OperationFormatter.list(it.inside())));
+            .formatted(list(it.inside())));
     return lines;
   }
 
@@ -169,7 +163,7 @@ final class CertificateExplainer {
     it.pops().forEach(pop -> lines.add(happened(pop)));
     lines.add(
         "From index %d on, at least one of these values was always in the stack, but none of them can have been at the bottom all that time."
-            .formatted(RealTimeOrder.ended(it.pushes().getFirst())));
+            .formatted(ended(it.pushes().getFirst())));
     return lines;
   }
 
@@ -189,34 +183,26 @@ final class CertificateExplainer {
   }
 
   private static List<String> tokenFell(Certificate.TokenFell it) {
-    return RealTimeOrder.precedes(it.earlier(), it.later())
+    return precedes(it.earlier(), it.later())
         ? List.of(
-            "%s, acknowledged at index %d."
-                .formatted(
-                    capital(OperationFormatter.of(it.earlier())),
-                    RealTimeOrder.ended(it.earlier())),
+            acknowledged(it.earlier()),
             "A later acquire, begun at index %d, returned no greater token: %s."
-                .formatted(RealTimeOrder.began(it.later()), OperationFormatter.of(it.later())))
+                .formatted(began(it.later()), phrase(it.later())))
         : List.of(happened(it.earlier()), happened(it.later()), "No token is given out twice.");
   }
 
   private static List<String> lost(Certificate.Lost it) {
-    String added =
-        "%s, acknowledged at index %d."
-            .formatted(capital(OperationFormatter.of(it.add())), RealTimeOrder.ended(it.add()));
+    String added = acknowledged(it.add());
     if (!it.read().f().equals("read")) {
       return List.of(
           added,
           "An operation that began later, at index %d, did not find it: %s. Nothing can have removed %s in between."
-              .formatted(
-                  RealTimeOrder.began(it.read()),
-                  OperationFormatter.of(it.read()),
-                  argument(it.add())));
+              .formatted(began(it.read()), phrase(it.read()), argument(it.add())));
     }
     return List.of(
         added,
         "A later read, begun at index %d, must find %s, since nobody can have removed it, but"
-                .formatted(RealTimeOrder.began(it.read()), argument(it.add()))
+                .formatted(began(it.read()), argument(it.add()))
             + " it found %s.".formatted(value(OperationEffects.result(it.read()))));
   }
 
@@ -230,22 +216,18 @@ final class CertificateExplainer {
 
   private static List<String> shrunk(Certificate.Shrunk it) {
     return List.of(
-        "%s, acknowledged at index %d."
-            .formatted(
-                capital(OperationFormatter.of(it.earlier())), RealTimeOrder.ended(it.earlier())),
+        acknowledged(it.earlier()),
         "A later read, begun at index %d, found less: %s. But nothing is ever removed."
-            .formatted(RealTimeOrder.began(it.later()), OperationFormatter.of(it.later())));
+            .formatted(began(it.later()), phrase(it.later())));
   }
 
   private static List<String> misordered(Certificate.Misordered it) {
     return List.of(
-        "%s, acknowledged at index %d."
-            .formatted(capital(OperationFormatter.of(it.first())), RealTimeOrder.ended(it.first())),
+        acknowledged(it.first()),
         "A later operation began at index %d: %s."
-            .formatted(RealTimeOrder.began(it.second()), OperationFormatter.of(it.second())),
+            .formatted(began(it.second()), phrase(it.second())),
         "But %s: it found %s without %s before it."
-            .formatted(
-                OperationFormatter.of(it.read()), argument(it.second()), argument(it.first())));
+            .formatted(phrase(it.read()), argument(it.second()), argument(it.first())));
   }
 
   private static List<String> miscounted(Certificate.Miscounted it) {
@@ -282,15 +264,15 @@ final class CertificateExplainer {
   }
 
   private static String happened(Operation operation) {
-    return capital(OperationFormatter.of(operation)) + ".";
+    return capital(phrase(operation)) + ".";
+  }
+
+  private static String acknowledged(Operation operation) {
+    return "%s, acknowledged at index %d.".formatted(capital(phrase(operation)), ended(operation));
   }
 
   private static String argument(Operation operation) {
     return value(operation.invocation().value());
-  }
-
-  private static String value(@Nullable Object value) {
-    return OperationFormatter.value(value);
   }
 
   private static String capital(String sentence) {

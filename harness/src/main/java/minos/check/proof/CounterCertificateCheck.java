@@ -1,6 +1,7 @@
 package minos.check.proof;
 
 import static minos.check.proof.CertificateCheck.unless;
+import static minos.check.proof.RealTimeOrder.precedes;
 
 import java.util.List;
 import java.util.Optional;
@@ -23,9 +24,7 @@ record CounterCertificateCheck(Model<?> model, List<Operation> history) {
     if (count.isEmpty() || base.isEmpty()) {
       return Optional.of("The read found no count.");
     }
-    if (it.since().isPresent()
-        && !it.isTooMany()
-        && !RealTimeOrder.precedes(it.since().get(), it.read())) {
+    if (it.since().isPresent() && !it.isTooMany() && !precedes(it.since().get(), it.read())) {
       return Optional.of("The reads may have happened the other way round.");
     }
     long sign = hasSign(-1) ? -1 : 1;
@@ -41,14 +40,14 @@ record CounterCertificateCheck(Model<?> model, List<Operation> history) {
 
   private Stream<Operation> certain(Certificate.Miscounted it) {
     return additions()
-        .filter(add -> RealTimeOrder.precedes(add, it.read()))
-        .filter(add -> it.since().map(since -> RealTimeOrder.precedes(since, add)).orElse(true));
+        .filter(add -> precedes(add, it.read()))
+        .filter(add -> it.since().map(since -> precedes(since, add)).orElse(true));
   }
 
   private Stream<Operation> possible(Certificate.Miscounted it) {
     return additions()
         .filter(add -> RealTimeOrder.began(add) < RealTimeOrder.ended(it.read()))
-        .filter(add -> it.since().map(since -> !RealTimeOrder.precedes(add, since)).orElse(true));
+        .filter(add -> it.since().map(since -> !precedes(add, since)).orElse(true));
   }
 
   /** Whether all additions add the same number and the difference is no multiple of it. */

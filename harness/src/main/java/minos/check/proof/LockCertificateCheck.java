@@ -1,6 +1,7 @@
 package minos.check.proof;
 
 import static minos.check.proof.CertificateCheck.unless;
+import static minos.check.proof.RealTimeOrder.precedes;
 
 import java.util.List;
 import java.util.Optional;
@@ -21,9 +22,7 @@ record LockCertificateCheck(Model<?> model, List<Operation> history) {
         history.stream()
             .filter(operation -> operation.f().equals("release") && !operation.isFailed())
             .filter(release -> RealTimeOrder.began(release) < end)
-            .allMatch(release ->
-                RealTimeOrder.precedes(release, it.first())
-                    && RealTimeOrder.precedes(release, it.second())),
+            .allMatch(release -> precedes(release, it.first()) && precedes(release, it.second())),
         "The lock may have been released in between.");
   }
 
@@ -35,7 +34,7 @@ record LockCertificateCheck(Model<?> model, List<Operation> history) {
     }
     boolean fell = earlier.getAsLong() > later.getAsLong();
     boolean same = earlier.getAsLong() == later.getAsLong();
-    boolean isOrdered = RealTimeOrder.precedes(it.earlier(), it.later());
+    boolean isOrdered = precedes(it.earlier(), it.later());
     return unless(
         isOrdered
             ? fell || (same && isAcquire(it.later()))

@@ -1,5 +1,9 @@
 package minos.check.proof;
 
+import static minos.check.proof.RealTimeOrder.began;
+import static minos.check.proof.RealTimeOrder.ended;
+import static minos.check.proof.RealTimeOrder.precedes;
+
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -29,21 +33,21 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
   private record Touch(Object place, Access access) {}
 
   Optional<String> check(Certificate.NoOrder it) {
-    long until = RealTimeOrder.ended(it.refused());
+    long until = ended(it.refused());
     if (until == RealTimeOrder.NEVER || !it.operations().contains(it.refused())) {
       return Optional.of("The operation that no order explains may have had no effect.");
     }
     Set<Operation> inside = Set.copyOf(it.operations());
     Optional<Operation> needed =
         history.stream()
-            .filter(operation -> !operation.isFailed() && RealTimeOrder.began(operation) < until)
+            .filter(operation -> !operation.isFailed() && began(operation) < until)
             .filter(operation -> !inside.contains(operation))
             .filter(operation -> !canBeLeftOut(operation, it.operations(), until))
             .findFirst();
     if (needed.isPresent()) {
       return Optional.of(
           "The %s at index %d may explain the listed operations."
-              .formatted(needed.get().f(), RealTimeOrder.began(needed.get())));
+              .formatted(needed.get().f(), began(needed.get())));
     }
     return ExhaustiveOrderSearch.of(model, it.operations(), until, CONFIGURATIONS_MAX)
         .explained()
@@ -72,13 +76,13 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
   /** Whether the operation only concerns values that the listed operations do not use. */
   private static boolean isOfOtherValues(Operation operation, List<Operation> inside, long until) {
     boolean takes = operation.invocation().value() == null;
-    if (takes && RealTimeOrder.ended(operation) > until && areAllTaken(inside, until)) {
+    if (takes && ended(operation) > until && areAllTaken(inside, until)) {
       return true;
     }
     Object value = value(operation);
     return value != null
         && inside.stream()
-            .filter(other -> RealTimeOrder.ended(other) <= until || other.isUnknown())
+            .filter(other -> ended(other) <= until || other.isUnknown())
             .noneMatch(other -> Objects.equals(value(other), value));
   }
 
@@ -92,7 +96,7 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
   private static long count(List<Operation> inside, Operation like, boolean put, long until) {
     return inside.stream()
         .filter(operation -> (operation.invocation().value() != null) == put)
-        .filter(operation -> put || RealTimeOrder.ended(operation) <= until)
+        .filter(operation -> put || ended(operation) <= until)
         .filter(operation -> Objects.equals(value(operation), value(like)))
         .count();
   }
@@ -107,8 +111,7 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
     Optional<Touch> touch = touch(operation);
     return touch.isPresent()
         && inside.stream()
-            .filter(
-                finder -> RealTimeOrder.ended(finder) <= until || !model.onlyReads(Call.of(finder)))
+            .filter(finder -> ended(finder) <= until || !model.onlyReads(Call.of(finder)))
             .allMatch(finder ->
                 touch(finder)
                     .map(found -> !mayBeSource(operation, touch.get(), finder, found))
@@ -121,10 +124,10 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
         && access.finds()
         && left.access().leaves()
         && Objects.equals(left.access().left(), access.found())
-        && RealTimeOrder.began(source) < RealTimeOrder.ended(finder)
+        && began(source) < ended(finder)
         && history.stream()
-            .filter(between -> RealTimeOrder.precedes(source, between))
-            .filter(between -> RealTimeOrder.precedes(between, finder))
+            .filter(between -> precedes(source, between))
+            .filter(between -> precedes(between, finder))
             .flatMap(between -> touch(between).stream())
             .filter(between -> between.place().equals(found.place()))
             .noneMatch(between -> isAnother(between.access(), access.found()));

@@ -1,5 +1,12 @@
 package minos.check.proof;
 
+import static minos.check.proof.OperationFormatter.additions;
+import static minos.check.proof.OperationFormatter.either;
+import static minos.check.proof.OperationFormatter.list;
+import static minos.check.proof.OperationFormatter.phrase;
+import static minos.check.proof.OperationFormatter.times;
+import static minos.check.proof.OperationFormatter.value;
+
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -19,8 +26,8 @@ enum ObjectAnomalyType {
       it ->
           "%s, but %s was %s only by an operation that failed: %s"
               .formatted(
-                  OperationFormatter.of(it.finder()),
-                  OperationFormatter.value(it.value()),
+                  phrase(it.finder()),
+                  value(it.value()),
                   OperationFormatter.put(it),
                   OperationFormatter.who(it.puts().getFirst()))),
   WRONG_TYPE(
@@ -32,10 +39,10 @@ enum ObjectAnomalyType {
       it ->
           "%s, %s is %s, but %s, which is %s"
               .formatted(
-                  OperationFormatter.of(it.finder()),
+                  phrase(it.finder()),
                   OperationFormatter.which(it),
                   OperationFormatter.type(it.value()),
-                  OperationFormatter.list(it.puts()),
+                  list(it.puts()),
                   OperationFormatter.type(OperationEffects.put(it.puts().getFirst())))),
   READ_TOO_EARLY(
       "read from the future",
@@ -44,25 +51,22 @@ enum ObjectAnomalyType {
       it ->
           "%s, but %s was %s only later: %s"
               .formatted(
-                  OperationFormatter.of(it.finder()),
-                  OperationFormatter.value(it.value()),
+                  phrase(it.finder()),
+                  value(it.value()),
                   OperationFormatter.put(it),
-                  OperationFormatter.list(it.puts()))),
+                  list(it.puts()))),
   LOCK_NEVER_ACQUIRED(
       "a lock released that was free",
       Certificate.Unfounded.class,
       it -> it.finder().f().equals("release"),
-      it -> "%s, but nobody had acquired it before".formatted(OperationFormatter.of(it.finder()))),
+      it -> "%s, but nobody had acquired it before".formatted(phrase(it.finder()))),
   NEVER_WRITTEN(
       "a value out of nowhere",
       Certificate.Unfounded.class,
       it -> true,
       it ->
           "%s, but nobody had %s %s before"
-              .formatted(
-                  OperationFormatter.of(it.finder()),
-                  OperationFormatter.put(it),
-                  OperationFormatter.value(it.value()))),
+              .formatted(phrase(it.finder()), OperationFormatter.put(it), value(it.value()))),
 
   LOST_WRITE(
       "lost write",
@@ -70,20 +74,14 @@ enum ObjectAnomalyType {
       it -> it.evidence() == Evidence.LOST_WRITE,
       it ->
           "%s, although %s before that %s began. The last read on every node found the old value"
-              .formatted(
-                  OperationFormatter.of(it.finder()),
-                  OperationFormatter.of(it.since()),
-                  it.finder().f())),
+              .formatted(phrase(it.finder()), phrase(it.since()), it.finder().f())),
   STALE_READ(
       "stale read",
       Certificate.Overwritten.class,
       it -> it.evidence() == Evidence.SEEN_WRITE,
       it ->
           "%s, although %s before that %s began"
-              .formatted(
-                  OperationFormatter.of(it.finder()),
-                  OperationFormatter.of(it.since()),
-                  it.finder().f())),
+              .formatted(phrase(it.finder()), phrase(it.since()), it.finder().f())),
   STALE_READ_OR_LOST_WRITE(
       "stale read",
       Certificate.Overwritten.class,
@@ -91,20 +89,14 @@ enum ObjectAnomalyType {
       it ->
           ("%s, although %s before that %s began. Nobody read that or a newer value, so the write"
                   + " may also be lost")
-              .formatted(
-                  OperationFormatter.of(it.finder()),
-                  OperationFormatter.of(it.since()),
-                  it.finder().f())),
+              .formatted(phrase(it.finder()), phrase(it.since()), it.finder().f())),
   OLDER_THAN_SEEN(
       "stale read",
       Certificate.Overwritten.class,
       it -> true,
       it ->
           "%s, although a newer value had been read before that %s began: %s"
-              .formatted(
-                  OperationFormatter.of(it.finder()),
-                  it.finder().f(),
-                  OperationFormatter.of(it.since()))),
+              .formatted(phrase(it.finder()), it.finder().f(), phrase(it.since()))),
   SEEN_BEFORE(
       "stale read",
       Certificate.CameBack.class,
@@ -112,8 +104,8 @@ enum ObjectAnomalyType {
       it ->
           "%s, although %s had been seen and overwritten before that %s began: %s"
               .formatted(
-                  OperationFormatter.of(it.finder()),
-                  OperationFormatter.value(it.value()),
+                  phrase(it.finder()),
+                  value(it.value()),
                   it.finder().f(),
                   OperationFormatter.thenOther(it.seen(), it.since()))),
   READS_DISAGREE(
@@ -122,7 +114,7 @@ enum ObjectAnomalyType {
       it -> true,
       it ->
           "%s and %s, although each value had been written before the other read began"
-              .formatted(OperationFormatter.of(it.one()), OperationFormatter.of(it.other()))),
+              .formatted(phrase(it.one()), phrase(it.other()))),
 
   LOST_UPDATE(
       "lost update",
@@ -130,10 +122,7 @@ enum ObjectAnomalyType {
       it -> it.last().f().equals("cas"),
       it ->
           "%s, but %s was there only %s: one of them overwrote the other"
-              .formatted(
-                  OperationFormatter.list(it.receivers()),
-                  OperationFormatter.value(it.value()),
-                  OperationFormatter.times(it.times()))),
+              .formatted(list(it.receivers()), value(it.value()), times(it.times()))),
   LOCK_HELD_TWICE(
       "a lock held twice",
       Certificate.TakenTwice.class,
@@ -141,42 +130,36 @@ enum ObjectAnomalyType {
       it ->
           "%s, but %s in between"
               .formatted(
-                  OperationFormatter.list(it.receivers()),
+                  list(it.receivers()),
                   it.times() == 1
                       ? "nobody released it"
-                      : "it was released only " + OperationFormatter.times(it.times() - 1))),
+                      : "it was released only " + times(it.times() - 1))),
   LOCK_RELEASED_TWICE(
       "a lock released that was free",
       Certificate.TakenTwice.class,
       it -> it.last().f().equals("release"),
-      it ->
-          "%s, but it was acquired only %s"
-              .formatted(
-                  OperationFormatter.list(it.receivers()), OperationFormatter.times(it.times()))),
+      it -> "%s, but it was acquired only %s".formatted(list(it.receivers()), times(it.times()))),
   TAKEN_TWICE(
       "taken twice",
       Certificate.TakenTwice.class,
       it -> true,
       it ->
           "%s, but %s was added only %s"
-              .formatted(
-                  OperationFormatter.list(it.receivers()),
-                  OperationFormatter.value(it.value()),
-                  OperationFormatter.times(it.times()))),
+              .formatted(list(it.receivers()), value(it.value()), times(it.times()))),
   HELD_BY_TWO(
       "a lock held twice",
       Certificate.HeldTwice.class,
       it -> true,
       it ->
           "%s and %s, but nobody released it in between"
-              .formatted(OperationFormatter.of(it.first()), OperationFormatter.of(it.second()))),
+              .formatted(phrase(it.first()), phrase(it.second()))),
   TOKEN_FELL(
       "a token that does not grow",
       Certificate.TokenFell.class,
       it -> true,
       it ->
           "%s, although an earlier token was not smaller: %s"
-              .formatted(OperationFormatter.of(it.later()), OperationFormatter.of(it.earlier()))),
+              .formatted(phrase(it.later()), phrase(it.earlier()))),
 
   OVERTAKEN(
       "wrong order",
@@ -185,10 +168,10 @@ enum ObjectAnomalyType {
       it ->
           "%s, although %s was ahead of it in the queue: %s, then %s"
               .formatted(
-                  OperationFormatter.of(it.dequeue()),
-                  OperationFormatter.value(it.ahead().getLast().invocation().value()),
-                  OperationFormatter.of(it.ahead().getLast()),
-                  OperationFormatter.of(it.enqueue()))),
+                  phrase(it.dequeue()),
+                  value(it.ahead().getLast().invocation().value()),
+                  phrase(it.ahead().getLast()),
+                  phrase(it.enqueue()))),
   EMPTY_STACK_THAT_WAS_NOT(
       "an empty stack that was not",
       Certificate.NeverEmpty.class,
@@ -205,8 +188,7 @@ enum ObjectAnomalyType {
       it -> true,
       it ->
           "%s, although a smaller value was in the queue all the time: %s"
-              .formatted(
-                  OperationFormatter.of(it.dequeue()), OperationFormatter.list(it.inside()))),
+              .formatted(phrase(it.dequeue()), list(it.inside()))),
   UNDER_ANOTHER(
       "wrong order",
       Certificate.PoppedFromBelow.class,
@@ -214,25 +196,24 @@ enum ObjectAnomalyType {
       it ->
           "%s, although %s was above it: %s, then %s"
               .formatted(
-                  OperationFormatter.of(it.pops().getFirst()),
-                  OperationFormatter.value(it.pushes().getLast().invocation().value()),
-                  OperationFormatter.of(it.pushes().getFirst()),
-                  OperationFormatter.of(it.pushes().getLast()))),
+                  phrase(it.pops().getFirst()),
+                  value(it.pushes().getLast().invocation().value()),
+                  phrase(it.pushes().getFirst()),
+                  phrase(it.pushes().getLast()))),
   NO_BOTTOM(
       "wrong order",
       Certificate.PoppedFromBelow.class,
       it -> true,
       it ->
           "%s, but at least one of these values was below another one when it was popped"
-              .formatted(OperationFormatter.list(it.pops()))),
+              .formatted(list(it.pops()))),
   NOT_LAST_IN(
       "wrong order",
       Certificate.NoOrder.class,
       it -> it.refused().f().equals("pop") && it.isCertain(),
       it ->
           "%s, but the stack was %s, with its top last"
-              .formatted(
-                  OperationFormatter.of(it.refused()), OperationFormatter.either(it.possible()))),
+              .formatted(phrase(it.refused()), either(it.possible()))),
 
   LOST_ELEMENT(
       "lost element",
@@ -241,9 +222,7 @@ enum ObjectAnomalyType {
       it ->
           "%s without %s, although %s before that read began"
               .formatted(
-                  OperationFormatter.of(it.read()),
-                  OperationFormatter.value(it.add().invocation().value()),
-                  OperationFormatter.of(it.add()))),
+                  phrase(it.read()), value(it.add().invocation().value()), phrase(it.add()))),
   LOST_MEMBER(
       "lost element",
       Certificate.Lost.class,
@@ -251,30 +230,28 @@ enum ObjectAnomalyType {
       it ->
           "%s, but %s was there: %s, and nobody removed it since"
               .formatted(
-                  OperationFormatter.of(it.read()),
-                  OperationFormatter.value(it.add().invocation().value()),
-                  OperationFormatter.of(it.add()))),
+                  phrase(it.read()), value(it.add().invocation().value()), phrase(it.add()))),
   WENT_BACK(
       "a read that goes back",
       Certificate.Shrunk.class,
       it -> true,
       it ->
           "%s, although an earlier read found more and nothing is ever removed: %s"
-              .formatted(OperationFormatter.of(it.later()), OperationFormatter.of(it.earlier()))),
+              .formatted(phrase(it.later()), phrase(it.earlier()))),
   TWO_ORDERS(
       "reads that exclude each other",
       Certificate.Apart.class,
       it -> OperationEffects.haveSameElements(it.one(), it.other()),
       it ->
           "%s and %s: the same elements in different orders"
-              .formatted(OperationFormatter.of(it.one()), OperationFormatter.of(it.other()))),
+              .formatted(phrase(it.one()), phrase(it.other()))),
   APART(
       "reads that exclude each other",
       Certificate.Apart.class,
       it -> true,
       it ->
           "%s and %s: each lacks something that the other found, but nothing is ever removed"
-              .formatted(OperationFormatter.of(it.one()), OperationFormatter.of(it.other()))),
+              .formatted(phrase(it.one()), phrase(it.other()))),
   MISORDERED(
       "wrong order",
       Certificate.Misordered.class,
@@ -282,29 +259,25 @@ enum ObjectAnomalyType {
       it ->
           "%s, which has %s without %s before it, although %s was added first: %s, then %s"
               .formatted(
-                  OperationFormatter.of(it.read()),
-                  OperationFormatter.value(it.second().invocation().value()),
-                  OperationFormatter.value(it.first().invocation().value()),
-                  OperationFormatter.value(it.first().invocation().value()),
-                  OperationFormatter.of(it.first()),
-                  OperationFormatter.of(it.second()))),
+                  phrase(it.read()),
+                  value(it.second().invocation().value()),
+                  value(it.first().invocation().value()),
+                  value(it.first().invocation().value()),
+                  phrase(it.first()),
+                  phrase(it.second()))),
 
   NO_SUCH_COUNT(
       "impossible count",
       Certificate.Miscounted.class,
       it -> it.count() < 0,
-      it ->
-          "%s, but no number of additions gives that count"
-              .formatted(OperationFormatter.of(it.read()))),
+      it -> "%s, but no number of additions gives that count".formatted(phrase(it.read()))),
   COUNT_FELL(
       "lost additions",
       Certificate.Miscounted.class,
       it -> it.since().isPresent() && !it.isTooMany(),
       it ->
           "%s, although an earlier read found more and nothing was subtracted: %s"
-              .formatted(
-                  OperationFormatter.of(it.read()),
-                  OperationFormatter.list(it.since().stream().toList()))),
+              .formatted(phrase(it.read()), list(it.since().stream().toList()))),
   TOO_MANY(
       "more than was added",
       Certificate.Miscounted.class,
@@ -312,18 +285,15 @@ enum ObjectAnomalyType {
       it ->
           "%s, but %s had begun by then"
               .formatted(
-                  OperationFormatter.of(it.read()),
-                  it.count() == 0
-                      ? "no addition"
-                      : "only " + OperationFormatter.additions(it.count()))),
+                  phrase(it.read()),
+                  it.count() == 0 ? "no addition" : "only " + additions(it.count()))),
   LOST_ADDITIONS(
       "lost additions",
       Certificate.Miscounted.class,
       it -> true,
       it ->
           "%s, although at least %s had completed before that read began"
-              .formatted(
-                  OperationFormatter.of(it.read()), OperationFormatter.additions(it.count()))),
+              .formatted(phrase(it.read()), additions(it.count()))),
 
   REPEATED_ELEMENT(
       "duplicate element",
@@ -332,17 +302,15 @@ enum ObjectAnomalyType {
       it ->
           "%s, which has %s more often than it was added"
               .formatted(
-                  OperationFormatter.of(it.refused()),
-                  OperationFormatter.value(
-                      OperationEffects.repeated(it.refused(), it.operations()).orElseThrow()))),
+                  phrase(it.refused()),
+                  value(OperationEffects.repeated(it.refused(), it.operations()).orElseThrow()))),
   WRONG_STATE(
       "no order",
       Certificate.NoOrder.class,
       Certificate.NoOrder::isCertain,
       it ->
           "%s, but the state was %s in every possible order"
-              .formatted(
-                  OperationFormatter.of(it.refused()), OperationFormatter.either(it.possible()))),
+              .formatted(phrase(it.refused()), either(it.possible()))),
   NO_ORDER(
       "no order",
       Certificate.NoOrder.class,
@@ -350,11 +318,11 @@ enum ObjectAnomalyType {
       it ->
           "%s, but no possible order of the operations gives that result%s"
               .formatted(
-                  OperationFormatter.of(it.refused()),
+                  phrase(it.refused()),
                   it.possible().isEmpty()
                       ? ""
                       : ": the state could be %s, or one left by an operation of unknown outcome"
-                          .formatted(OperationFormatter.either(it.possible())))),
+                          .formatted(either(it.possible())))),
 
   /** An anomaly whose certificate contains the sentence, such as a cycle of transactions. */
   TOLD("", Certificate.Told.class, it -> true, Certificate.Told::sentence);

@@ -23,7 +23,7 @@ final class OperationFormatter {
 
   private OperationFormatter() {}
 
-  static String of(Operation operation) {
+  static String phrase(Operation operation) {
     Op invocation = operation.invocation();
     return "process %d %s (%s)"
         .formatted(
@@ -40,14 +40,18 @@ final class OperationFormatter {
 
   /** Joins two operations by "then"; formats only one if both are the same. */
   static String thenOther(Operation first, Operation second) {
-    return first.equals(second) ? of(first) : of(first) + ", then " + of(second);
+    return first.equals(second) ? phrase(first) : phrase(first) + ", then " + phrase(second);
   }
 
   /** Joins values by "or": {@code 3, 5 or nil}. */
   static String either(List<String> states) {
-    return states.size() < 2
-        ? String.join("", states)
-        : String.join(", ", states.subList(0, states.size() - 1)) + " or " + states.getLast();
+    return joined(states, " or ");
+  }
+
+  private static String joined(List<String> words, String beforeLast) {
+    return words.size() < 2
+        ? String.join("", words)
+        : String.join(", ", words.subList(0, words.size() - 1)) + beforeLast + words.getLast();
   }
 
   /**
@@ -55,15 +59,10 @@ final class OperationFormatter {
    * 2-3) and 7 more}.
    */
   static String list(List<Operation> operations) {
-    List<String> named = operations.stream().limit(NAMED_MAX).map(OperationFormatter::of).toList();
+    List<String> named =
+        operations.stream().limit(NAMED_MAX).map(OperationFormatter::phrase).toList();
     int more = operations.size() - named.size();
-    return more > 0 ? String.join(", ", named) + " and " + more + " more" : and(named);
-  }
-
-  private static String and(List<String> names) {
-    return names.size() < 2
-        ? String.join("", names)
-        : String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.getLast();
+    return more > 0 ? String.join(", ", named) + " and " + more + " more" : joined(named, " and ");
   }
 
   /** What an operation takes values from: a queue or a stack. */
@@ -76,7 +75,7 @@ final class OperationFormatter {
     List<Operation> puts =
         it.inside().stream().filter(operation -> operation.invocation().value() != null).toList();
     return "%s, although it was never empty during that %s: %s"
-        .formatted(of(it.dequeue()), it.dequeue().f(), list(puts));
+        .formatted(phrase(it.dequeue()), it.dequeue().f(), list(puts));
   }
 
   private static String deed(Operation operation) {

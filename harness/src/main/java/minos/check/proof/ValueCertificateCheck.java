@@ -2,6 +2,9 @@ package minos.check.proof;
 
 import static minos.check.proof.CertificateCheck.CONFIRMED;
 import static minos.check.proof.CertificateCheck.unless;
+import static minos.check.proof.RealTimeOrder.began;
+import static minos.check.proof.RealTimeOrder.ended;
+import static minos.check.proof.RealTimeOrder.precedes;
 
 import java.util.List;
 import java.util.Objects;
@@ -25,13 +28,12 @@ record ValueCertificateCheck(OperationEffects contents, List<Operation> history)
     if (!contents.found(it.finder(), it.value())) {
       return Optional.of("The operation did not find the value.");
     }
-    if (!contents.replaces(it.since(), it.value())
-        || !RealTimeOrder.precedes(it.since(), it.finder())) {
+    if (!contents.replaces(it.since(), it.value()) || !precedes(it.since(), it.finder())) {
       return Optional.of(
           "The value may have been replaced only after the operation that found it had begun.");
     }
     return sources(it.value(), it.finder()).stream()
-        .filter(source -> !RealTimeOrder.precedes(source, it.since()))
+        .filter(source -> !precedes(source, it.since()))
         .map(source -> "The value may have been written again after it was replaced.")
         .findFirst();
   }
@@ -44,8 +46,8 @@ record ValueCertificateCheck(OperationEffects contents, List<Operation> history)
         contents.found(it.finder(), it.value())
             && contents.found(it.seen(), it.value())
             && contents.replaces(it.since(), it.value())
-            && (it.seen().equals(it.since()) || RealTimeOrder.precedes(it.seen(), it.since()))
-            && RealTimeOrder.precedes(it.since(), it.finder())
+            && (it.seen().equals(it.since()) || precedes(it.seen(), it.since()))
+            && precedes(it.since(), it.finder())
             && hasOneSource,
         "The value may have been written again.");
   }
@@ -65,8 +67,7 @@ record ValueCertificateCheck(OperationEffects contents, List<Operation> history)
    * {@code other} began.
    */
   private boolean allPrecede(@Nullable Object value, Operation finder, Operation other) {
-    return sources(value, finder).stream()
-        .allMatch(source -> RealTimeOrder.precedes(source, other));
+    return sources(value, finder).stream().allMatch(source -> precedes(source, other));
   }
 
   Optional<String> check(Certificate.TakenTwice it) {
@@ -76,13 +77,11 @@ record ValueCertificateCheck(OperationEffects contents, List<Operation> history)
     List<Operation> puts =
         history.stream()
             .filter(operation -> contents.mayPut(operation, it.value()))
-            .filter(operation -> RealTimeOrder.began(operation) < end)
+            .filter(operation -> began(operation) < end)
             .toList();
     int there = puts.size() + (it.receivers().stream().anyMatch(contents::isThereAtFirst) ? 1 : 0);
     boolean wasPutBefore =
-        puts.stream()
-            .allMatch(
-                put -> receivers.stream().allMatch(taker -> RealTimeOrder.precedes(put, taker)));
+        puts.stream().allMatch(put -> receivers.stream().allMatch(taker -> precedes(put, taker)));
     return receivers.size() > there
             || (receivers.size() > 1 && wasPutBefore && contents.isOneValue())
         ? CONFIRMED
@@ -95,7 +94,7 @@ record ValueCertificateCheck(OperationEffects contents, List<Operation> history)
   private List<Operation> sources(@Nullable Object value, Operation finder) {
     return history.stream()
         .filter(operation -> !operation.equals(finder))
-        .filter(operation -> RealTimeOrder.began(operation) < RealTimeOrder.ended(finder))
+        .filter(operation -> began(operation) < ended(finder))
         .filter(operation -> contents.mayPut(operation, value))
         .toList();
   }

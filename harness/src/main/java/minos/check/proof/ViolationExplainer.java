@@ -27,7 +27,7 @@ public final class ViolationExplainer {
 
   /** Formats an operation, such as {@code process 3 read 2 (ops 1801-1807)}. */
   public static String phrase(Operation operation) {
-    return OperationFormatter.of(operation);
+    return OperationFormatter.phrase(operation);
   }
 
   /**
@@ -123,7 +123,7 @@ public final class ViolationExplainer {
     for (int i = 0; i < prefix.order().size(); i++) {
       steps
           .append(i == 0 ? "" : "; ")
-          .append(OperationFormatter.of(prefix.order().get(i)))
+          .append(OperationFormatter.phrase(prefix.order().get(i)))
           .append(" -> ")
           .append(OperationFormatter.cut(prefix.states().get(i + 1)));
     }
@@ -131,7 +131,7 @@ public final class ViolationExplainer {
         .append(". Then ")
         .append(
             left.size() == 1
-                ? "this is not possible: " + OperationFormatter.of(left.getFirst()) + "."
+                ? "this is not possible: " + OperationFormatter.phrase(left.getFirst()) + "."
                 : "no other operation is possible.")
         .toString();
   }

@@ -27,7 +27,7 @@ record LockContradictionFinder(Calls calls, int last) {
             .map(release -> calls.returned()[release])
             .max()
             .orElse(-1);
-    if (!f(last).equals("acquire") || released > calls.invoked()[last]) {
+    if (!calls.f(last).equals("acquire") || released > calls.invoked()[last]) {
       return Optional.empty();
     }
     return all("acquire")
@@ -43,7 +43,7 @@ record LockContradictionFinder(Calls calls, int last) {
     if (own.isEmpty()) {
       return Optional.empty();
     }
-    boolean mustGrow = f(last).equals("acquire");
+    boolean mustGrow = calls.f(last).equals("acquire");
     return IntStream.range(0, calls.size())
         .filter(
             call -> call != last && !calls.isCrashed(call) && isTooGreat(call, own.get(), mustGrow))
@@ -61,16 +61,12 @@ record LockContradictionFinder(Calls calls, int last) {
         ? token.get() > own || (mustGrow && token.get() == own)
         : token.get() == own
             && mustGrow
-            && f(call).equals("acquire")
+            && calls.f(call).equals("acquire")
             && calls.returned()[call] < calls.returned()[last];
   }
 
   private IntStream all(String f) {
-    return IntStream.range(0, calls.size()).filter(call -> f(call).equals(f));
-  }
-
-  private String f(int call) {
-    return calls.columns().fAt(calls.columns().f(calls.op()[call]));
+    return IntStream.range(0, calls.size()).filter(call -> calls.f(call).equals(f));
   }
 
   private Optional<Long> token(int call) {

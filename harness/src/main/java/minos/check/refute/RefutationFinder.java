@@ -64,7 +64,7 @@ public record RefutationFinder(
             || IntStream.range(0, calls.size())
                 .filter(calls::isCrashed)
                 .anyMatch(call -> calls.invoked()[call] < calls.returned()[refused.call()]);
-    List<Operation> operations = core.stream().mapToObj(calls::operation).toList();
+    List<Operation> operations = calls.operations(core);
     return new Certificate.NoOrder(
         operations, calls.operation(refused.call()), refused.possible(), mayBeMore);
   }

@@ -1,5 +1,7 @@
 package minos.check.refute;
 
+import static minos.check.calls.RegisterTransitions.ANY;
+
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -57,7 +59,7 @@ final class RegisterContradictionFinder {
 
   /** Returns a certificate for the contradiction; empty if it is not one of the common ones. */
   Optional<Certificate> rule() {
-    return value == RegisterTransitions.ANY
+    return value == ANY
         ? Optional.empty()
         : unfounded()
             .or(this::takenTwice)
@@ -93,7 +95,7 @@ final class RegisterContradictionFinder {
 
   /** Whether the call replaced the value that the refused call found. */
   private boolean replaces(int call) {
-    return found(call) == value && left(call) != RegisterTransitions.ANY && left(call) != value;
+    return found(call) == value && left(call) != ANY && left(call) != value;
   }
 
   /**
@@ -183,8 +185,8 @@ final class RegisterContradictionFinder {
 
   /** Whether the object held another value after the call. */
   private boolean isAnother(int call) {
-    int after = left(call) == RegisterTransitions.ANY ? found(call) : left(call);
-    return after != RegisterTransitions.ANY && after != value;
+    int after = left(call) == ANY ? found(call) : left(call);
+    return after != ANY && after != value;
   }
 
   /**
@@ -192,12 +194,11 @@ final class RegisterContradictionFinder {
    * before the other read began.
    */
   private Optional<Certificate> disagreement() {
-    if (left(last) != RegisterTransitions.ANY) {
+    if (left(last) != ANY) {
       return Optional.empty();
     }
     return core.stream()
-        .filter(call ->
-            left(call) == RegisterTransitions.ANY && isAnother(call) && !calls.isCrashed(call))
+        .filter(call -> left(call) == ANY && isAnother(call) && !calls.isCrashed(call))
         .limit(CANDIDATES_MAX)
         .filter(call -> timely().allMatch(put -> calls.precedes(put, call)))
         .filter(call -> puts(found(call), call).allMatch(put -> calls.precedes(put, last)))
@@ -219,16 +220,13 @@ final class RegisterContradictionFinder {
   }
 
   private Optional<Certificate> overwritten() {
-    return between(call -> left(call) != RegisterTransitions.ANY && left(call) != value)
+    return between(call -> left(call) != ANY && left(call) != value)
         .map(write ->
             overwritten(write, sawNewer(write) ? Evidence.SEEN_WRITE : Evidence.UNSEEN_WRITE));
   }
 
   private Optional<Certificate> seenOtherwise() {
-    return between(call ->
-            left(call) == RegisterTransitions.ANY
-                && found(call) != RegisterTransitions.ANY
-                && found(call) != value)
+    return between(call -> left(call) == ANY && found(call) != ANY && found(call) != value)
         .map(other -> overwritten(other, Evidence.READ));
   }
 
@@ -243,11 +241,11 @@ final class RegisterContradictionFinder {
   private boolean sawNewer(int write) {
     BitSet newer = new BitSet();
     IntStream.range(0, calls.size())
-        .filter(call -> left(call) != RegisterTransitions.ANY && calls.precedes(call, last))
+        .filter(call -> left(call) != ANY && calls.precedes(call, last))
         .filter(call -> calls.invoked()[call] >= calls.invoked()[write])
         .forEach(call -> newer.set(left(call)));
     return IntStream.range(0, calls.size())
-        .filter(call -> found(call) != RegisterTransitions.ANY && !calls.isCrashed(call))
+        .filter(call -> found(call) != ANY && !calls.isCrashed(call))
         .anyMatch(call -> newer.get(found(call)));
   }
 

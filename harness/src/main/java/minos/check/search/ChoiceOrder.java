@@ -1,5 +1,7 @@
 package minos.check.search;
 
+import static minos.check.calls.RegisterTransitions.ANY;
+
 import minos.check.calls.Calls;
 import minos.check.calls.RegisterTransitions;
 import minos.check.calls.StateTransitions;
@@ -37,14 +39,9 @@ final class ChoiceOrder {
     AS_FOUND
   }
 
-  ChoiceOrder(
-      Calls calls,
-      StateTransitions steps,
-      SearchMoves moves,
-      BacktrackStack branches,
-      Style style) {
-    this.calls = calls;
-    this.steps = steps;
+  ChoiceOrder(SearchMoves moves, BacktrackStack branches, Style style) {
+    this.calls = moves.calls();
+    this.steps = moves.steps();
     this.moves = moves;
     open = moves.open();
     this.branches = branches;
@@ -105,19 +102,15 @@ final class ChoiceOrder {
   }
 
   private int found(int kind) {
-    return steps instanceof RegisterTransitions values
-        ? values.found(kind)
-        : RegisterTransitions.ANY;
+    return steps instanceof RegisterTransitions values ? values.found(kind) : ANY;
   }
 
   private int left(int kind) {
-    return steps instanceof RegisterTransitions values
-        ? values.left(kind)
-        : RegisterTransitions.ANY;
+    return steps instanceof RegisterTransitions values ? values.left(kind) : ANY;
   }
 
   private boolean isWrite(int kind) {
-    return found(kind) == RegisterTransitions.ANY && left(kind) != RegisterTransitions.ANY;
+    return found(kind) == ANY && left(kind) != ANY;
   }
 
   /**
@@ -126,20 +119,20 @@ final class ChoiceOrder {
    */
   private int wanted(long[] configuration, int position) {
     if (!(steps instanceof RegisterTransitions)) {
-      return RegisterTransitions.ANY;
+      return ANY;
     }
     int end = Math.min(calls.events().length, position + LOOK_AHEAD);
     for (int at = position; at < end; at++) {
       int call = calls.events()[at] >> 1;
       int found = found(calls.kind()[call]);
       if ((calls.events()[at] & 1) == 1
-          && found != RegisterTransitions.ANY
+          && found != ANY
           && found != SearchMoves.state(configuration)
           && !isSettled(configuration, call)) {
         return found;
       }
     }
-    return RegisterTransitions.ANY;
+    return ANY;
   }
 
   private boolean isSettled(long[] configuration, int call) {
@@ -166,7 +159,7 @@ final class ChoiceOrder {
     for (int i = 0; i < open.size(); i++) {
       int kind = open.kind(i);
       boolean leads = goals.leads(kind) || (i == 0 && goals.isOpen());
-      boolean isOffered = isFrugal && found(kind) != RegisterTransitions.ANY;
+      boolean isOffered = isFrugal && found(kind) != ANY;
       if (leads == direct
           && !isOffered
           && !moves.isEager(kind)

@@ -29,10 +29,9 @@ final class FrontierSearch {
   /** The number of configurations that the search may still examine. */
   private long left = Long.MAX_VALUE;
 
-  private FrontierSearch(
-      Calls calls, StateTransitions steps, SearchBudget effort, SearchMoves moves) {
-    this.calls = calls;
-    this.steps = steps;
+  private FrontierSearch(SearchBudget effort, SearchMoves moves) {
+    this.calls = moves.calls();
+    this.steps = moves.steps();
     this.effort = effort;
     this.moves = moves;
     current = moves.initial();
@@ -44,8 +43,7 @@ final class FrontierSearch {
 
   static SearchResult search(
       Calls calls, StateTransitions steps, SearchBudget effort, SearchOptimizations reductions) {
-    return new FrontierSearch(calls, steps, effort, new SearchMoves(calls, steps, null, reductions))
-        .run();
+    return new FrontierSearch(effort, new SearchMoves(calls, steps, null, reductions)).run();
   }
 
   /** Tries a few configurations only; empty if they are not enough for a result. */
@@ -56,7 +54,7 @@ final class FrontierSearch {
       SearchOptimizations reductions,
       long most) {
     FrontierSearch search =
-        new FrontierSearch(calls, steps, effort, new SearchMoves(calls, steps, null, reductions));
+        new FrontierSearch(effort, new SearchMoves(calls, steps, null, reductions));
     search.left = most;
     SearchResult found = search.run();
     return found instanceof SearchResult.Exhausted ? Optional.empty() : Optional.of(found);
@@ -68,10 +66,7 @@ final class FrontierSearch {
   static Optional<int[]> order(Calls calls, StateTransitions steps, SearchBudget effort) {
     FrontierSearch search =
         new FrontierSearch(
-            calls,
-            steps,
-            effort,
-            new SearchMoves(calls, steps, new SearchPaths(), SearchOptimizations.ALL));
+            effort, new SearchMoves(calls, steps, new SearchPaths(), SearchOptimizations.ALL));
     if (!(search.run() instanceof SearchResult.Explained)) {
       return Optional.empty();
     }
@@ -89,7 +84,7 @@ final class FrontierSearch {
   static SegmentSearchResult onward(
       Calls calls, StateTransitions steps, SearchBudget effort, List<ResumeState> starts) {
     SearchMoves moves = new SearchMoves(calls, steps, null, SearchOptimizations.ALL, true);
-    FrontierSearch search = new FrontierSearch(calls, steps, effort, moves);
+    FrontierSearch search = new FrontierSearch(effort, moves);
     SearchResult finding = search.follow(starts);
     List<ResumeState> ends = new ArrayList<>();
     for (int entry = 0; entry < search.frontier.end(); entry++) {
@@ -113,8 +108,7 @@ final class FrontierSearch {
       List<ResumeState> starts,
       long most) {
     FrontierSearch search =
-        new FrontierSearch(
-            calls, steps, effort, new SearchMoves(calls, steps, null, SearchOptimizations.ALL));
+        new FrontierSearch(effort, new SearchMoves(calls, steps, null, SearchOptimizations.ALL));
     search.left = most;
     return search.follow(starts);
   }
@@ -128,19 +122,12 @@ final class FrontierSearch {
    * @param most configurations to look at
    */
   static Window window(
-      Calls calls,
-      StateTransitions steps,
-      SearchBudget effort,
-      SearchMoves moves,
-      long[] start,
-      int from,
-      int to,
-      long most) {
-    FrontierSearch search = new FrontierSearch(calls, steps, effort, moves);
+      SearchBudget effort, SearchMoves moves, long[] start, int from, int to, long most) {
+    FrontierSearch search = new FrontierSearch(effort, moves);
     search.left = most;
     search.frontier.add(start);
     for (int at = from; at < to; at++) {
-      int event = calls.events()[at];
+      int event = moves.calls().events()[at];
       if ((event & 1) == 0) {
         moves.begin(event >> 1);
       } else if (!search.judgeReturn(event >> 1)) {

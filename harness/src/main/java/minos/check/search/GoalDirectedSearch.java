@@ -77,16 +77,10 @@ final class GoalDirectedSearch {
   }
 
   private GoalDirectedSearch(
-      Calls calls,
-      StateTransitions steps,
-      SearchBudget effort,
-      Style style,
-      SearchMoves moves,
-      long[] start,
-      Patience patience) {
+      SearchBudget effort, Style style, SearchMoves moves, long[] start, Patience patience) {
     this.patience = patience;
-    this.calls = calls;
-    this.steps = steps;
+    this.calls = moves.calls();
+    this.steps = moves.steps();
     this.effort = effort;
     this.moves = moves;
     open = moves.open();
@@ -94,17 +88,7 @@ final class GoalDirectedSearch {
     seen = moves.configurations();
     branches = new BacktrackStack(current.length);
     sources = ValueReachabilityCheck.of(calls, steps, moves);
-    order = new ChoiceOrder(calls, steps, moves, branches, style);
-  }
-
-  /** Searches for an order; empty if the search gave up. */
-  static Optional<SearchResult> search(
-      Calls calls,
-      StateTransitions steps,
-      SearchBudget effort,
-      Style style,
-      SearchOptimizations reductions) {
-    return search(calls, steps, effort, style, reductions, Patience.USUAL);
+    order = new ChoiceOrder(moves, branches, style);
   }
 
   /** Searches for an order; empty if the search gave up. */
@@ -116,8 +100,7 @@ final class GoalDirectedSearch {
       SearchOptimizations reductions,
       Patience patience) {
     SearchMoves moves = new SearchMoves(calls, steps, null, reductions);
-    return new GoalDirectedSearch(calls, steps, effort, style, moves, moves.initial(), patience)
-        .run();
+    return new GoalDirectedSearch(effort, style, moves, moves.initial(), patience).run();
   }
 
   /** Searches from each possible configuration until one leads to the end. */
@@ -135,7 +118,7 @@ final class GoalDirectedSearch {
         SearchMoves moves = new SearchMoves(calls, steps, null, SearchOptimizations.ALL);
         long[] first = moves.at(start).get(way);
         GoalDirectedSearch search =
-            new GoalDirectedSearch(calls, steps, effort, style, moves, first, Patience.USUAL);
+            new GoalDirectedSearch(effort, style, moves, first, Patience.USUAL);
         search.isWhole = false;
         Optional<SearchResult> found = search.run();
         if (found.isPresent() && found.get() instanceof SearchResult.Explained) {
@@ -164,7 +147,7 @@ final class GoalDirectedSearch {
       Calls calls, StateTransitions steps, SearchBudget effort, Style style) {
     SearchMoves moves = new SearchMoves(calls, steps, new SearchPaths(), SearchOptimizations.ALL);
     GoalDirectedSearch search =
-        new GoalDirectedSearch(calls, steps, effort, style, moves, moves.initial(), Patience.USUAL);
+        new GoalDirectedSearch(effort, style, moves, moves.initial(), Patience.USUAL);
     return search
         .run()
         .filter(found -> found instanceof SearchResult.Explained)
@@ -217,7 +200,7 @@ final class GoalDirectedSearch {
       returnTo(furthest - back);
       int from = position;
       FrontierSearch.Window window =
-          FrontierSearch.window(calls, steps, effort, moves, current, from, behind(furthest), most);
+          FrontierSearch.window(effort, moves, current, from, behind(furthest), most);
       position = window.position();
       if (window.end().isPresent()) {
         System.arraycopy(window.end().get(), 0, current, 0, current.length);

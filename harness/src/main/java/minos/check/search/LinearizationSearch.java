@@ -53,7 +53,8 @@ public final class LinearizationSearch {
     }
     for (Style style : reductions.depthFirst() ? Style.values() : new Style[0]) {
       Optional<SearchResult> found =
-          GoalDirectedSearch.search(calls, steps, effort, style, reductions);
+          GoalDirectedSearch.search(
+              calls, steps, effort, style, reductions, GoalDirectedSearch.Patience.USUAL);
       if (found.isPresent()) {
         return found.get();
       }

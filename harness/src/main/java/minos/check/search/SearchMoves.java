@@ -135,6 +135,14 @@ final class SearchMoves {
     }
   }
 
+  Calls calls() {
+    return calls;
+  }
+
+  StateTransitions steps() {
+    return steps;
+  }
+
   OpenCalls open() {
     return open;
   }

@@ -39,7 +39,7 @@ record DistinctValueCalls(Calls calls, int[] value, int[] put, BitSet puts) {
     BitSet puts = new BitSet();
     for (int call = 0; call < value.length; call++) {
       int op = calls.op()[call];
-      String f = columns.fAt(columns.f(op));
+      String f = calls.f(call);
       boolean isPut = f.equals(putName);
       int content = isPut ? columns.argument(op) : columns.result(op);
       boolean isKnown = isPut || !calls.isCrashed(call);

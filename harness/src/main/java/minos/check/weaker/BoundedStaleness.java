@@ -8,10 +8,10 @@ import minos.check.Budget;
 import minos.check.Checker;
 import minos.check.Counterexample;
 import minos.check.Verdict;
+import minos.check.calls.CallsByObject;
 import minos.check.linear.Linearizability;
 import minos.check.proof.Certificate;
 import minos.history.Columns;
-import minos.model.Call;
 import minos.model.Model;
 
 /**
@@ -75,21 +75,13 @@ public final class BoundedStaleness implements Checker {
       return Verdict.unknown(name, "Not checked: the history has no times.");
     }
     try {
-      Columns older = history.withEarlierBegins(reads(history, model), age.get().toNanos());
+      IntPredicate isRead =
+          op -> history.isOk(op) && model.onlyReads(CallsByObject.call(history, op));
+      Columns older = history.withEarlierBegins(isRead, age.get().toNanos());
       return renamed(linear.check(older, budget));
     } catch (IllegalArgumentException e) {
       return Verdict.unknown(name, "Not checked: %s.".formatted(e.getMessage()));
     }
-  }
-
-  private static IntPredicate reads(Columns history, Model<?> model) {
-    return operation -> {
-      boolean ok = history.isOk(operation);
-      Object argument = history.values().get(history.argument(operation));
-      Object result = ok ? history.values().get(history.result(operation)) : null;
-      return ok
-          && model.onlyReads(new Call(history.fAt(history.f(operation)), argument, true, result));
-    };
   }
 
   private Verdict renamed(Verdict verdict) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
+import minos.check.calls.CallsByObject;
 import minos.history.Columns;
 import minos.model.Access;
 import minos.model.Call;
@@ -67,10 +68,7 @@ final class OperationsByProcess<S> {
   }
 
   private void ask(int operation) {
-    boolean ok = columns.isOk(operation);
-    Object argument = columns.values().get(columns.argument(operation));
-    Object result = ok ? columns.values().get(columns.result(operation)) : null;
-    Call call = new Call(columns.fAt(columns.f(operation)), argument, ok, result);
+    Call call = CallsByObject.call(columns, operation);
     try {
       var unused = model.step(model.initial(), call);
       onlyReads[operation] = model.onlyReads(call);

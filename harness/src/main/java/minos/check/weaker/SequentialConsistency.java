@@ -21,7 +21,7 @@ import minos.model.Model;
  * cheaper checks come first: linearizability, which implies it, and {@link
  * RegistersAsTransactions}.
  */
-public final class SequentialConsistency implements Checker {
+public record SequentialConsistency(Model<?> model) implements Checker {
   static final String NO_ORDER =
       "No order of all operations keeps the order of each process and explains every result.";
 
@@ -29,12 +29,6 @@ public final class SequentialConsistency implements Checker {
 
   private static final int STEPS_A_TURN = 1024;
   private static final int TURNS_WITHOUT_MEMORY = 100;
-
-  private final Model<?> model;
-
-  public SequentialConsistency(Model<?> model) {
-    this.model = model;
-  }
 
   @Override
   public String name() {
@@ -133,14 +127,10 @@ public final class SequentialConsistency implements Checker {
             .map(one ->
                 describe(history, programs, one.operation()) + " finds the state " + one.state())
             .toList();
-    return new Verdict(
-        Validity.INVALID,
+    return Verdict.invalid(
         NAME,
-        List.of(
-            NO_ORDER
-                + " The longest beginning of such an order that may lead on has %,d of %,d operations; after it, %s."
-                    .formatted(
-                        search.furthest(), programs.required(), String.join(", and ", stuck))),
-        List.of());
+        NO_ORDER
+            + " The longest beginning of such an order that may lead on has %,d of %,d operations; after it, %s."
+                .formatted(search.furthest(), programs.required(), String.join(", and ", stuck)));
   }
 }

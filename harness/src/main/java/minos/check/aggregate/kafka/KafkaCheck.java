@@ -44,7 +44,7 @@ public final class KafkaCheck {
 
   private final ObjectHistory part;
   private final KafkaSteps steps;
-  private final CheckFindings findings = new CheckFindings();
+  private final CheckFindings findings;
   private final Map<String, KafkaLog> logs = new TreeMap<>();
 
   /** The last messages that each process has sent and polled, by log. */
@@ -60,6 +60,7 @@ public final class KafkaCheck {
 
   private KafkaCheck(ObjectHistory part) {
     this.part = part;
+    this.findings = new CheckFindings(part);
     steps = new KafkaSteps(part);
     hasGroups = has(SUBSCRIBE);
     deliveries = new OperationGraph(has(KafkaSteps.TXN) ? part.columns().size() : 0);
@@ -126,7 +127,6 @@ public final class KafkaCheck {
           "%s received offset %d in log %s, but an earlier message of the same client has offset %d."
               .formatted(
                   part.describe(message.operation()), message.at(), message.log(), before.at()),
-          part,
           message.operation(),
           before.operation());
     }
@@ -136,16 +136,14 @@ public final class KafkaCheck {
     int poll = message.operation();
     Optional<Integer> send = log(message).sender(message.text());
     if (send.isEmpty()) {
-      findings.wrong(returned(message) + ", which nobody sent.", part, poll);
+      findings.wrong(returned(message) + ", which nobody sent.", poll);
     } else if (part.isFailed(send.get())) {
       findings.wrong(
           "%s, although %s had failed.".formatted(returned(message), part.describe(send.get())),
-          part,
           poll,
           send.get());
     } else if (send.get() == poll) {
-      findings.wrong(
-          returned(message) + ", which it had sent itself and not yet committed.", part, poll);
+      findings.wrong(returned(message) + ", which it had sent itself and not yet committed.", poll);
     } else if (part.f(poll).equals(KafkaSteps.TXN)) {
       deliveries.edge(send.get(), poll);
     }
@@ -159,8 +157,7 @@ public final class KafkaCheck {
   /** Checks that a client receives the messages of a log in order and misses none. */
   private void checkOrder(KafkaSteps.Message before, KafkaSteps.Message message) {
     if (before.at() >= message.at()) {
-      findings.wrong(
-          returnedAfter(before, message) + ".", part, message.operation(), before.operation());
+      findings.wrong(returnedAfter(before, message) + ".", message.operation(), before.operation());
       return;
     }
     KafkaSteps.Message next = log(message).after(before.at());
@@ -169,7 +166,6 @@ public final class KafkaCheck {
           "%s, and skipped the message at offset %d, which is known from %s."
               .formatted(
                   returnedAfter(before, message), next.at(), part.describe(next.operation())),
-          part,
           message.operation(),
           next.operation());
     }
@@ -186,7 +182,6 @@ public final class KafkaCheck {
       findings.wrong(
           "Each of these polled a message of the one before it, and the first one of the last (G1c): %s."
               .formatted(cycle.stream().map(part::describe).collect(Collectors.joining(", "))),
-          part,
           Collections.max(cycle),
           cycle.stream().mapToInt(Integer::intValue).toArray());
     }
@@ -201,7 +196,6 @@ public final class KafkaCheck {
           .ifPresent(send ->
               findings.wrong(
                   "%s before %s began.".formatted(returned(message), part.describe(send)),
-                  part,
                   poll,
                   send));
     }
@@ -262,7 +256,6 @@ public final class KafkaCheck {
       findings.wrong(
           "%s. For example, %s was acknowledged before %s."
               .formatted(neverReceived(lost), part.describe(send), part.describe(finalRead)),
-          part,
           finalRead,
           send);
     }
@@ -274,7 +267,6 @@ public final class KafkaCheck {
       findings.wrong(
           "%s, although later ones arrived. The first was acknowledged to %s."
               .formatted(neverReceived(lost), part.describe(send)),
-          part,
           send);
     }
   }

@@ -55,7 +55,6 @@ final class KafkaLog {
                   part.describe(sameOffset.operation()),
                   message.text(),
                   part.describe(message.operation())),
-          part,
           message.operation(),
           sameOffset.operation());
     }
@@ -70,7 +69,6 @@ final class KafkaLog {
                   part.describe(same.operation()),
                   message.at(),
                   part.describe(message.operation())),
-          part,
           message.operation(),
           same.operation());
     }

@@ -17,13 +17,12 @@ public final class AdyaG2Check {
         .anyMatch(insert -> part.columns().keyAt(part.columns().key(insert)) == null)) {
       throw part.wrong(0, "an insert takes [key, [id, id]], not " + part.argument(0));
     }
-    CheckFindings findings = new CheckFindings();
+    CheckFindings findings = new CheckFindings(part);
     List<Integer> inserts = part.okByEnd("insert");
     if (inserts.size() > 1) {
       findings.wrong(
           "%s and %s both succeeded, so neither saw the row of the other (G2)."
               .formatted(part.describe(inserts.get(0)), part.describe(inserts.get(1))),
-          part,
           inserts.get(1),
           inserts.get(0));
     }

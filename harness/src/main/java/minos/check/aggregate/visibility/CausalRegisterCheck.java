@@ -20,7 +20,7 @@ public final class CausalRegisterCheck {
   private static final String READ_INIT = "read-init";
 
   private final ObjectHistory part;
-  private final CheckFindings findings = new CheckFindings();
+  private final CheckFindings findings;
 
   /**
    * The values that the register may hold: the last certain one, and later writes that timed out.
@@ -31,6 +31,7 @@ public final class CausalRegisterCheck {
 
   private CausalRegisterCheck(ObjectHistory part) {
     this.part = part;
+    this.findings = new CheckFindings(part);
   }
 
   public static CheckFindings of(ObjectHistory part) {
@@ -70,7 +71,6 @@ public final class CausalRegisterCheck {
                   part.describe(operation),
                   value == null ? "nil" : value,
                   possible.stream().map(String::valueOf).collect(Collectors.joining(" or "))),
-          part,
           operation,
           previous < 0 ? operation : previous);
     }
@@ -84,7 +84,6 @@ public final class CausalRegisterCheck {
       findings.wrong(
           "%s follows position %s, but the last one seen is %s."
               .formatted(part.describe(operation), link, position),
-          part,
           operation,
           previous < 0 ? operation : previous);
     }

@@ -20,7 +20,7 @@ public final class CausalReverseCheck {
    * @param strict whether reads may find only elements that were written
    */
   public static CheckFindings of(ObjectHistory part, boolean strict) {
-    CheckFindings findings = new CheckFindings(strict);
+    CheckFindings findings = new CheckFindings(part, strict);
     Map<Object, Integer> writes = new HashMap<>();
     part.each(
         "causal-reverse",
@@ -46,8 +46,7 @@ public final class CausalReverseCheck {
                       part.describe(read),
                       element,
                       write == null ? "which nobody wrote" : "whose write failed"),
-              part.operation(read),
-              part.sorted(read));
+              read);
         }
         last = write == null ? last : Math.max(last, write);
       }
@@ -65,7 +64,6 @@ public final class CausalReverseCheck {
                           part.element(missed),
                           part.describe(missed),
                           part.describe(later)),
-                  part,
                   read,
                   missed,
                   later));

@@ -29,7 +29,7 @@ public final class DirtyReadCheck {
    */
   public static CheckFindings of(ObjectHistory part, boolean strict) {
     part.each("dirty-read", OPERATIONS, operation -> {});
-    CheckFindings findings = new CheckFindings(strict);
+    CheckFindings findings = new CheckFindings(part, strict);
     if (part.operations()
         .allMatch(one ->
             part.f(one).equals("write")
@@ -57,7 +57,6 @@ public final class DirtyReadCheck {
           findings.wrong(
               "%s found %s, although %s had failed."
                   .formatted(part.describe(read), value, part.describe(write)),
-              part,
               read,
               write);
         }
@@ -65,8 +64,7 @@ public final class DirtyReadCheck {
       if (values.size() > 1) {
         findings.finding(
             "%s found the values of several writes: %s.".formatted(part.describe(read), values),
-            part.operation(read),
-            part.sorted(read));
+            read);
       }
     }
     if (reads.isEmpty()) {
@@ -94,7 +92,6 @@ public final class DirtyReadCheck {
             "%s lacks %s. The first is known from %s."
                 .formatted(
                     part.describe(read), ObjectHistory.some(missing), part.describe(witness)),
-            part,
             read,
             witness);
       }

@@ -28,10 +28,11 @@ public final class MonotonicCheck {
   private static final long ABSENT = -1;
 
   private final ObjectHistory part;
-  private final CheckFindings findings = new CheckFindings();
+  private final CheckFindings findings;
 
   private MonotonicCheck(ObjectHistory part) {
     this.part = part;
+    this.findings = new CheckFindings(part);
   }
 
   public static CheckFindings of(ObjectHistory part) {
@@ -93,7 +94,6 @@ public final class MonotonicCheck {
                   cycle.stream()
                       .map(one -> part.describe(one) + " with " + counters(one))
                       .collect(Collectors.joining(", "))),
-          part,
           Collections.max(cycle),
           cycle.stream().mapToInt(Integer::intValue).toArray());
     }
@@ -128,7 +128,6 @@ public final class MonotonicCheck {
         findings.wrong(
             "%s found %s after %s, but values must rise with their timestamps."
                 .formatted(part.describe(read), row, before),
-            part,
             read);
       }
     }
@@ -145,7 +144,6 @@ public final class MonotonicCheck {
                         ? "%s lacks the row of %s."
                         : "%s found the row of %s, which had failed.")
                     .formatted(part.describe(read), part.describe(add)),
-                part,
                 read,
                 add));
   }

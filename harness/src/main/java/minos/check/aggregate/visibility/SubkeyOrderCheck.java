@@ -17,7 +17,7 @@ public final class SubkeyOrderCheck {
 
   public static CheckFindings of(ObjectHistory part) {
     part.each("sequential", List.of("write", "read"), operation -> {});
-    CheckFindings findings = new CheckFindings();
+    CheckFindings findings = new CheckFindings(part);
     List<Integer> reads = part.okByEnd("read");
     for (int read : reads) {
       List<?> subkeys =
@@ -28,7 +28,6 @@ public final class SubkeyOrderCheck {
         findings.wrong(
             "%s found %s: it missed a subkey that was written before one that it had already found."
                 .formatted(part.describe(read), subkeys),
-            part,
             read);
       }
     }

@@ -40,7 +40,7 @@ record CollectionCalls(Calls calls, int[] element, int[][] read, int[] reads, in
     int count = 0;
     for (int call = 0; call < element.length; call++) {
       int op = calls.op()[call];
-      String f = columns.fAt(columns.f(op));
+      String f = calls.f(call);
       element[call] = NONE;
       read[call] = NOTHING;
       if (f.equals(add) && columns.argument(op) != Values.NIL) {

@@ -91,7 +91,7 @@ public final class ElementwiseSetSearch {
   private static Optional<Integer> kind(Calls calls, int call) {
     Columns columns = calls.columns();
     int op = calls.op()[call];
-    String f = columns.fAt(columns.f(op));
+    String f = calls.f(call);
     Optional<Boolean> truth = calls.isCrashed(call) ? Optional.empty() : truth(columns, f, op);
     return switch (f) {
       case "add" -> Optional.of(changes(truth.map(added -> added ? ABSENT : PRESENT), PRESENT));

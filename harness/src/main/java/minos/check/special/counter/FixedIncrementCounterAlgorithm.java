@@ -75,7 +75,7 @@ public final class FixedIncrementCounterAlgorithm implements SpecializedAlgorith
     for (int call = 0; call < found.length; call++) {
       int op = calls.op()[call];
       if (found[call] != ADDS) {
-        if (!columns.fAt(columns.f(op)).equals("read")) {
+        if (!calls.f(call).equals("read")) {
           return Optional.empty();
         }
         found[call] = FOUND_NOTHING;
@@ -248,7 +248,7 @@ public final class FixedIncrementCounterAlgorithm implements SpecializedAlgorith
     private Contradiction miscounted(int read, long count, boolean isTooMany, BitSet additions) {
       BitSet core = (BitSet) additions.clone();
       core.set(read);
-      List<Operation> named = additions.stream().mapToObj(calls::operation).toList();
+      List<Operation> named = calls.operations(additions);
       return new Contradiction(
           core,
           new Certificate.Miscounted(
@@ -281,11 +281,7 @@ public final class FixedIncrementCounterAlgorithm implements SpecializedAlgorith
       }
       return new Contradiction(
           all,
-          new Certificate.NoOrder(
-              all.stream().mapToObj(calls::operation).toList(),
-              calls.operation(read),
-              List.of(),
-              false));
+          new Certificate.NoOrder(calls.operations(all), calls.operation(read), List.of(), false));
     }
   }
 }

@@ -34,8 +34,8 @@ public final class FencedLockAlgorithm implements OrderFinder {
 
   private boolean decides() {
     int last = calls().events().length - 1;
-    return new FencedLockSchedule(all, last, false).order().isPresent()
-        || new FencedLockSchedule(all, last, true).order().isEmpty();
+    return FencedLockSchedule.order(all, last, false).isPresent()
+        || FencedLockSchedule.order(all, last, true).isEmpty();
   }
 
   @Override
@@ -45,9 +45,8 @@ public final class FencedLockAlgorithm implements OrderFinder {
 
   @Override
   public Optional<int[]> order(int last) {
-    return new FencedLockSchedule(all, last, false)
-        .order()
-        .or(() -> new FencedLockSchedule(all, last, true).order());
+    return FencedLockSchedule.order(all, last, false)
+        .or(() -> FencedLockSchedule.order(all, last, true));
   }
 
   /**
@@ -73,7 +72,7 @@ public final class FencedLockAlgorithm implements OrderFinder {
       @Nullable Object[] named = new Object[calls.size()];
       for (int call = 0; call < role.length; call++) {
         int op = calls.op()[call];
-        switch (columns.fAt(columns.f(op))) {
+        switch (calls.f(call)) {
           case "acquire" -> role[call] = Role.ACQUIRE;
           case "release" -> role[call] = Role.RELEASE;
           case "read" -> role[call] = Role.READ;

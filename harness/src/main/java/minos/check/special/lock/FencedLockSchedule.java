@@ -2,7 +2,6 @@ package minos.check.special.lock;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
@@ -33,6 +32,7 @@ final class FencedLockSchedule {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
 
   private final FencedLockCalls all;
+  private final LockTokens tokens;
   private final Calls calls;
   private final int last;
 
@@ -42,28 +42,6 @@ final class FencedLockSchedule {
    * calls.
    */
   private final boolean isGenerous;
-
-  /** For each token, the call that acquired it and the one that released it by its name. */
-  private final int[] acquire;
-
-  private final int[] release;
-
-  /** For each token, the last invocation of a call that names it and returned; -1 for none. */
-  private final int[] begun;
-
-  /** The completed reads of each token. */
-  private final List<List<Integer>> reads;
-
-  /** Tokens that some completed call names, in ascending order. */
-  private final int[] held;
-
-  private int heldCount;
-
-  /** For each index in {@link #held}, how many tokens up to it no completed call acquired. */
-  private final int[] unacquired;
-
-  /** For each token, its index in {@link #held}. */
-  private final int[] place;
 
   private final BitSet done = new BitSet();
   private final List<Integer> order = new ArrayList<>();
@@ -91,45 +69,28 @@ final class FencedLockSchedule {
 
   private boolean isHeld;
 
+  private FencedLockSchedule(FencedLockCalls all, LockTokens tokens, int last, boolean isGenerous) {
+    this.all = all;
+    this.tokens = tokens;
+    this.last = last;
+    this.isGenerous = isGenerous;
+    calls = all.calls();
+    releases = new PriorityQueue<>(Comparator.comparingInt(this::returned));
+  }
+
   /**
+   * Returns an order that explains the calls; empty if there is none.
+   *
    * @param last the rank of the last visible event
    * @param isGenerous whether to find an order rather than none, if it is not sure that there is
    *     one
    */
-  FencedLockSchedule(FencedLockCalls all, int last, boolean isGenerous) {
-    this.all = all;
-    this.last = last;
-    this.isGenerous = isGenerous;
-    calls = all.calls();
-    acquire = new int[all.tokens()];
-    release = new int[all.tokens()];
-    begun = new int[all.tokens()];
-    place = new int[all.tokens()];
-    reads = new ArrayList<>();
-    Arrays.fill(acquire, NONE);
-    Arrays.fill(release, NONE);
-    Arrays.fill(begun, NONE);
-    for (int i = 0; i < all.tokens(); i++) {
-      reads.add(new ArrayList<>(2));
-    }
-    releases = new PriorityQueue<>(Comparator.comparingInt(this::returned));
-    held = new int[all.tokens()];
-    unacquired = new int[all.tokens()];
+  static Optional<int[]> order(FencedLockCalls all, int last, boolean isGenerous) {
+    return LockTokens.of(all, last)
+        .flatMap(tokens -> new FencedLockSchedule(all, tokens, last, isGenerous).order());
   }
 
-  /** Returns an order that explains the calls; empty if there is none. */
-  Optional<int[]> order() {
-    if (!collect()) {
-      return Optional.empty();
-    }
-    for (int token = 0; token < held.length; token++) {
-      place[token] = heldCount;
-      if (begun[token] != NONE) {
-        int before = heldCount == 0 ? 0 : unacquired[heldCount - 1];
-        unacquired[heldCount] = before + (acquire[token] == NONE ? 1 : 0);
-        held[heldCount++] = token;
-      }
-    }
+  private Optional<int[]> order() {
     for (int at = 0; at <= last; at++) {
       int call = calls.events()[at] >> 1;
       if ((calls.events()[at] & 1) == 0) {
@@ -142,7 +103,7 @@ final class FencedLockSchedule {
       }
     }
     if (isHeld) {
-      order.addAll(reads.get(held[current]));
+      order.addAll(tokens.reads.get(tokens.held[current]));
     }
     return Optional.of(order.stream().mapToInt(call -> call).toArray());
   }
@@ -153,34 +114,6 @@ final class FencedLockSchedule {
 
   private boolean isUnknown(int call) {
     return returned(call) == Calls.NEVER;
-  }
-
-  /** Finds the calls that name each token; false if two calls acquired or released the same one. */
-  private boolean collect() {
-    for (int call = 0; call < calls.size() && calls.invoked()[call] <= last; call++) {
-      int token = all.token()[call];
-      if (token != NONE && !isUnknown(call)) {
-        begun[token] = calls.invoked()[call];
-        switch (all.role()[call]) {
-          case READ -> reads.get(token).add(call);
-          case ACQUIRE -> {
-            if (acquire[token] != NONE) {
-              return false;
-            }
-            acquire[token] = call;
-          }
-          case RELEASE -> {
-            if (release[token] != NONE && !isUnknown(release[token])) {
-              return false;
-            }
-            release[token] = call;
-          }
-        }
-      } else if (token != NONE && all.role()[call] == Role.RELEASE && release[token] == NONE) {
-        release[token] = call;
-      }
-    }
-    return true;
   }
 
   private void begin(int call) {
@@ -234,9 +167,9 @@ final class FencedLockSchedule {
     }
     boolean isRelease = all.role()[call] == Role.RELEASE;
     int to = at;
-    if (place[token] > current) {
-      to = Math.max(at, begun[token]);
-      if ((isRelease && to > at) || !finishBefore(at, to) || !advance(place[token], at)) {
+    if (tokens.place[token] > current) {
+      to = Math.max(at, tokens.begun[token]);
+      if ((isRelease && to > at) || !finishBefore(at, to) || !advance(tokens.place[token], at)) {
         return NONE;
       }
       for (int skipped = at + 1; skipped <= to; skipped++) {
@@ -248,13 +181,13 @@ final class FencedLockSchedule {
         }
       }
     }
-    return !isRelease || done.get(call) || (place[token] == current && end(to)) ? to : NONE;
+    return !isRelease || done.get(call) || (tokens.place[token] == current && end(to)) ? to : NONE;
   }
 
   /** Whether a call is one of a token that the lock has, or had before. */
   private boolean isCovered(int call) {
     int token = all.token()[call];
-    return token != NONE && place[token] <= current && all.role()[call] != Role.RELEASE;
+    return token != NONE && tokens.place[token] <= current && all.role()[call] != Role.RELEASE;
   }
 
   /**
@@ -277,7 +210,7 @@ final class FencedLockSchedule {
 
   /** Lets the lock be held with a token, after all smaller ones. */
   private boolean advance(int to, int now) {
-    if (unacquired[to] > unknownBegun) {
+    if (tokens.unacquired[to] > unknownBegun) {
       return false;
     }
     while (current < to) {
@@ -293,11 +226,11 @@ final class FencedLockSchedule {
 
   /** Whether all calls that name a token have begun, so that its time may be over. */
   private boolean isOver(int index, int now) {
-    return begun[held[index]] <= now;
+    return tokens.begun[tokens.held[index]] <= now;
   }
 
   private boolean acquireNext(int now) {
-    int call = acquire[held[current + 1]];
+    int call = tokens.acquire[tokens.held[current + 1]];
     if (call != NONE ? calls.invoked()[call] > now : unknownAcquires.isEmpty() && !isGenerous) {
       return false;
     }
@@ -331,11 +264,11 @@ final class FencedLockSchedule {
 
   /** Frees the lock by the release that names its token; false if there is none. */
   private boolean endByOwn(int now) {
-    int own = release[held[current]];
+    int own = tokens.release[tokens.held[current]];
     boolean hasBegun = own != NONE && calls.invoked()[own] <= now;
     if (hasBegun) {
       if (isUnknown(own)) {
-        replaceable.put(order.size() + reads.get(held[current]).size(), now);
+        replaceable.put(order.size() + tokens.reads.get(tokens.held[current]).size(), now);
       }
       endBy(own);
     }
@@ -343,7 +276,7 @@ final class FencedLockSchedule {
   }
 
   private void endBy(int call) {
-    order.addAll(reads.get(held[current]));
+    order.addAll(tokens.reads.get(tokens.held[current]));
     perform(call);
     isHeld = false;
     readFree();
@@ -353,7 +286,7 @@ final class FencedLockSchedule {
   private boolean use(int call, int now) {
     boolean mayPay = true;
     while (isHeld || (canFollow(now, mayPay) && acquireNext(now))) {
-      mayPay &= acquire[held[current]] != NONE;
+      mayPay &= tokens.acquire[tokens.held[current]] != NONE;
       if (!endByOwn(now)) {
         endBy(call);
         return true;
@@ -378,12 +311,12 @@ final class FencedLockSchedule {
    * acquires of unknown outcome than if the release ended the time of a token that nobody knows.
    */
   private boolean canFollow(int now, boolean mayPay) {
-    if (current + 1 == heldCount || !isOver(current + 1, now)) {
+    if (current + 1 == tokens.heldCount || !isOver(current + 1, now)) {
       return false;
     }
-    int token = held[current + 1];
-    boolean endsItself = release[token] != NONE && !isUnknown(release[token]);
-    return isGenerous || acquire[token] != NONE || (mayPay && !endsItself);
+    int token = tokens.held[current + 1];
+    boolean endsItself = tokens.release[token] != NONE && !isUnknown(tokens.release[token]);
+    return isGenerous || tokens.acquire[token] != NONE || (mayPay && !endsItself);
   }
 
   /** The first release that this one can replace; null if there is none. */

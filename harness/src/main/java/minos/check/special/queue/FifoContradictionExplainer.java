@@ -89,7 +89,7 @@ record FifoContradictionExplainer(
       moment = taken(longest);
     }
     boolean isKnown = pending.length == 0 || invoked(pending[0]) > returned(call);
-    List<Operation> all = core.stream().mapToObj(calls::operation).toList();
+    List<Operation> all = calls.operations(core);
     List<Operation> inside =
         all.stream().filter(operation -> !operation.equals(calls.operation(call))).toList();
     Certificate filled =

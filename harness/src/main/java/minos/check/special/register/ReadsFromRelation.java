@@ -155,6 +155,28 @@ final class ReadsFromRelation {
    * ignored.
    */
   BitSet core(int... some) {
-    return new CallDependencies(calls, found, left, writer, proof, limit).of(some);
+    BitSet all = new BitSet();
+    for (int call : some) {
+      addWithDependencies(all, call);
+    }
+    return all;
+  }
+
+  /**
+   * Adds a call, the writes of the values that it depends on, and the reads that prove that calls
+   * of unknown outcome took effect.
+   */
+  private void addWithDependencies(BitSet all, int some) {
+    for (int call = some; call != NONE && !all.get(call); ) {
+      all.set(call);
+      int value = found[call];
+      int source = value == RegisterTransitions.ANY ? NONE : writer[value];
+      call = source == NONE || calls.invoked()[source] > limit ? NONE : source;
+    }
+    int call = some;
+    while (call != NONE && calls.returned()[call] > limit) {
+      call = proof[left[call]];
+      all.set(call);
+    }
   }
 }

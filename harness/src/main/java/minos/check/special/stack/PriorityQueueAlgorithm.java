@@ -122,7 +122,7 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
     int[] inside = schedule.covering(from, returned);
     boolean isCertain = inside.length > 0;
     BitSet core = lives.calls(isCertain ? inside : schedule.blocking(from, returned));
-    List<Operation> others = core.stream().mapToObj(calls()::operation).toList();
+    List<Operation> others = calls().operations(core);
     int value = all.value()[dequeue];
     core.set(dequeue);
     if (value != NO_CALL) {
@@ -136,7 +136,7 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
               ? new Certificate.NeverEmpty(refused, others)
               : new Certificate.NotSmallest(refused, others));
     }
-    List<Operation> operations = core.stream().mapToObj(calls()::operation).toList();
+    List<Operation> operations = calls().operations(core);
     return new Contradiction(core, new Certificate.NoOrder(operations, refused, List.of(), false));
   }
 

@@ -127,7 +127,7 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
 
   private Contradiction filled(ValueLifetimes lives, int pop, int[] inside) {
     BitSet core = lives.calls(inside);
-    List<Operation> others = core.stream().mapToObj(calls()::operation).toList();
+    List<Operation> others = calls().operations(core);
     core.set(pop);
     return new Contradiction(core, new Certificate.NeverEmpty(calls().operation(pop), others));
   }

@@ -110,7 +110,7 @@ final class UnknownTakeMatcher {
         core.set(takes[i]);
       }
     }
-    List<Operation> operations = core.stream().mapToObj(calls::operation).toList();
+    List<Operation> operations = calls.operations(core);
     Operation refused = calls.operation(needing(values[last]));
     return new Contradiction(core, new Certificate.NoOrder(operations, refused, List.of(), false));
   }

@@ -1,0 +1,105 @@
+package minos.check.special.lock;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import minos.check.calls.Calls;
+import minos.check.special.SpecializedAlgorithm;
+import minos.check.special.lock.FencedLockAlgorithm.FencedLockCalls;
+import minos.check.special.lock.FencedLockAlgorithm.FencedLockCalls.Role;
+
+/** The fencing tokens that calls up to an event name, and the calls that name each of them. */
+final class LockTokens {
+  private static final int NONE = SpecializedAlgorithm.NO_CALL;
+
+  /** For each token, the call that acquired it and the one that released it by its name. */
+  final int[] acquire;
+
+  final int[] release;
+
+  /** For each token, the last invocation of a call that names it and returned; -1 for none. */
+  final int[] begun;
+
+  /** The completed reads of each token. */
+  final List<List<Integer>> reads;
+
+  /** Tokens that some completed call names, in ascending order. */
+  final int[] held;
+
+  int heldCount;
+
+  /** For each index in {@link #held}, how many tokens up to it no completed call acquired. */
+  final int[] unacquired;
+
+  /** For each token, its index in {@link #held}. */
+  final int[] place;
+
+  private LockTokens(int tokens) {
+    acquire = new int[tokens];
+    release = new int[tokens];
+    begun = new int[tokens];
+    reads = Stream.<List<Integer>>generate(ArrayList::new).limit(tokens).toList();
+    held = new int[tokens];
+    unacquired = new int[tokens];
+    place = new int[tokens];
+    Arrays.fill(acquire, NONE);
+    Arrays.fill(release, NONE);
+    Arrays.fill(begun, NONE);
+  }
+
+  /**
+   * Collects the tokens; empty if two calls acquired or released the same one.
+   *
+   * @param last the rank of the last visible event
+   */
+  static Optional<LockTokens> of(FencedLockCalls all, int last) {
+    LockTokens tokens = new LockTokens(all.tokens());
+    if (!tokens.collect(all, last)) {
+      return Optional.empty();
+    }
+    tokens.listHeld();
+    return Optional.of(tokens);
+  }
+
+  /** Finds the calls that name each token; false if two calls acquired or released the same one. */
+  private boolean collect(FencedLockCalls all, int last) {
+    Calls calls = all.calls();
+    for (int call = 0; call < calls.size() && calls.invoked()[call] <= last; call++) {
+      int token = all.token()[call];
+      if (token != NONE && calls.returned()[call] <= last) {
+        begun[token] = calls.invoked()[call];
+        switch (all.role()[call]) {
+          case READ -> reads.get(token).add(call);
+          case ACQUIRE -> {
+            if (acquire[token] != NONE) {
+              return false;
+            }
+            acquire[token] = call;
+          }
+          case RELEASE -> {
+            if (release[token] != NONE && calls.returned()[release[token]] <= last) {
+              return false;
+            }
+            release[token] = call;
+          }
+        }
+      } else if (token != NONE && all.role()[call] == Role.RELEASE && release[token] == NONE) {
+        release[token] = call;
+      }
+    }
+    return true;
+  }
+
+  private void listHeld() {
+    for (int token = 0; token < held.length; token++) {
+      place[token] = heldCount;
+      if (begun[token] != NONE) {
+        int before = heldCount == 0 ? 0 : unacquired[heldCount - 1];
+        unacquired[heldCount] = before + (acquire[token] == NONE ? 1 : 0);
+        held[heldCount++] = token;
+      }
+    }
+  }
+}
