@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import minos.check.Counterexamples;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.cluster.KnownBug;
@@ -31,7 +31,9 @@ final class KnownBugRecorder {
     ObservedViolation violation =
         new ObservedViolation(
             request.test().clients().workload(),
-            anomalies(verdict).collect(Collectors.toSet()),
+            Counterexamples.in(verdict)
+                .map(found -> found.certificate().rule())
+                .collect(Collectors.toSet()),
             verdict.reasons(),
             injected(ended.faults()));
     Optional<KnownBug> known = request.system().explain(violation);
@@ -41,12 +43,6 @@ final class KnownBugRecorder {
     RunInfo info = ended.info().withKnownBug(known.get());
     info.writeTo(folder);
     return info;
-  }
-
-  private static Stream<String> anomalies(Verdict verdict) {
-    return Stream.concat(
-        verdict.counterexample().map(found -> found.certificate().rule()).stream(),
-        verdict.parts().stream().flatMap(KnownBugRecorder::anomalies));
   }
 
   private static Set<String> injected(List<FaultRecord> faults) {

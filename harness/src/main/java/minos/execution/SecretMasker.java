@@ -63,15 +63,15 @@ record SecretMasker(Secrets secrets) {
         fault.fault(),
         fault.value(),
         fault.askedNanos(),
-        fault.appliedNanos(),
-        mask(fault.evidence()),
-        fault.healedNanos(),
-        mask(fault.healEvidence()),
+        mask(fault.injection()),
+        mask(fault.healing()),
         mask(fault.errors()),
-        fault.operations(),
-        fault.ok(),
-        fault.leavesMajority(),
+        fault.service(),
         fault.exposure());
+  }
+
+  private FaultRecord.Proof mask(FaultRecord.Proof proof) {
+    return new FaultRecord.Proof(proof.nanos(), mask(proof.evidence()));
   }
 
   Verdict mask(Verdict verdict) {

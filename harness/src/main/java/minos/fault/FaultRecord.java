@@ -16,30 +16,47 @@ import org.jspecify.annotations.Nullable;
  *
  * @param value the nodes that it hit, empty if there were none, or each node with what was done to
  *     it
- * @param appliedNanos when it was proven to have taken effect; null if it never was
- * @param evidence proof that it took effect
- * @param healedNanos when it was proven to be healed; null if it never was
- * @param healEvidence proof that it was healed
  * @param errors errors of injecting and healing it
- * @param operations client operations that overlapped it; 0 until it is healed
- * @param ok client operations that succeeded while it was active; 0 until it is healed
- * @param leavesMajority whether it left an undisturbed majority of a store that had already served
- *     clients
  * @param exposure whether it hit what it was aimed at, and whether clients could have noticed
  */
 public record FaultRecord(
     Fault fault,
     @Nullable FaultValue value,
     long askedNanos,
-    @Nullable Long appliedNanos,
-    List<String> evidence,
-    @Nullable Long healedNanos,
-    List<String> healEvidence,
+    Proof injection,
+    Proof healing,
     List<String> errors,
-    long operations,
-    long ok,
-    boolean leavesMajority,
+    Service service,
     FaultExposure exposure) {
+
+  /**
+   * Proof that a fault took effect, or that it was healed.
+   *
+   * @param nanos when it was proven; null if it never was
+   */
+  public record Proof(@Nullable Long nanos, List<String> evidence) {
+    public static final Proof NONE = new Proof(null, List.of());
+  }
+
+  /**
+   * How the store served clients during a fault, and whether it had to.
+   *
+   * @param operations client operations that overlapped the fault; 0 until it is healed
+   * @param ok client operations that succeeded while it was active; 0 until it is healed
+   * @param leavesMajority whether it left an undisturbed majority of a store that had already
+   *     served clients
+   */
+  public record Service(long operations, long ok, boolean leavesMajority) {
+    public static final Service NONE = new Service(0, 0, false);
+  }
+
+  public @Nullable Long appliedNanos() {
+    return injection.nanos();
+  }
+
+  public @Nullable Long healedNanos() {
+    return healing.nanos();
+  }
 
   /** The name of what really happened: {@code kill-one} if {@code kill-leader} found no leader. */
   public String label() {
@@ -67,14 +84,10 @@ public record FaultRecord(
         fault,
         value,
         askedNanos,
-        appliedNanos,
-        evidence,
-        healedNanos,
-        healEvidence,
+        injection,
+        healing,
         errors,
-        operations,
-        ok,
-        leavesMajority,
+        service,
         new FaultExposure(exposure.missedLeader(), exposure.missed(), Optional.of(why)));
   }
 
@@ -85,14 +98,10 @@ public record FaultRecord(
         fault,
         value,
         askedNanos,
-        null,
-        evidence,
-        healedNanos,
-        healEvidence,
+        new Proof(null, injection.evidence()),
+        healing,
         all,
-        operations,
-        ok,
-        leavesMajority,
+        service,
         exposure);
   }
 
@@ -118,7 +127,7 @@ public record FaultRecord(
 
   /** Whether the fault hit no node, for example because all possible targets were already down. */
   public boolean hitNobody() {
-    return appliedNanos != null && FaultValue.Nodes.NOBODY.equals(value);
+    return appliedNanos() != null && FaultValue.Nodes.NOBODY.equals(value);
   }
 
   /**
@@ -131,22 +140,22 @@ public record FaultRecord(
 
   /** Whether the fault is proven to have taken effect on all its targets. */
   public boolean proven() {
-    return !hitNobody() && appliedNanos != null && !evidence.isEmpty();
+    return !hitNobody() && appliedNanos() != null && !injection.evidence().isEmpty();
   }
 
   /** How long the fault was active; 0 if its begin or its end is not proven. */
   public long inForceNanos() {
-    return appliedNanos == null || healedNanos == null ? 0 : healedNanos - appliedNanos;
+    return appliedNanos() == null || healedNanos() == null ? 0 : healedNanos() - appliedNanos();
   }
 
   /** Whether two faults were active at the same time, as far as is known. */
   public boolean overlaps(FaultRecord other) {
-    long end = healedNanos == null ? Long.MAX_VALUE : healedNanos;
-    long endOfOther = other.healedNanos == null ? Long.MAX_VALUE : other.healedNanos;
+    long end = healedNanos() == null ? Long.MAX_VALUE : healedNanos();
+    long endOfOther = other.healedNanos() == null ? Long.MAX_VALUE : other.healedNanos();
     return askedNanos < endOfOther && other.askedNanos < end;
   }
 
   public boolean healed() {
-    return healedNanos != null;
+    return healedNanos() != null;
   }
 }

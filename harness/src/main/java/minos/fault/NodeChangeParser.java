@@ -12,13 +12,7 @@ import minos.cluster.CrashPoint;
 import minos.fault.NodeChange.Plain;
 
 /** Reads the {@linkplain NodeChange#label labels} in stored faults. */
-final class NodeChangeParser {
-  private final String text;
-
-  private NodeChangeParser(String text) {
-    this.text = text;
-  }
-
+record NodeChangeParser(String text) {
   static NodeChange parse(Fault.Family family, String text) {
     return new NodeChangeParser(text).of(family);
   }

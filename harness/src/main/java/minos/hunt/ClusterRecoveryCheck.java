@@ -45,8 +45,8 @@ record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.Options
    * @return what is wrong; empty if nothing is
    */
   Optional<String> violation(RunResult result) {
-    if (!result.recovery().missing().isEmpty()) {
-      return Optional.of("no response after healing: " + result.recovery().missing());
+    if (!result.recovery().reads().missing().isEmpty()) {
+      return Optional.of("no response after healing: " + result.recovery().reads().missing());
     }
     Optional<String> wrong = unrest().or(this::unansweredOperation);
     if (wrong.isPresent()) {

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import minos.check.Counterexample;
+import minos.check.Counterexamples;
 import minos.check.Verdict;
 import minos.check.proof.Step;
 import org.jspecify.annotations.Nullable;
@@ -41,14 +41,14 @@ public record Contradiction(
 
   /** The contradiction with the fewest operations, in a verdict or its parts. */
   public static Optional<Contradiction> of(Verdict verdict) {
-    return found(verdict)
+    return Counterexamples.in(verdict)
         .min(Comparator.comparingInt(counterexample -> counterexample.core().size()))
         .map(Contradiction::of);
   }
 
   /** All contradictions, one for each object that failed, in the order of the verdict. */
   static List<Contradiction> all(Verdict verdict) {
-    return found(verdict).map(Contradiction::of).toList();
+    return Counterexamples.in(verdict).map(Contradiction::of).toList();
   }
 
   /**
@@ -71,10 +71,7 @@ public record Contradiction(
 
   /** The time at which all operations had returned, in nanoseconds since the run began. */
   public long seenNanos() {
-    return core.stream()
-        .mapToLong(span -> span.from() + Math.max(0, span.latency()))
-        .max()
-        .orElse(0);
+    return core.stream().mapToLong(OperationSpan::lastKnownTime).max().orElse(0);
   }
 
   /**
@@ -109,10 +106,5 @@ public record Contradiction(
     SequencedMap<Long, String> states = new LinkedHashMap<>();
     steps.forEach(step -> states.put(step.operation().invocation().index(), step.state()));
     return states;
-  }
-
-  private static Stream<Counterexample> found(Verdict verdict) {
-    return Stream.concat(
-        verdict.counterexample().stream(), verdict.parts().stream().flatMap(Contradiction::found));
   }
 }

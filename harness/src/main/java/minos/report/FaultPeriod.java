@@ -46,8 +46,8 @@ public record FaultPeriod(
    * @param end of the run, for a fault that was never healed
    */
   public static FaultPeriod of(FaultRecord fault, long end) {
-    List<String> evidence = new ArrayList<>(fault.evidence());
-    fault.healEvidence().forEach(line -> evidence.add("healed: " + line));
+    List<String> evidence = new ArrayList<>(fault.injection().evidence());
+    fault.healing().evidence().forEach(line -> evidence.add("healed: " + line));
     fault.errors().forEach(line -> evidence.add("error: " + line));
     fault.exposure().missed().ifPresent(why -> evidence.addFirst("not effective: " + why));
     fault.exposure().unobserved().ifPresent(why -> evidence.addFirst("not observed: " + why));

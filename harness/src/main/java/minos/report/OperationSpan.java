@@ -57,6 +57,11 @@ public record OperationSpan(Op invoked, @Nullable Op ended) {
     return ended == null ? Long.MAX_VALUE : ended.time();
   }
 
+  /** The time of the completion; that of the invocation if there is none. */
+  public long lastKnownTime() {
+    return from() + Math.max(0, latency());
+  }
+
   /** The outcome: OK, FAIL or INFO; INFO also if the history ends before the operation. */
   public Op.Type outcome() {
     return ended == null ? Op.Type.INFO : ended.type();

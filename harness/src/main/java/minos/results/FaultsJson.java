@@ -101,14 +101,14 @@ public final class FaultsJson {
         fault,
         value(fault, node.path("value")),
         node.path("askedNanos").asLong(),
-        nanos(node, "appliedNanos"),
-        JsonTrees.texts(node.path("evidence")),
-        nanos(node, "healedNanos"),
-        JsonTrees.texts(node.path("healEvidence")),
+        new FaultRecord.Proof(nanos(node, "appliedNanos"), JsonTrees.texts(node.path("evidence"))),
+        new FaultRecord.Proof(
+            nanos(node, "healedNanos"), JsonTrees.texts(node.path("healEvidence"))),
         JsonTrees.texts(node.path("errors")),
-        node.path("operations").asLong(),
-        node.path("ok").asLong(),
-        node.path("leavesMajority").asBoolean(),
+        new FaultRecord.Service(
+            node.path("operations").asLong(),
+            node.path("ok").asLong(),
+            node.path("leavesMajority").asBoolean()),
         new FaultExposure(
             false,
             Optional.ofNullable(node.path("missed").textValue()),
@@ -148,12 +148,12 @@ public final class FaultsJson {
         .put("appliedNanos", fault.appliedNanos())
         .put("healedNanos", fault.healedNanos());
     node.set("value", JsonTrees.tree(fault.storedValue()));
-    node.put("operations", fault.operations())
-        .put("ok", fault.ok())
-        .put("leavesMajority", fault.leavesMajority());
+    node.put("operations", fault.service().operations())
+        .put("ok", fault.service().ok())
+        .put("leavesMajority", fault.service().leavesMajority());
     fillExposure(node, fault);
-    fault.evidence().forEach(node.putArray("evidence")::add);
-    fault.healEvidence().forEach(node.putArray("healEvidence")::add);
+    fault.injection().evidence().forEach(node.putArray("evidence")::add);
+    fault.healing().evidence().forEach(node.putArray("healEvidence")::add);
     fault.errors().forEach(node.putArray("errors")::add);
   }
 

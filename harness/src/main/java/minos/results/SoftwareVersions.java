@@ -11,10 +11,10 @@ public record SoftwareVersions(String minos, String java, String os) {
         Objects.requireNonNullElse(
             SoftwareVersions.class.getPackage().getImplementationVersion(), "development"),
         System.getProperty("java.vm.version") + " (" + System.getProperty("java.vendor") + ")",
-        System.getProperty("os.name")
-            + " "
-            + System.getProperty("os.version")
-            + " "
-            + System.getProperty("os.arch"));
+        "%s %s %s"
+            .formatted(
+                System.getProperty("os.name"),
+                System.getProperty("os.version"),
+                System.getProperty("os.arch")));
   }
 }

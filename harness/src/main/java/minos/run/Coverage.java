@@ -64,7 +64,9 @@ public record Coverage(
     boolean hitLeader =
         faults.stream()
             .anyMatch(fault ->
-                fault.effective() && fault.leavesMajority() && fault.label().endsWith("-leader"));
+                fault.effective()
+                    && fault.service().leavesMajority()
+                    && fault.label().endsWith("-leader"));
     if (hitLeader && leaderChanges.equals(OptionalInt.of(0))) {
       advice.add(
           "No other node took over from the leader; if the store has a failover, raise"

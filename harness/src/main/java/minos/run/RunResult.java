@@ -75,43 +75,38 @@ public record RunResult(
   /**
    * Whether clients were served again after the load had ended and all faults were healed.
    *
-   * @param reads final reads that succeeded
-   * @param missing final reads that never succeeded
    * @param unanswered operations, such as {@code write}, that no server answered although the final
    *     reads succeeded; each with its last error
-   * @param nanos from healing all faults to the last successful read; null if there was none
    * @param limitNanos time limit of the final reads
    * @param promised whether the user promised that the store recovers within this limit
-   * @param why the last error of a final read; empty if there was none
-   * @param answers by node: its state, or its last answer to a final read
    * @param extinct whether every node had ended by itself
    * @param lastLeaderChange empty if no leader was ever known
    */
   public record Recovery(
-      long reads,
-      List<Invocation> missing,
+      Reads reads,
       Map<String, String> unanswered,
-      @Nullable Long nanos,
       long limitNanos,
       boolean promised,
-      Optional<String> why,
-      Map<String, String> answers,
       boolean extinct,
       Optional<LeaderChange> lastLeaderChange) {
     Recovery withUnanswered(Map<String, String> operations) {
-      return new Recovery(
-          reads,
-          missing,
-          operations,
-          nanos,
-          limitNanos,
-          promised,
-          why,
-          answers,
-          extinct,
-          lastLeaderChange);
+      return new Recovery(reads, operations, limitNanos, promised, extinct, lastLeaderChange);
     }
   }
+
+  /**
+   * What came of the final reads.
+   *
+   * @param missing those that never succeeded
+   * @param nanos from healing all faults to the last successful read; null if there was none
+   * @param answers by node: its state, or its last answer to a final read
+   */
+  public record Reads(
+      long succeeded,
+      List<Invocation> missing,
+      @Nullable Long nanos,
+      Optional<String> lastError,
+      Map<String, String> answers) {}
 
   /**
    * A change of the nodes that claim to be leader.

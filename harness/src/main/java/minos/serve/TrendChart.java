@@ -66,13 +66,12 @@ record TrendChart(List<Point> points, int runs, double full, Function<Double, St
         run.outcome().verdict().equals("valid") ? 2 : 3.5);
     markup.leaf(
         "title",
-        run.outcome().verdict()
-            + ", "
-            + words.apply(point.value())
-            + ", seed "
-            + run.tested().seed()
-            + ", "
-            + run.started());
+        "%s, %s, seed %s, %s"
+            .formatted(
+                run.outcome().verdict(),
+                words.apply(point.value()),
+                run.tested().seed(),
+                run.started()));
     markup.close().close();
   }
 

@@ -2,8 +2,8 @@ package minos.shrink;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import minos.check.Counterexample;
+import minos.check.Counterexamples;
 import minos.check.Verdict;
 import minos.cluster.Mishap;
 import minos.history.History;
@@ -31,15 +31,9 @@ public record FailedRun<R>(
 
   /** The shortest contradiction in a verdict and its parts; empty if there is none. */
   public static List<Operation> contradiction(Verdict verdict) {
-    return counterexamples(verdict)
+    return Counterexamples.in(verdict)
         .map(Counterexample::core)
         .min(Comparator.comparingInt(List::size))
         .orElse(List.of());
-  }
-
-  private static Stream<Counterexample> counterexamples(Verdict verdict) {
-    return Stream.concat(
-        verdict.counterexample().stream(),
-        verdict.parts().stream().flatMap(FailedRun::counterexamples));
   }
 }

@@ -17,20 +17,24 @@ import java.util.OptionalLong;
  * @param finding the violation, if the run is invalid; or how the store failed without one
  * @param secondOpinion how the verdict of another checker compares: {@code agrees}, {@code differs}
  *     or {@code undecided}; empty if only Minos checked
- * @param wall real time of the run, including the check
- * @param check real time of the check
  */
 public record CaseRunResult(
-    Instant ended,
     Ending ending,
     List<String> why,
     Optional<String> command,
     Optional<String> folder,
     Optional<Finding> finding,
     Optional<String> secondOpinion,
-    Duration wall,
-    Duration check,
+    Times times,
     Figures figures) {
+
+  /**
+   * When a run ended, and how long it took.
+   *
+   * @param wall real time of the run, including the check
+   * @param check real time of the check
+   */
+  public record Times(Instant ended, Duration wall, Duration check) {}
 
   /** The possible endings of a run. */
   public enum Ending {
@@ -94,15 +98,13 @@ public record CaseRunResult(
   /** Creates the result of an attempt without a verdict. */
   public static CaseRunResult failed(Instant ended, String why, Duration wall) {
     return new CaseRunResult(
-        ended,
         Ending.ERROR,
         List.of(why),
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        wall,
-        Duration.ZERO,
+        new Times(ended, wall, Duration.ZERO),
         Figures.NONE);
   }
 
@@ -113,15 +115,6 @@ public record CaseRunResult(
 
   public CaseRunResult with(Finding found) {
     return new CaseRunResult(
-        ended,
-        ending,
-        why,
-        command,
-        folder,
-        Optional.of(found),
-        secondOpinion,
-        wall,
-        check,
-        figures);
+        ending, why, command, folder, Optional.of(found), secondOpinion, times, figures);
   }
 }

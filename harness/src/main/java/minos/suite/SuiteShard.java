@@ -70,14 +70,8 @@ public record SuiteShard(int index, int count) {
               new SuiteShard(Integer.parseInt(index) - source.from() + 1, Integer.parseInt(count)));
         } catch (NumberFormatException e) {
           throw new IllegalArgumentException(
-              source.index()
-                  + "="
-                  + index
-                  + " and "
-                  + source.count()
-                  + "="
-                  + count
-                  + " are not numbers",
+              "%s=%s and %s=%s are not numbers"
+                  .formatted(source.index(), index, source.count(), count),
               e);
         }
       }

@@ -30,14 +30,10 @@ public final class StoredFaults {
         fault,
         value == null ? null : value(fault.family(), value),
         askedNanos,
-        appliedNanos,
-        evidence,
-        healedNanos,
-        healEvidence,
+        new FaultRecord.Proof(appliedNanos, evidence),
+        new FaultRecord.Proof(healedNanos, healEvidence),
         errors,
-        operations,
-        ok,
-        leavesMajority,
+        new FaultRecord.Service(operations, ok, leavesMajority),
         FaultExposure.FULL);
   }
 }

@@ -90,14 +90,10 @@ class ClusterRecoveryCheckTest {
             new RunResult.Servers(List.of(), Optional.empty(), 1, false),
             List.of(),
             new RunResult.Recovery(
-                1,
-                List.of(),
+                new RunResult.Reads(1, List.of(), 1L, Optional.empty(), Map.of()),
                 Map.of(),
-                1L,
                 1,
                 false,
-                Optional.empty(),
-                Map.of(),
                 false,
                 Optional.empty()),
             false);

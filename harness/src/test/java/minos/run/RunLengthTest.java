@@ -65,7 +65,7 @@ class RunLengthTest {
     assertTrue(result.stopped());
     assertTrue(result.phases().getFirst().endNanos() < 3.2 * SECOND, result.phases()::toString);
     assertTrue(runs.system.isWhole());
-    assertEquals(3, result.recovery().reads());
+    assertEquals(3, result.recovery().reads().succeeded());
     assertEquals(1, result.faults().size());
     assertTrue(result.faults().getFirst().healed());
   }
@@ -78,7 +78,7 @@ class RunLengthTest {
 
     RunResult result = runner.run();
 
-    assertEquals(3, result.recovery().missing().size());
+    assertEquals(3, result.recovery().reads().missing().size());
     assertTrue(result.phases().getLast().endNanos() < 8 * SECOND, result.phases()::toString);
   }
 }

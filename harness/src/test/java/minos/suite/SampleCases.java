@@ -43,7 +43,6 @@ public final class SampleCases {
 
   public static CaseRunResult attempt(CaseRunResult.Ending ending, String... why) {
     return new CaseRunResult(
-        NIGHT,
         ending,
         List.of(why),
         Optional.empty(),
@@ -54,8 +53,7 @@ public final class SampleCases {
                     "stale read", "1a2b3c4d", Optional.empty(), Optional.empty()))
             : Optional.empty(),
         Optional.empty(),
-        Duration.ofMillis(1500),
-        Duration.ofMillis(20),
+        new CaseRunResult.Times(NIGHT, Duration.ofMillis(1500), Duration.ofMillis(20)),
         new CaseRunResult.Figures(
             90,
             8,

@@ -2,7 +2,9 @@ package minos.bytes;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Encodes values one after the other; {@link Decoder} reads them in the same order. */
 public final class Encoder {
@@ -56,6 +58,13 @@ public final class Encoder {
   public Encoder optionalText(Optional<String> value) {
     flag(value.isPresent());
     value.ifPresent(this::text);
+    return this;
+  }
+
+  /** Writes a count, and then each element; see {@link Decoder#list}. */
+  public <T> Encoder list(Collection<T> elements, Consumer<T> writer) {
+    varint(elements.size());
+    elements.forEach(writer);
     return this;
   }
 

@@ -302,20 +302,17 @@ public final class ClientCore {
       }
       finish(overdue, outcomeAtTheLimit(overdue));
     }
-    attempts.takeBackLate(nowNanos).ifPresent(this::onLate);
+    while (attempts.nextDeadline() <= nowNanos) {
+      onLate(attempts.takeBackOldest());
+    }
   }
 
-  private void onLate(UnfinishedCalls.Late first) {
-    Optional<UnfinishedCalls.Late> late = Optional.of(first);
-    while (late.isPresent()) {
-      PendingCall pending = late.get().pending();
-      NodeId silent = late.get().server();
-      pending.leaveInDoubt();
-      pending.meets(silent + " did not answer");
-      routing.passOver(silent, pending);
-      endIfNotToBeRepeated(pending);
-      late = attempts.takeBackLate(nowNanos);
-    }
+  private void onLate(UnfinishedCalls.Late late) {
+    PendingCall pending = late.pending();
+    pending.leaveInDoubt();
+    pending.meets(late.server() + " did not answer");
+    routing.passOver(late.server(), pending);
+    endIfNotToBeRepeated(pending);
   }
 
   private CallOutcome outcomeAtTheLimit(PendingCall overdue) {

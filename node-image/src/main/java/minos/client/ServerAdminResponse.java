@@ -13,7 +13,6 @@ public sealed interface ServerAdminResponse {
   /**
    * The current state of a server.
    *
-   * @param firstIndex of its log; only the snapshot holds earlier entries
    * @param detached whether {@link ServerAdminRequest.Detach} has isolated it
    * @param servers of its cluster, with their addresses
    * @param learners servers that do not vote
@@ -23,14 +22,18 @@ public sealed interface ServerAdminResponse {
       long term,
       Role role,
       Optional<NodeId> leader,
-      long firstIndex,
-      long commitIndex,
-      long appliedIndex,
-      long lastIndex,
+      LogIndices log,
       boolean detached,
       Map<NodeId, String> servers,
       Set<NodeId> learners)
       implements ServerAdminResponse {}
+
+  /**
+   * How far the log of a server reaches, is committed, and is applied.
+   *
+   * @param firstIndex only the snapshot holds earlier entries
+   */
+  record LogIndices(long firstIndex, long commitIndex, long appliedIndex, long lastIndex) {}
 
   /** Contiguous log entries, possibly none; those after {@code commitIndex} are not committed. */
   record LogEntries(long commitIndex, List<Entry> entries) implements ServerAdminResponse {}

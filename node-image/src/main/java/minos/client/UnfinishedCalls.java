@@ -108,16 +108,13 @@ final class UnfinishedCalls {
   /** An attempt whose answer is late: the server and the call. */
   record Late(NodeId server, PendingCall pending) {}
 
-  /** If the answer to the oldest attempt is late, marks its call to be sent again. */
-  Optional<Late> takeBackLate(long now) {
-    if (nextDeadline() > now) {
-      return Optional.empty();
-    }
+  /** Marks the call of the oldest attempt to be sent again, because its answer is late. */
+  Late takeBackOldest() {
     Map.Entry<Long, Attempt> first = awaited.pollFirstEntry();
     Attempt attempt = first.getValue();
     late.put(first.getKey(), attempt);
     waiting.put(attempt.order, attempt.pending);
-    return Optional.of(new Late(attempt.server, attempt.pending));
+    return new Late(attempt.server, attempt.pending);
   }
 
   /** Ignores further answers to late attempts of this call. */

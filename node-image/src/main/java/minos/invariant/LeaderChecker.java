@@ -188,7 +188,7 @@ public final class LeaderChecker {
           voters.stream()
               .mapToLong(voter ->
                   voter.equals(leader.id())
-                      ? Math.min(after.lastIndex(), leader.disk().lastIndex())
+                      ? Math.min(after.log().lastIndex(), leader.disk().lastIndex())
                       : leadership.acknowledged.getOrDefault(voter, 0L))
               .sorted()
               .toArray();

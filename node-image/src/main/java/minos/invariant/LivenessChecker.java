@@ -176,7 +176,7 @@ public final class LivenessChecker {
           received,
           before,
           after);
-    } else if (known && isAnswer(message)) {
+    } else if (known && message instanceof Message.Response) {
       keepsUp(message, after);
     }
     boolean leads =
@@ -187,7 +187,7 @@ public final class LivenessChecker {
             || after.term() == before.term()
             || !followsKnownLeader(server, before)
             || before.leader().filter(received.from()::equals).isPresent()
-            || (isAnswer(message) && !oracle.isMembershipCommitted(before)),
+            || (message instanceof Message.Response && !oracle.isMembershipCommitted(before)),
         "A non-member must not depose a leader",
         received,
         before,
@@ -196,14 +196,6 @@ public final class LivenessChecker {
 
   private static ServerIncarnation sender(Event.Received received) {
     return new ServerIncarnation(received.from(), received.incarnation());
-  }
-
-  private static boolean isAnswer(Message message) {
-    return message instanceof Message.AppendReply
-        || message instanceof Message.InstallReply
-        || message instanceof Message.VoteReply
-        || message instanceof Message.PreVoteReply
-        || message instanceof Message.ReadIndexReply;
   }
 
   private void onLeader(ObservedServer server, Message message, RaftCore.Status after) {

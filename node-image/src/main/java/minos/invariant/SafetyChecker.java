@@ -70,13 +70,13 @@ public final class SafetyChecker {
 
   public void onStep(RaftCore.Status now, PersistentState disk) {
     PropertyViolationError.unless(
-        now.firstIndex() - 1 <= now.snapshotIndex()
-            && now.snapshotIndex() <= now.commitIndex()
-            && now.commitIndex() <= now.lastIndex(),
+        now.log().firstIndex() - 1 <= now.log().snapshotIndex()
+            && now.log().snapshotIndex() <= now.commitIndex()
+            && now.commitIndex() <= now.log().lastIndex(),
         "Log indexes must be contiguous",
         now);
     PropertyViolationError.unless(
-        now.snapshotIndex() <= disk.snapshotIndex(),
+        now.log().snapshotIndex() <= disk.snapshotIndex(),
         "Only entries in a durable snapshot may be removed from the log",
         now,
         disk.snapshotIndex());
@@ -88,14 +88,16 @@ public final class SafetyChecker {
       boolean sameTenure =
           now.role() == Role.LEADER && before.role() == Role.LEADER && now.term() == before.term();
       PropertyViolationError.unless(
-          !sameTenure || now.lastIndex() >= before.lastIndex(), "Leader Append-Only", now);
+          !sameTenure || now.log().lastIndex() >= before.log().lastIndex(),
+          "Leader Append-Only",
+          now);
     }
   }
 
   /** Called when all effects of a step have been carried out. */
   public void onPerformed(RaftCore.Status now, long applied) {
     PropertyViolationError.unless(
-        now.snapshotIndex() <= applied && applied <= now.commitIndex(),
+        now.log().snapshotIndex() <= applied && applied <= now.commitIndex(),
         "Log indexes must be contiguous",
         "applied",
         applied,

@@ -51,10 +51,8 @@ final class ChangeCodec {
           to.octet(LOCK_ACQUIRE).text(name).text(owner);
       case StoredLock.Release(String name, String owner) ->
           to.octet(LOCK_RELEASE).text(name).text(owner);
-      case ListTransaction(List<ListTransaction.Step> steps) -> {
-        to.octet(TRANSACTION).varint(steps.size());
-        steps.forEach(step -> encode(step, to));
-      }
+      case ListTransaction(List<ListTransaction.Step> steps) ->
+          to.octet(TRANSACTION).list(steps, step -> encode(step, to));
     }
   }
 

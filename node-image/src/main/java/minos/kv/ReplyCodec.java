@@ -41,7 +41,7 @@ public final class ReplyCodec {
       case Reply.Amount(long amount) -> to.octet(AMOUNT).varint(amount);
       case Reply.Changed(boolean changed) -> to.octet(CHANGED).flag(changed);
       case Reply.Found(boolean found) -> to.octet(FOUND).flag(found);
-      case Reply.Values(List<String> values) -> encode(values, to.octet(VALUES));
+      case Reply.Values(List<String> values) -> to.octet(VALUES).list(values, to::text);
       case Reply.QueueId(OptionalLong id) -> {
         to.octet(QUEUE_ID).flag(id.isPresent());
         id.ifPresent(to::varint);
@@ -50,16 +50,9 @@ public final class ReplyCodec {
       case Reply.Held(String owner) -> to.octet(HELD).text(owner);
       case Reply.Holder(Optional<String> owner, long token) ->
           to.octet(HOLDER).optionalText(owner).varint(token);
-      case Reply.Reads(List<List<String>> lists) -> {
-        to.octet(READS).varint(lists.size());
-        lists.forEach(list -> encode(list, to));
-      }
+      case Reply.Reads(List<List<String>> lists) ->
+          to.octet(READS).list(lists, list -> to.list(list, to::text));
     }
-  }
-
-  private static void encode(List<String> texts, Encoder to) {
-    to.varint(texts.size());
-    texts.forEach(to::text);
   }
 
   public static Reply decode(Decoder from) throws MalformedBytesException {

@@ -9,18 +9,10 @@ import java.util.function.Consumer;
 import minos.raft.NodeId;
 
 /** Prints the server's log for operators: UTC time, name of the server, event. */
-public final class ConsoleLog implements Consumer<String> {
+public record ConsoleLog(NodeId self, PrintStream out) implements Consumer<String> {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
-
-  private final NodeId self;
-  private final PrintStream out;
-
-  public ConsoleLog(NodeId self, PrintStream out) {
-    this.self = self;
-    this.out = out;
-  }
 
   @Override
   public void accept(String event) {

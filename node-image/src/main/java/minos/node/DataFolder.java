@@ -74,23 +74,21 @@ record DataFolder(
             options.id(),
             System.nanoTime(),
             options.storage().segmentBytes(),
-            options.joins() || options.servers().size() > 1,
+            options.peers().joins() || options.peers().servers().size() > 1,
             rules);
     ServerStorage memory = ServerStorage.open(disk, settings, notice);
     RecoveredState durable = memory.durable();
     notice.accept(
-        "recovered from "
-            + options.storage().data()
-            + ": term "
-            + durable.ballot().term()
-            + durable.snapshot().map(mark -> ", snapshot up to " + mark.index()).orElse("")
-            + ", "
-            + durable.log().size()
-            + " log entries");
-    if (durable.isEmpty() && !options.joins() && options.servers().size() > 1) {
+        "recovered from %s: term %s%s, %s log entries"
+            .formatted(
+                options.storage().data(),
+                durable.ballot().term(),
+                durable.snapshot().map(mark -> ", snapshot up to " + mark.index()).orElse(""),
+                durable.log().size()));
+    if (durable.isEmpty() && !options.peers().joins() && options.peers().servers().size() > 1) {
       notice.accept(
           "new cluster: starts once all of"
-              + options.servers().keySet().stream().map(id -> " " + id).collect(joining())
+              + options.peers().servers().keySet().stream().map(id -> " " + id).collect(joining())
               + " are running");
     }
     return memory;

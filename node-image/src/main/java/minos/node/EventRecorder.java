@@ -90,11 +90,11 @@ public final class EventRecorder implements ReplicaListener, AutoCloseable {
   public synchronized void changed(Effect.Transition change) {
     emitter.changed(change);
     log.accept(
-        "term "
-            + change.term()
-            + ": "
-            + change.role()
-            + change.leader().map(leader -> ", leader " + leader).orElse(", no leader"));
+        "term %s: %s%s"
+            .formatted(
+                change.term(),
+                change.role(),
+                change.leader().map(leader -> ", leader " + leader).orElse(", no leader")));
   }
 
   /** Records the vote for another server and the conflict of logs that this write has, if any. */

@@ -14,30 +14,18 @@ import minos.raft.Message;
 import minos.wire.Frame;
 import minos.wire.FrameSizeEstimate;
 
-/** Passes messages and requests from connections to the server's event loop. */
-final class InboundDispatcher implements InboundHandler {
-  private final PeerLinks peers;
-  private final ReplicaLoop loop;
-  private final ServerAdminRequestHandler administration;
-  private final ServerCounters meters;
-  private final BooleanSupplier shuttingDown;
-
-  /**
-   * @param shuttingDown whether requests are rejected, since the server shuts down
-   */
-  InboundDispatcher(
-      PeerLinks peers,
-      ReplicaLoop loop,
-      ServerAdminRequestHandler administration,
-      ServerCounters meters,
-      BooleanSupplier shuttingDown) {
-    this.peers = peers;
-    this.loop = loop;
-    this.administration = administration;
-    this.meters = meters;
-    this.shuttingDown = shuttingDown;
-  }
-
+/**
+ * Passes messages and requests from connections to the server's event loop.
+ *
+ * @param shuttingDown whether requests are rejected, since the server shuts down
+ */
+record InboundDispatcher(
+    PeerLinks peers,
+    ReplicaLoop loop,
+    ServerAdminRequestHandler administration,
+    ServerCounters meters,
+    BooleanSupplier shuttingDown)
+    implements InboundHandler {
   @Override
   public void peerConnected(Frame.Caller peer) {
     peers.peerConnected(peer);

@@ -121,7 +121,7 @@ public final class KvServer implements AutoCloseable {
     this.peers =
         new PeerLinks(
             new Frame.Caller(options.id(), stored.incarnation(), options.address().toString()),
-            options.servers(),
+            options.peers().servers(),
             network,
             log);
     this.loop =
@@ -154,10 +154,6 @@ public final class KvServer implements AutoCloseable {
     recorder.tell(Kind.FATAL, Map.of("why", why.toString()));
     recorder.close();
     fatal.accept(why);
-  }
-
-  private void settle() {
-    loop.runAsGuest();
   }
 
   private Optional<AdminEndpoint> openAdmin() throws IOException {
@@ -193,12 +189,11 @@ public final class KvServer implements AutoCloseable {
                 options.id(),
                 stored.incarnation(),
                 options.initial(),
-                options.electionTimeout(),
-                options.heartbeat(),
+                options.raft().timeouts(),
                 MAX_BATCH_BYTES,
-                options.seed().orElse(System.nanoTime()))
+                options.raft().seed().orElse(System.nanoTime()))
             .with(options.storage().compaction());
-    OptionalDouble drift = options.leaseDrift();
+    OptionalDouble drift = options.raft().leaseDrift();
     RaftCore core =
         new RaftCore(
             drift.isPresent() ? config.withLeases(drift.getAsDouble()) : config,
@@ -267,5 +262,9 @@ public final class KvServer implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while stopping");
     }
+  }
+
+  private void settle() {
+    loop.runAsGuest();
   }
 }

@@ -44,7 +44,7 @@ public final class NodeMain {
     RaftRules rules;
     try {
       options = ServerOptions.parse(List.of(arguments));
-      rules = rules(options.flaws());
+      rules = rules(options.raft().flaws());
     } catch (IllegalArgumentException e) {
       System.err.println("minos-node: " + e.getMessage());
       System.exit(BAD_ARGUMENTS);
@@ -104,7 +104,7 @@ public final class NodeMain {
     Security.setProperty("networkaddress.cache.negative.ttl", "0");
     ConsoleLog log = new ConsoleLog(options.id(), System.err);
     log.accept("starting, version " + version() + ", pid " + ProcessHandle.current().pid());
-    if (!options.flaws().isEmpty()) {
+    if (!options.raft().flaws().isEmpty()) {
       log.accept("*** FLAW PLANTED: this server breaks a rule of Raft on purpose *** " + rules);
     }
     try {

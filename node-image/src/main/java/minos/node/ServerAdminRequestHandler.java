@@ -13,17 +13,8 @@ import minos.raft.NodeId;
 import minos.raft.RaftCore;
 
 /** Answers {@link ServerAdminRequest}s about this server. */
-final class ServerAdminRequestHandler {
-  private final PeerLinks peers;
-  private final ReplicaLoop loop;
-  private final NetworkIsolationSwitch isolation;
-
-  ServerAdminRequestHandler(PeerLinks peers, ReplicaLoop loop, NetworkIsolationSwitch isolation) {
-    this.peers = peers;
-    this.loop = loop;
-    this.isolation = isolation;
-  }
-
+record ServerAdminRequestHandler(
+    PeerLinks peers, ReplicaLoop loop, NetworkIsolationSwitch isolation) {
   /**
    * Handles a request on the event loop of the server, so that an answer proves that the loop is
    * running.
@@ -62,10 +53,11 @@ final class ServerAdminRequestHandler {
         core.term(),
         core.role(),
         core.leader(),
-        replica.firstIndex(),
-        core.commitIndex(),
-        replica.appliedIndex(),
-        core.lastIndex(),
+        new ServerAdminResponse.LogIndices(
+            replica.firstIndex(),
+            core.commitIndex(),
+            replica.appliedIndex(),
+            core.log().lastIndex()),
         isolation.isDetached(),
         servers,
         core.membership().learners());

@@ -41,7 +41,7 @@ record ServerMetrics(
             .gauge("term", "Current Raft term.", core.term())
             .gauge("commit_index", "Index of the last committed log entry.", core.commitIndex())
             .gauge("applied_index", "Index of the last applied log entry.", replica.appliedIndex())
-            .gauge("last_index", "Index of the last log entry.", core.lastIndex())
+            .gauge("last_index", "Index of the last log entry.", core.log().lastIndex())
             .gauge("first_index", "Index of the first log entry.", replica.firstIndex())
             .gauge("sessions", "Client sessions.", replica.sessions())
             .gauge(

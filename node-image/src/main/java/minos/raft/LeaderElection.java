@@ -25,7 +25,7 @@ final class LeaderElection {
     // Includes the name, so that servers with the same seed have different timeouts.
     this.random =
         new SplittableRandom(server.config().seed() * 31 + server.self().name().hashCode());
-    this.timeoutMinNanos = server.config().electionTimeoutMin().toNanos();
+    this.timeoutMinNanos = server.config().timeouts().electionMin().toNanos();
     this.heardFromLeader = server.nowNanos();
     restartTimer();
   }
@@ -178,14 +178,10 @@ final class LeaderElection {
               && !(request.byTransfer() && server.membership().isVoter(from))
               && rules.ignoresCandidates(hasLiveLeader());
       case Message.PreVoteRequest request -> rules.ignoresCandidates(hasLiveLeader());
-      case Message.VoteReply reply -> false;
-      case Message.PreVoteReply reply -> false;
+      case Message.Response response -> false;
       case Message.AppendRequest request -> false;
-      case Message.AppendReply reply -> false;
       case Message.InstallRequest request -> false;
-      case Message.InstallReply reply -> false;
       case Message.ReadIndexRequest request -> false;
-      case Message.ReadIndexReply reply -> false;
       case Message.TimeoutNow request -> false;
     };
   }

@@ -35,7 +35,7 @@ final class LeaderLease {
 
   /** Creates the lease for these settings; its length is 0 if they set no limit on clock drift. */
   static LeaderLease by(RaftRules rules, RaftConfig config) {
-    long timeoutMin = config.electionTimeoutMin().toNanos();
+    long timeoutMin = config.timeouts().electionMin().toNanos();
     OptionalDouble drift = config.leaseDrift();
     return new LeaderLease(
         rules, drift.isPresent() ? rules.leaseNanos(timeoutMin, drift.getAsDouble()) : 0);

@@ -63,7 +63,7 @@ final class LeadershipTransfer {
                   request,
                   target.get(),
                   leadership.term(),
-                  server.nowNanos() + server.config().electionTimeoutMin().toNanos(),
+                  server.nowNanos() + server.config().timeouts().electionMin().toNanos(),
                   false));
     }
   }

@@ -20,7 +20,7 @@ final class LogReplication {
   LogReplication(ServerState server) {
     this.server = server;
     this.rules = server.rules();
-    this.timeoutMinNanos = server.config().electionTimeoutMin().toNanos();
+    this.timeoutMinNanos = server.config().timeouts().electionMin().toNanos();
   }
 
   /**
@@ -33,7 +33,7 @@ final class LogReplication {
 
   /** Begins a term with an empty entry, which commits all entries before it (§8). */
   void beginTerm(LeaderState leadership) {
-    heartbeatDeadline = server.nowNanos() + server.config().heartbeat().toNanos();
+    heartbeatDeadline = server.nowNanos() + server.config().timeouts().heartbeat().toNanos();
     quorumDeadline = server.nowNanos() + server.maxElectionTimeoutNanos();
     append(leadership, Entry.Kind.NO_OP, Payload.EMPTY);
   }
@@ -56,7 +56,7 @@ final class LogReplication {
 
   /** Sends new entries to all followers that may receive another batch. */
   void sendNewEntries(LeaderState leadership) {
-    if (server.config().savesMessages()
+    if (server.config().batching().savesMessages()
         && leadership.progress().stream().anyMatch(this::hasNewEntriesFor)) {
       beginRoundOfLease(leadership);
     }
@@ -70,14 +70,14 @@ final class LogReplication {
   }
 
   private boolean hasNewEntriesFor(FollowerProgress follower) {
-    return follower.maySend(server.config().windowBytes())
+    return follower.maySend(server.config().batching().windowBytes())
         && follower.next() > server.log().base().index()
         && follower.next() <= server.log().lastIndex();
   }
 
   private void send(LeaderState leadership, NodeId peer, FollowerProgress progress) {
     long next = progress.next();
-    int maxBytes = server.config().maxBatchBytes();
+    int maxBytes = server.config().batching().maxBytes();
     boolean tooLarge = Log.weight(server.log().at(next)) > maxBytes;
     List<Entry> batch =
         server
@@ -86,7 +86,7 @@ final class LogReplication {
     emitAppend(leadership, peer, next - 1, batch);
     long bytes = batch.stream().mapToLong(Log::weight).sum();
     progress.sentUpTo(batch.getLast().index(), bytes);
-    if (server.config().savesMessages()) {
+    if (server.config().batching().savesMessages()) {
       progress.heartbeatSent(server.nowNanos());
     }
   }
@@ -113,7 +113,7 @@ final class LogReplication {
       }
       longestAgo = Math.min(longestAgo, progress.lastHeartbeatNanos());
     }
-    heartbeatDeadline = longestAgo + server.config().heartbeat().toNanos();
+    heartbeatDeadline = longestAgo + server.config().timeouts().heartbeat().toNanos();
   }
 
   private void beginRoundOfLease(LeaderState leadership) {
@@ -125,9 +125,9 @@ final class LogReplication {
 
   /** Whether a follower needs a heartbeat. */
   private boolean isDue(FollowerProgress follower) {
-    return !server.config().savesMessages()
+    return !server.config().batching().savesMessages()
         || server.nowNanos() - follower.lastHeartbeatNanos()
-            >= server.config().heartbeat().toNanos();
+            >= server.config().timeouts().heartbeat().toNanos();
   }
 
   /**
@@ -180,7 +180,8 @@ final class LogReplication {
         .followers()
         .forEach((peer, progress) -> {
           long agreed = Math.min(progress.match(), server.log().lastIndex());
-          List<Entry> entries = server.log().from(agreed + 1, server.config().maxBatchBytes());
+          List<Entry> entries =
+              server.log().from(agreed + 1, server.config().batching().maxBytes());
           EntryId previous = server.log().idAt(agreed);
           server.emit(
               new Effect.Send(
@@ -258,7 +259,7 @@ final class LogReplication {
   }
 
   private void probeAgain(LeaderState leadership, NodeId follower, FollowerProgress progress) {
-    if (server.config().savesMessages()) {
+    if (server.config().batching().savesMessages()) {
       progress.endProbing();
     } else {
       emitAppend(leadership, follower, progress.next() - 1, List.of());

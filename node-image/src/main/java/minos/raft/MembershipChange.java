@@ -1,6 +1,7 @@
 package minos.raft;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -38,13 +39,7 @@ public record MembershipChange(
   }
 
   public static MembershipChange remove(NodeId server) {
-    return new MembershipChange(
-        new TreeMap<>(), new TreeMap<>(), new TreeSet<>(Map.of(server, "").keySet()));
-  }
-
-  /** Removes one server and adds another in one change, so that the cluster never gets smaller. */
-  public static MembershipChange replace(NodeId old, NodeId server, String address) {
-    return add(server, address).and(remove(old));
+    return new MembershipChange(new TreeMap<>(), new TreeMap<>(), new TreeSet<>(List.of(server)));
   }
 
   /** Combines two changes into one. */

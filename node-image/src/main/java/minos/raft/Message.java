@@ -6,6 +6,9 @@ import java.util.List;
 public sealed interface Message {
   long term();
 
+  /** The answer to a request. */
+  sealed interface Response extends Message {}
+
   /**
    * Asks whether the receiver would vote for the sender in the next term (Pre-Vote, dissertation
    * §9.6).
@@ -15,7 +18,7 @@ public sealed interface Message {
   record PreVoteRequest(long term, EntryId lastEntry) implements Message {}
 
   /** The answer to a Pre-Vote; it does not commit the sender to vote. */
-  record PreVoteReply(long term, boolean granted) implements Message {}
+  record PreVoteReply(long term, boolean granted) implements Response {}
 
   /**
    * RequestVote (figure 2).
@@ -23,13 +26,9 @@ public sealed interface Message {
    * @param byTransfer whether the leader asked the sender to campaign; then receivers do not ignore
    *     it (dissertation §4.2.3)
    */
-  record VoteRequest(long term, EntryId lastEntry, boolean byTransfer) implements Message {
-    public VoteRequest(long term, EntryId lastEntry) {
-      this(term, lastEntry, false);
-    }
-  }
+  record VoteRequest(long term, EntryId lastEntry, boolean byTransfer) implements Message {}
 
-  record VoteReply(long term, boolean granted) implements Message {}
+  record VoteReply(long term, boolean granted) implements Response {}
 
   /**
    * AppendEntries (figure 2), also the heartbeat.
@@ -51,7 +50,7 @@ public sealed interface Message {
    *     log; otherwise a hint: the logs may agree at or before it
    * @param round the round of the request
    */
-  record AppendReply(long term, boolean matched, long index, long round) implements Message {}
+  record AppendReply(long term, boolean matched, long index, long round) implements Response {}
 
   /**
    * InstallSnapshot (figure 13): one chunk of a snapshot, for a follower that needs entries which
@@ -71,7 +70,7 @@ public sealed interface Message {
    * @param round of the request, or 0 if this answers none
    */
   record InstallReply(long term, EntryId snapshot, long nextOffset, long round)
-      implements Message {}
+      implements Response {}
 
   /**
    * A follower asks the leader for a read index, to answer reads itself (dissertation §6.4).
@@ -87,7 +86,7 @@ public sealed interface Message {
    * @param granted whether the sender leads, which it has confirmed since the request
    * @param index every operation that was answered before the request is at or below it
    */
-  record ReadIndexReply(long term, long id, boolean granted, long index) implements Message {}
+  record ReadIndexReply(long term, long id, boolean granted, long index) implements Response {}
 
   /** Asks the receiver to start an election at once (leadership transfer, dissertation §3.10). */
   record TimeoutNow(long term) implements Message {}

@@ -44,11 +44,7 @@ final class NonMemberFilter {
           case Message.TimeoutNow request -> request.term() > server.term();
           case Message.PreVoteRequest request -> false;
           case Message.VoteRequest request -> false;
-          case Message.PreVoteReply reply -> false;
-          case Message.VoteReply reply -> false;
-          case Message.AppendReply reply -> false;
-          case Message.InstallReply reply -> false;
-          case Message.ReadIndexReply reply -> false;
+          case Message.Response response -> false;
         };
   }
 

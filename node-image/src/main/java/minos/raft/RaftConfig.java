@@ -1,6 +1,5 @@
 package minos.raft;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.OptionalDouble;
 
@@ -11,31 +10,20 @@ import java.util.OptionalDouble;
  *     Member#UNKNOWN} if nobody checks it
  * @param initial the members of a new cluster, the same on all of them; {@link Membership#EMPTY}
  *     for a server that is to join a cluster. A membership in the log takes precedence
- * @param electionTimeoutMin shortest election timeout; each timeout is random between this and
- *     twice this (§5.2)
- * @param heartbeat interval of a leader's heartbeats
- * @param maxBatchBytes limit for the entries of one {@link Message.AppendRequest}, payload plus 32
- *     bytes each; a single larger entry is sent alone
- * @param windowBytes limit for unacknowledged entries of one follower, counted in the same way
  * @param seed of this server's election timeouts
  * @param leaseDrift how much faster one server's monotonic clock may run than another's (0.01 is 1
  *     %); if present, leaders answer reads by {@link LeaderLease}. Must be the same on all servers
  * @param compaction when to take snapshots, and how much log to keep
- * @param savesMessages whether a leader saves messages: entries replace heartbeats and, after a
- *     rejection, probes
  */
 public record RaftConfig(
     NodeId self,
     long incarnation,
     Membership initial,
-    Duration electionTimeoutMin,
-    Duration heartbeat,
-    int maxBatchBytes,
-    int windowBytes,
+    RaftTimeouts timeouts,
+    Batching batching,
     long seed,
     OptionalDouble leaseDrift,
-    CompactionSettings compaction,
-    boolean savesMessages) {
+    CompactionSettings compaction) {
 
   /**
    * The default limit for unacknowledged entries of one follower: enough for a fast network, and
@@ -43,8 +31,23 @@ public record RaftConfig(
    */
   private static final int DEFAULT_WINDOW_BYTES = 1 << 20;
 
+  /**
+   * How a leader sends entries to a follower.
+   *
+   * @param maxBytes limit for the entries of one {@link Message.AppendRequest}, payload plus 32
+   *     bytes each; a single larger entry is sent alone
+   * @param windowBytes limit for unacknowledged entries of one follower, counted in the same way
+   * @param savesMessages whether a leader saves messages: entries replace heartbeats and, after a
+   *     rejection, probes
+   */
+  public record Batching(int maxBytes, int windowBytes, boolean savesMessages) {
+    public Batching {
+      Assertion.that(windowBytes > 0, "the window size must be positive");
+    }
+  }
+
   public RaftConfig {
-    Assertion.that(windowBytes > 0, "the window size must be positive");
+
     leaseDrift.ifPresent(drift ->
         Assertion.that(
             drift >= 0 && drift < 1, "the clock drift must be at least 0 and less than 1"));
@@ -55,48 +58,29 @@ public record RaftConfig(
       NodeId self,
       long incarnation,
       Membership initial,
-      Duration electionTimeoutMin,
-      Duration heartbeat,
+      RaftTimeouts timeouts,
       int maxBatchBytes,
       long seed) {
     this(
         self,
         incarnation,
         initial,
-        electionTimeoutMin,
-        heartbeat,
-        maxBatchBytes,
-        DEFAULT_WINDOW_BYTES,
+        timeouts,
+        new Batching(maxBatchBytes, DEFAULT_WINDOW_BYTES, false),
         seed,
         OptionalDouble.empty(),
-        CompactionSettings.DEFAULT,
-        false);
+        CompactionSettings.DEFAULT);
   }
 
   /** Creates settings for clusters whose disks are never wiped. */
   public RaftConfig(
-      NodeId self,
-      List<NodeId> servers,
-      Duration electionTimeoutMin,
-      Duration heartbeat,
-      int maxBatchBytes,
-      long seed) {
-    this(
-        self,
-        Member.UNKNOWN,
-        Membership.of(servers),
-        electionTimeoutMin,
-        heartbeat,
-        maxBatchBytes,
-        seed);
+      NodeId self, List<NodeId> servers, RaftTimeouts timeouts, int maxBatchBytes, long seed) {
+    this(self, Member.UNKNOWN, Membership.of(servers), timeouts, maxBatchBytes, seed);
   }
 
-  /**
-   * Creates settings for a data centre: heartbeats every 50 ms, election timeouts of 300 to 600 ms.
-   */
+  /** Creates settings with the usual timeouts. */
   public static RaftConfig of(NodeId self, List<NodeId> servers, long seed) {
-    return new RaftConfig(
-        self, servers, Duration.ofMillis(300), Duration.ofMillis(50), 1 << 20, seed);
+    return new RaftConfig(self, servers, RaftTimeouts.USUAL, 1 << 20, seed);
   }
 
   /** Whether disks may be wiped, so that incarnations must be checked. */
@@ -106,42 +90,32 @@ public record RaftConfig(
 
   /** A copy with this incarnation. */
   public RaftConfig as(long drawn) {
-    return with(drawn, windowBytes, leaseDrift, compaction, savesMessages);
+    return new RaftConfig(self, drawn, initial, timeouts, batching, seed, leaseDrift, compaction);
   }
 
   /** A copy with leases, for clocks whose speeds differ by at most this much. */
   public RaftConfig withLeases(double drift) {
-    return with(incarnation, windowBytes, OptionalDouble.of(drift), compaction, savesMessages);
+    return with(batching, OptionalDouble.of(drift), compaction);
   }
 
   /** A copy with other compaction settings. */
   public RaftConfig with(CompactionSettings other) {
-    return with(incarnation, windowBytes, leaseDrift, other, savesMessages);
+    return with(batching, leaseDrift, other);
   }
 
   /** A copy with another limit for the unacknowledged entries of one follower. */
   public RaftConfig withWindow(int bytes) {
-    return with(incarnation, bytes, leaseDrift, compaction, savesMessages);
+    return with(
+        new Batching(batching.maxBytes(), bytes, batching.savesMessages()), leaseDrift, compaction);
   }
 
   /** A copy that sends fewer messages, for networks where each message has a price. */
   public RaftConfig withFewerMessages() {
-    return with(incarnation, windowBytes, leaseDrift, compaction, true);
+    return with(
+        new Batching(batching.maxBytes(), batching.windowBytes(), true), leaseDrift, compaction);
   }
 
-  private RaftConfig with(
-      long drawn, int window, OptionalDouble drift, CompactionSettings other, boolean spares) {
-    return new RaftConfig(
-        self,
-        drawn,
-        initial,
-        electionTimeoutMin,
-        heartbeat,
-        maxBatchBytes,
-        window,
-        seed,
-        drift,
-        other,
-        spares);
+  private RaftConfig with(Batching batches, OptionalDouble drift, CompactionSettings other) {
+    return new RaftConfig(self, incarnation, initial, timeouts, batches, seed, drift, other);
   }
 }

@@ -161,18 +161,19 @@ public final class RaftCore {
    * membership names.
    */
   private void receive(NodeId from, long incarnation, Message message) {
+    boolean isResponse = message instanceof Message.Response;
     if (election.ignores(from, message)
         || nonMembers.ignores(from, message)
-        || (isResponse(message) && !nonMembers.acceptsReply(from, incarnation))) {
+        || (isResponse && !nonMembers.acceptsReply(from, incarnation))) {
       return;
     }
-    if (isResponse(message)) {
+    if (isResponse) {
       server
           .leaderState()
           .flatMap(leadership -> leadership.progressOf(from))
           .ifPresent(f -> f.incarnationKnown(incarnation));
     }
-    if (server.rules().stepsDown(isResponse(message), message.term(), server.term())) {
+    if (server.rules().stepsDown(isResponse, message.term(), server.term())) {
       server.becomeFollower(message.term(), leaderBy(from, message));
     }
     switch (message) {
@@ -192,22 +193,6 @@ public final class RaftCore {
       case Message.ReadIndexReply reply -> awaitingLeader.onReply(reply);
       case Message.TimeoutNow request -> election.onTimeoutNow(from, request);
     }
-  }
-
-  private static boolean isResponse(Message message) {
-    return switch (message) {
-      case Message.PreVoteReply reply -> true;
-      case Message.VoteReply reply -> true;
-      case Message.AppendReply reply -> true;
-      case Message.InstallReply reply -> true;
-      case Message.ReadIndexReply reply -> true;
-      case Message.PreVoteRequest request -> false;
-      case Message.VoteRequest request -> false;
-      case Message.AppendRequest request -> false;
-      case Message.InstallRequest request -> false;
-      case Message.ReadIndexRequest request -> false;
-      case Message.TimeoutNow request -> false;
-    };
   }
 
   private static Optional<NodeId> leaderBy(NodeId from, Message message) {
@@ -282,9 +267,7 @@ public final class RaftCore {
         server.role(),
         server.leader(),
         server.commitIndex(),
-        server.log().lastIndex(),
-        server.snapshotIndex(),
-        server.log().base().index() + 1,
+        new LogExtent(server.snapshotIndex(), firstIndex(), server.log().lastIndex()),
         server.membership());
   }
 
@@ -292,9 +275,6 @@ public final class RaftCore {
    * A server's view of the cluster.
    *
    * @param leader of the current term, if known
-   * @param lastIndex of the log
-   * @param snapshotIndex of the last entry in the newest durable snapshot, 0 without one
-   * @param firstIndex of the log; only the snapshot holds earlier entries
    * @param membership in use, committed or not
    */
   public record Status(
@@ -303,8 +283,14 @@ public final class RaftCore {
       Role role,
       Optional<NodeId> leader,
       long commitIndex,
-      long lastIndex,
-      long snapshotIndex,
-      long firstIndex,
+      LogExtent log,
       Membership membership) {}
+
+  /**
+   * The entries that a server has.
+   *
+   * @param snapshotIndex of the last entry in the newest durable snapshot, 0 without one
+   * @param firstIndex of the log; only the snapshot holds earlier entries
+   */
+  public record LogExtent(long snapshotIndex, long firstIndex, long lastIndex) {}
 }

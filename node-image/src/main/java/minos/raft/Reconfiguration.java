@@ -164,7 +164,7 @@ final class Reconfiguration {
           rules.isCaughtUp(
               catchUp.rounds(),
               catchUp.lastRoundNanos(),
-              server.config().electionTimeoutMin().toNanos());
+              server.config().timeouts().electionMin().toNanos());
     }
     return all;
   }

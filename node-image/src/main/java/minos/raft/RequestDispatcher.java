@@ -7,31 +7,13 @@ import java.util.Optional;
  * them. During a leadership transfer, a leader takes no request that needs a log entry
  * (dissertation §3.10).
  */
-final class RequestDispatcher {
-  private final ServerState server;
-  private final RaftRules rules;
-  private final LogReplication replication;
-  private final LinearizableReads reads;
-  private final Reconfiguration reconfiguration;
-  private final LeadershipTransfer transfers;
-  private final RequestsAwaitingLeader awaitingLeader;
-
-  RequestDispatcher(
-      ServerState server,
-      LogReplication replication,
-      LinearizableReads reading,
-      Reconfiguration reconfiguration,
-      LeadershipTransfer transfers,
-      RequestsAwaitingLeader waiting) {
-    this.server = server;
-    this.rules = server.rules();
-    this.replication = replication;
-    this.reads = reading;
-    this.reconfiguration = reconfiguration;
-    this.transfers = transfers;
-    this.awaitingLeader = waiting;
-  }
-
+record RequestDispatcher(
+    ServerState server,
+    LogReplication replication,
+    LinearizableReads reads,
+    Reconfiguration reconfiguration,
+    LeadershipTransfer transfers,
+    RequestsAwaitingLeader awaitingLeader) {
   void propose(long request, Payload command) {
     leaderStateUnlessTransferring()
         .ifPresentOrElse(
@@ -42,7 +24,7 @@ final class RequestDispatcher {
   void read(long request, boolean anywhere) {
     if (server.leaderState().isPresent()) {
       server.leaderState().get().reads().add(new PendingReads.Reader.Own(request));
-    } else if (rules.asksLeaderBeforeItReads(server.role())) {
+    } else if (server.rules().asksLeaderBeforeItReads(server.role())) {
       awaitingLeader.read(request, anywhere);
     } else {
       reads.serveHere(request);

@@ -152,7 +152,7 @@ final class RequestsAwaitingLeader {
   }
 
   private void send() {
-    askAgainNanos = server.nowNanos() + server.config().heartbeat().toNanos();
+    askAgainNanos = server.nowNanos() + server.config().timeouts().heartbeat().toNanos();
     asked.ifPresent(query ->
         server.emit(
             new Effect.Send(

@@ -335,7 +335,7 @@ final class ServerState {
 
   /** The longest election timeout; also how long a leader waits for its followers. */
   long maxElectionTimeoutNanos() {
-    return 2 * config.electionTimeoutMin().toNanos();
+    return 2 * config.timeouts().electionMin().toNanos();
   }
 
   Log log() {

@@ -24,8 +24,8 @@ final class SnapshotTransfer {
     this.server = server;
     this.rules = server.rules();
     this.compaction = compacting;
-    this.answeredNanos = 2 * server.config().heartbeat().toNanos();
-    this.timeoutMinNanos = server.config().electionTimeoutMin().toNanos();
+    this.answeredNanos = 2 * server.config().timeouts().heartbeat().toNanos();
+    this.timeoutMinNanos = server.config().timeouts().electionMin().toNanos();
   }
 
   // The leader

@@ -61,11 +61,8 @@ final class PemFiles {
       }
       if (kind.endsWith("PRIVATE KEY")) {
         throw new IOException(
-            file
-                + ": contains a "
-                + kind
-                + ", expected PKCS#8; convert it: openssl pkcs8 -topk8 -nocrypt -in "
-                + file);
+            "%s: contains a %s, expected PKCS#8; convert it: openssl pkcs8 -topk8 -nocrypt -in %s"
+                .formatted(file, kind, file));
       }
     }
     throw new IOException(file + ": contains no -----BEGIN PRIVATE KEY-----");

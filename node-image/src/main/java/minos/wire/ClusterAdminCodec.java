@@ -29,8 +29,7 @@ final class ClusterAdminCodec {
       case ClusterAdminRequest.Change(MembershipChange change) -> {
         addresses(change.voters(), to.octet(CHANGE));
         addresses(change.learners(), to);
-        to.varint(change.leaving().size());
-        change.leaving().forEach(id -> to.text(id.name()));
+        to.list(change.leaving(), id -> to.text(id.name()));
       }
       case ClusterAdminRequest.Transfer(Optional<NodeId> target) ->
           to.octet(TRANSFER).optionalText(target.map(NodeId::name));

@@ -28,8 +28,6 @@ public final class FrameStream {
     void release(long bytes);
   }
 
-  private static final int BUFFER_BYTES = 64 << 10;
-
   private static final MemoryBudget UNLIMITED =
       new MemoryBudget() {
         @Override
@@ -47,10 +45,6 @@ public final class FrameStream {
   private final DataOutputStream out;
   private final TrafficCounters traffic;
   private Optional<MemoryBudget> budget = Optional.empty();
-
-  public FrameStream(Socket socket) throws IOException {
-    this(socket, socket, BUFFER_BYTES, new TrafficCounters());
-  }
 
   /**
    * Reads and writes frames on a socket, which may be a TLS socket on top of another one.

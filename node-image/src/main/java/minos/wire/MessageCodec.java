@@ -123,8 +123,7 @@ public final class MessageCodec {
   }
 
   static void entries(List<Entry> entries, Encoder to) {
-    to.varint(entries.size());
-    entries.forEach(entry -> entry(to, entry));
+    to.list(entries, entry -> entry(to, entry));
   }
 
   static List<Entry> entries(Decoder from) throws MalformedBytesException {

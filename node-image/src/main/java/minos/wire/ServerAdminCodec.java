@@ -79,14 +79,13 @@ final class ServerAdminCodec {
         .varint(status.term())
         .text(status.role().name())
         .optionalText(status.leader().map(NodeId::name))
-        .varint(status.firstIndex())
-        .varint(status.commitIndex())
-        .varint(status.appliedIndex())
-        .varint(status.lastIndex())
+        .varint(status.log().firstIndex())
+        .varint(status.log().commitIndex())
+        .varint(status.log().appliedIndex())
+        .varint(status.log().lastIndex())
         .flag(status.detached());
     ClusterAdminCodec.addresses(status.servers(), to);
-    to.varint(status.learners().size());
-    status.learners().forEach(learner -> to.text(learner.name()));
+    to.list(status.learners(), learner -> to.text(learner.name()));
   }
 
   private static ServerAdminResponse status(Decoder from) throws MalformedBytesException {
@@ -94,10 +93,9 @@ final class ServerAdminCodec {
     long term = from.varint();
     Role role = role(from);
     Optional<NodeId> leader = from.optionalText().map(NodeId::new);
-    long firstIndex = from.varint();
-    long commitIndex = from.varint();
-    long appliedIndex = from.varint();
-    long lastIndex = from.varint();
+    var log =
+        new ServerAdminResponse.LogIndices(
+            from.varint(), from.varint(), from.varint(), from.varint());
     boolean detached = from.flag();
     int count = from.count();
     Map<NodeId, String> servers = new LinkedHashMap<>();
@@ -106,17 +104,7 @@ final class ServerAdminCodec {
     }
     Set<NodeId> learners = new LinkedHashSet<>(from.list(ClusterAdminCodec::name));
     return new ServerAdminResponse.ServerStatus(
-        self,
-        term,
-        role,
-        leader,
-        firstIndex,
-        commitIndex,
-        appliedIndex,
-        lastIndex,
-        detached,
-        servers,
-        learners);
+        self, term, role, leader, log, detached, servers, learners);
   }
 
   private static Role role(Decoder from) throws MalformedBytesException {

@@ -101,7 +101,8 @@ class LeaderCheckerTest {
 
     @Override
     public RaftCore.Status believes() {
-      return new RaftCore.Status(id, term, Role.LEADER, Optional.of(id), 0, 0, 0, 1, MEMBERS);
+      return new RaftCore.Status(
+          id, term, Role.LEADER, Optional.of(id), 0, new RaftCore.LogExtent(0, 1, 0), MEMBERS);
     }
 
     @Override

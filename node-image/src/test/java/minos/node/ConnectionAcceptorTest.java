@@ -20,6 +20,7 @@ import minos.raft.NodeId;
 import minos.wire.Frame;
 import minos.wire.FrameCodec;
 import minos.wire.FrameStream;
+import minos.wire.TrafficCounters;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -123,7 +124,7 @@ class ConnectionAcceptorTest {
   @Test
   void accepts_messages_of_non_members_but_does_not_count_their_votes() throws IOException {
     try (Socket stranger = connect()) {
-      FrameStream stream = new FrameStream(stranger);
+      FrameStream stream = new FrameStream(stranger, stranger, 64 << 10, new TrafficCounters());
       Frame.Caller n9 = new Frame.Caller(new NodeId("n9"), 1, "127.0.0.1:1");
       stream.write(new Frame.Hello(Optional.of(n9), Optional.of(N1)));
       stream.write(new Frame.Peer(new Message.VoteReply(99, true)));
@@ -150,7 +151,7 @@ class ConnectionAcceptorTest {
   void closes_the_connection_of_a_client_that_does_not_read_its_replies() throws IOException {
     assertEquals(done(), anna.put("big", "v".repeat(100_000)));
     try (Socket socket = connect()) {
-      FrameStream stream = new FrameStream(socket);
+      FrameStream stream = new FrameStream(socket, socket, 64 << 10, new TrafficCounters());
       stream.write(CLIENT);
 
       boolean closed = false;

@@ -24,6 +24,7 @@ import minos.node.net.HostPort;
 import minos.raft.NodeId;
 import minos.wire.Frame;
 import minos.wire.FrameStream;
+import minos.wire.TrafficCounters;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -116,7 +117,7 @@ class LogAndSecurityOptionsTest {
       assertEquals(done(), cluster.client().put("x", "1"));
       HostPort address = cluster.addresses.values().iterator().next();
       try (Socket socket = new Socket(address.host(), address.port())) {
-        FrameStream stream = new FrameStream(socket);
+        FrameStream stream = new FrameStream(socket, socket, 64 << 10, new TrafficCounters());
         stream.write(new Frame.Hello(Optional.empty(), Optional.empty()));
         for (int i = 0; i < asked; i++) {
           stream.write(new Frame.Ask(new ClientRequest.Propose(i, new Command.OpenSession())));

@@ -91,8 +91,9 @@ class MembershipServerTest {
     ClusterView view =
         administered(
             anna.change(
-                MembershipChange.replace(N1, N4, fourth)
-                    .and(MembershipChange.replace(N2, N5, fifth))));
+                MembershipChange.add(N4, fourth)
+                    .and(MembershipChange.remove(N1))
+                    .and(MembershipChange.add(N5, fifth).and(MembershipChange.remove(N2)))));
     cluster.stop(N1);
     cluster.stop(N2);
 

@@ -27,6 +27,7 @@ import minos.raft.Message;
 import minos.raft.NodeId;
 import minos.wire.Frame;
 import minos.wire.FrameStream;
+import minos.wire.TrafficCounters;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -183,7 +184,7 @@ class NodeMainTest {
   /** Two leaders of one term: no server can go on from there. */
   private static void claimToLead(String name, HostPort address) throws IOException {
     try (Socket socket = new Socket(address.host(), address.port())) {
-      FrameStream stream = new FrameStream(socket);
+      FrameStream stream = new FrameStream(socket, socket, 64 << 10, new TrafficCounters());
       stream.write(
           new Frame.Hello(
               Optional.of(new Frame.Caller(new NodeId(name), 1, "x:1")),

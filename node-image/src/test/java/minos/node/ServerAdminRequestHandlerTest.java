@@ -48,11 +48,11 @@ class ServerAdminRequestHandlerTest {
       assertEquals(Role.LEADER, status.role());
       assertEquals(Optional.of(leader), status.leader());
       assertTrue(status.term() >= 1);
-      assertEquals(1, status.firstIndex());
+      assertEquals(1, status.log().firstIndex());
       // No-op, session and put; and who they are, once all have been met.
-      assertTrue(status.lastIndex() == 3 || status.lastIndex() == 4, () -> "" + status);
-      assertTrue(status.commitIndex() >= 3);
-      assertEquals(status.commitIndex(), status.appliedIndex());
+      assertTrue(status.log().lastIndex() == 3 || status.log().lastIndex() == 4, () -> "" + status);
+      assertTrue(status.log().commitIndex() >= 3);
+      assertEquals(status.log().commitIndex(), status.log().appliedIndex());
       assertEquals(cluster.addresses.keySet(), status.servers().keySet());
       cluster.addresses.forEach(
           (node, address) -> assertEquals(address.toString(), status.servers().get(node)));
@@ -113,7 +113,8 @@ class ServerAdminRequestHandlerTest {
       eventually(
           "it has what it missed",
           () ->
-              status(cluster, first).appliedIndex() == status(cluster, second).appliedIndex()
+              status(cluster, first).log().appliedIndex()
+                      == status(cluster, second).log().appliedIndex()
                   && status(cluster, first).leader().equals(status(cluster, second).leader()));
       assertEquals(value("after"), cluster.client().get("x"));
     }

@@ -249,7 +249,7 @@ final class SimulatedKvCluster {
         () -> {
           List<NodeId> all = up().stream().filter(id -> !detached.contains(id)).toList();
           return all.stream().map(id -> status(id).commitIndex()).distinct().count() == 1
-              && all.stream().map(id -> status(id).lastIndex()).distinct().count() == 1
+              && all.stream().map(id -> status(id).log().lastIndex()).distinct().count() == 1
               && all.stream().map(id -> server(id).machine.digest()).distinct().count() == 1;
         });
   }

@@ -30,6 +30,7 @@ import minos.kv.Command.Change;
 import minos.kv.Reply;
 import minos.kv.StateQuery;
 import minos.node.config.LogAndSecurityOptions;
+import minos.node.config.RaftOptions;
 import minos.node.config.ServerOptions;
 import minos.node.config.StorageOptions;
 import minos.node.disk.Disk;
@@ -39,6 +40,7 @@ import minos.raft.CompactionSettings;
 import minos.raft.MembershipChange;
 import minos.raft.NodeId;
 import minos.raft.RaftRules;
+import minos.raft.RaftTimeouts;
 import minos.secure.Credentials;
 
 /** Servers in this process, with real sockets and disks. */
@@ -126,7 +128,6 @@ public final class TestCluster implements AutoCloseable {
     ServerOptions options =
         new ServerOptions(
             node,
-            known,
             new StorageOptions(
                 folder.resolve(node.name()),
                 StorageOptions.Kind.REAL,
@@ -134,13 +135,13 @@ public final class TestCluster implements AutoCloseable {
                 DurableLog.SEGMENT_BYTES),
             Optional.empty(),
             Optional.of(new HostPort("127.0.0.1", 0)),
-            electionTimeout.apply(node),
-            Duration.ofMillis(50),
-            List.of(),
-            Optional.empty(),
-            OptionalDouble.empty(),
+            new RaftOptions(
+                new RaftTimeouts(electionTimeout.apply(node), Duration.ofMillis(50)),
+                List.of(),
+                Optional.empty(),
+                OptionalDouble.empty()),
             operation.apply(node),
-            joins);
+            new ServerOptions.Peers(known, joins));
     running.put(
         node,
         KvServer.start(

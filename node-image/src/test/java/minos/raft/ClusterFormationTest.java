@@ -139,8 +139,9 @@ class ClusterFormationTest {
   void of_which_two_of_three_were_replaced_goes_on_with_any_two(int down) {
     ScriptedCluster cluster = newborn(3).campaign(1).start(4).start(5);
     MembershipChange change =
-        MembershipChange.replace(node(1), node(4), "")
-            .and(MembershipChange.replace(node(2), node(5), ""));
+        MembershipChange.add(node(4), "")
+            .and(MembershipChange.remove(node(1)))
+            .and(MembershipChange.add(node(5), "").and(MembershipChange.remove(node(2))));
     cluster.change(1, 9, change).settle().crash(1).crash(2);
 
     cluster.crash(down).pass(LONG);

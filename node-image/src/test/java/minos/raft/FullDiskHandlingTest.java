@@ -26,7 +26,7 @@ class FullDiskHandlingTest {
     leader.steps(new Event.Proposed(7, COMMAND));
 
     assertEquals(List.of(new Effect.NoSpace(7)), leader.of(Effect.NoSpace.class));
-    assertEquals(1, leader.core().status().lastIndex());
+    assertEquals(1, leader.core().status().log().lastIndex());
   }
 
   @Test
@@ -38,7 +38,7 @@ class FullDiskHandlingTest {
 
     assertEquals(List.of(new Effect.NoSpace(7)), server.of(Effect.NoSpace.class));
     assertEquals(Role.LEADER, server.core().status().role());
-    assertEquals(1, server.core().status().lastIndex(), "its no-op alone");
+    assertEquals(1, server.core().status().log().lastIndex(), "its no-op alone");
   }
 
   @Test
@@ -59,7 +59,7 @@ class FullDiskHandlingTest {
     leader.steps(new Event.Proposed(7, COMMAND));
 
     assertEquals(List.of(), leader.of(Effect.NoSpace.class));
-    assertEquals(2, leader.core().status().lastIndex());
+    assertEquals(2, leader.core().status().log().lastIndex());
   }
 
   @Test
@@ -91,7 +91,7 @@ class FullDiskHandlingTest {
     follower.steps(new Event.SpaceChanged(DiskSpace.LOW));
     follower.receives(ANNA, FlawScenario.append(3, LAST, 0, SingleServer.entry(3, 6)));
 
-    assertEquals(6, follower.core().status().lastIndex());
+    assertEquals(6, follower.core().status().log().lastIndex());
   }
 
   @Test
@@ -100,11 +100,11 @@ class FullDiskHandlingTest {
     follower.steps(new Event.SpaceChanged(DiskSpace.NONE));
     follower.receives(ANNA, FlawScenario.append(3, LAST, 0, SingleServer.entry(3, 6)));
 
-    assertEquals(5, follower.core().status().lastIndex());
+    assertEquals(5, follower.core().status().log().lastIndex());
     assertEquals(List.of(), follower.sends());
     Entry opening = new Entry(new EntryId(3, 6), Entry.Kind.NO_OP, Payload.EMPTY);
     follower.receives(ANNA, FlawScenario.append(3, LAST, 0, opening));
-    assertEquals(6, follower.core().status().lastIndex());
+    assertEquals(6, follower.core().status().log().lastIndex());
   }
 
   @Test

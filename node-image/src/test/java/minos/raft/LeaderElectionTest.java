@@ -37,7 +37,7 @@ class LeaderElectionTest {
   void compares_logs_by_term_first_and_by_length_second(long term, long index, boolean granted) {
     SingleServer voter = voter();
 
-    voter.receives(ANNA, new Message.VoteRequest(4, new EntryId(term, index)));
+    voter.receives(ANNA, new Message.VoteRequest(4, new EntryId(term, index), false));
 
     assertEquals(new Message.VoteReply(4, granted), voter.sends().getLast().message());
   }
@@ -47,7 +47,7 @@ class LeaderElectionTest {
   void writes_its_vote_to_disk_before_it_sends_it() {
     SingleServer voter = voter();
 
-    voter.receives(ANNA, new Message.VoteRequest(4, LAST));
+    voter.receives(ANNA, new Message.VoteRequest(4, LAST, false));
 
     Effect.Write vote = voter.of(Effect.Write.class).getLast();
     assertEquals(Optional.of(new TermAndVote(4, Optional.of(ANNA))), vote.ballot());
@@ -64,17 +64,17 @@ class LeaderElectionTest {
   @Test
   void votes_for_the_first_who_asks_also_after_a_restart() {
     SingleServer voter = voter();
-    voter.receives(ANNA, new Message.VoteRequest(4, LAST));
+    voter.receives(ANNA, new Message.VoteRequest(4, LAST, false));
     SingleServer restarted =
         new SingleServer(
             new RecoveredState(
                 new TermAndVote(4, Optional.of(ANNA)), SingleServer.log(1, 1, 2, 2, 2)));
 
-    voter.receives(BERT, new Message.VoteRequest(4, new EntryId(3, 9)));
-    restarted.receives(BERT, new Message.VoteRequest(4, new EntryId(3, 9)));
+    voter.receives(BERT, new Message.VoteRequest(4, new EntryId(3, 9), false));
+    restarted.receives(BERT, new Message.VoteRequest(4, new EntryId(3, 9), false));
     Message toBert = voter.sends().getLast().message();
     Message toBertLater = restarted.sends().getLast().message();
-    voter.receives(ANNA, new Message.VoteRequest(4, LAST));
+    voter.receives(ANNA, new Message.VoteRequest(4, LAST, false));
 
     assertEquals(new Message.VoteReply(4, false), toBert);
     assertEquals(new Message.VoteReply(4, false), toBertLater);
@@ -86,7 +86,7 @@ class LeaderElectionTest {
   void rejects_a_candidate_of_an_older_term() {
     SingleServer voter = voter();
 
-    voter.receives(ANNA, new Message.VoteRequest(2, new EntryId(9, 9)));
+    voter.receives(ANNA, new Message.VoteRequest(2, new EntryId(9, 9), false));
 
     assertEquals(new Message.VoteReply(3, false), voter.sends().getLast().message());
   }
@@ -102,7 +102,7 @@ class LeaderElectionTest {
     voter.receives(BERT, new Message.AppendRequest(3, LAST, List.of(), 0, 0));
     voter.tickAt(millis);
 
-    voter.receives(ANNA, new Message.VoteRequest(4, LAST));
+    voter.receives(ANNA, new Message.VoteRequest(4, LAST, false));
 
     assertEquals(millis < 300 ? 3 : 4, voter.core().status().term());
   }
@@ -124,7 +124,7 @@ class LeaderElectionTest {
     assertEquals(
         new Effect.Send(
             BERT,
-            new Message.VoteRequest(4, LAST),
+            new Message.VoteRequest(4, LAST, false),
             candidate.of(Effect.Write.class).getLast().number()),
         candidate.sends().getLast(),
         "and its vote for itself is durable before anybody is asked for theirs");

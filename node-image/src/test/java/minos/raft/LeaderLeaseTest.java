@@ -100,10 +100,10 @@ class LeaderLeaseTest {
             RaftRules.OF_THE_PAPER,
             SingleServer.config(ANNA, BERT).withLeases(DRIFT));
     server.passes(299);
-    server.receives(ANNA, new Message.VoteRequest(1, EntryId.NONE));
+    server.receives(ANNA, new Message.VoteRequest(1, EntryId.NONE, false));
     List<Effect.Send> before = List.copyOf(server.sends());
     server.passes(1);
-    server.receives(ANNA, new Message.VoteRequest(1, EntryId.NONE));
+    server.receives(ANNA, new Message.VoteRequest(1, EntryId.NONE, false));
 
     assertEquals(List.of(), before);
     assertEquals(new Message.VoteReply(1, true), server.sends().getLast().message());
@@ -121,7 +121,7 @@ class LeaderLeaseTest {
     server.receives(ANNA, FlawScenario.append(1, EntryId.NONE, 0));
     server.receives(BERT, new Message.VoteReply(2, false));
     server.passes(299);
-    server.receives(BERT, new Message.VoteRequest(2, EntryId.NONE));
+    server.receives(BERT, new Message.VoteRequest(2, EntryId.NONE, false));
 
     assertEquals(
         List.of(),

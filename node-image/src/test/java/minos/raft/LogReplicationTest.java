@@ -79,7 +79,7 @@ class LogReplicationTest {
     follower.receives(
         ANNA, new Message.AppendRequest(3, EntryId.NONE, List.of(SingleServer.entry(1, 1)), 0, 0));
 
-    assertEquals(5, follower.core().status().lastIndex());
+    assertEquals(5, follower.core().status().log().lastIndex());
     assertEquals(
         new Message.AppendReply(3, true, 1, 0),
         follower.sends().getLast().message(),

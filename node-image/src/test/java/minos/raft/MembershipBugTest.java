@@ -50,8 +50,9 @@ class MembershipBugTest {
     cluster.change(
         1,
         2,
-        MembershipChange.replace(node(2), node(4), "")
-            .and(MembershipChange.replace(node(3), node(5), "")));
+        MembershipChange.add(node(4), "")
+            .and(MembershipChange.remove(node(2)))
+            .and(MembershipChange.add(node(5), "").and(MembershipChange.remove(node(3)))));
     cluster.settle().propose(1, 3, "x").settle();
     cluster.heal().cut(1, 4, 5).forgetLeaders().campaign(2).propose(2, 4, "y").settle();
     return cluster.heal().cut(1, 2, 3).forgetLeaders().campaign(4);

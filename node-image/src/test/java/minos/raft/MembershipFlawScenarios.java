@@ -8,7 +8,6 @@ import static minos.raft.FlawScenario.LAST;
 import static minos.raft.FlawScenario.append;
 import static minos.raft.FlawScenario.server;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,8 +38,7 @@ final class MembershipFlawScenarios {
   }
 
   private static RaftConfig config(Membership initial) {
-    return new RaftConfig(
-        ME, Member.UNKNOWN, initial, Duration.ofMillis(300), Duration.ofMillis(50), 1 << 10, 1);
+    return new RaftConfig(ME, Member.UNKNOWN, initial, RaftTimeouts.USUAL, 1 << 10, 1);
   }
 
   private static Membership members(
@@ -80,7 +78,7 @@ final class MembershipFlawScenarios {
     leader.persistAll();
     leader.receives(BERT, new Message.VoteReply(3, true));
     leader.steps(new Event.Proposed(2, new Payload(new byte[1])));
-    return leader.core().status().lastIndex();
+    return leader.core().status().log().lastIndex();
   }
 
   /** A leader of three whose no-op, at index 1, is committed. */

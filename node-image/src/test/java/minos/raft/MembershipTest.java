@@ -94,7 +94,8 @@ class MembershipTest {
   void that_is_wanted_again_is_the_same() {
     Membership now = Membership.of(set(ANNA, BERT, CARL));
     MembershipChange change =
-        MembershipChange.replace(CARL, DORA, "d:4")
+        MembershipChange.add(DORA, "d:4")
+            .and(MembershipChange.remove(CARL))
             .and(MembershipChange.addLearner(new NodeId("emil"), "e:5"));
 
     Membership goal = change.goal(now);
@@ -115,7 +116,7 @@ class MembershipTest {
         new MembershipChange(new TreeMap<>(), new TreeMap<>(), set()).objectionIn(now));
     assertEquals(
         Optional.of("anna cannot be added and removed in one change; remove it first"),
-        MembershipChange.replace(ANNA, ANNA, "a:1").objectionIn(now));
+        MembershipChange.add(ANNA, "a:1").and(MembershipChange.remove(ANNA)).objectionIn(now));
     assertEquals(
         Optional.of("bert is a voter; remove it before you add it as a learner"),
         MembershipChange.addLearner(BERT, "b:2").objectionIn(now));

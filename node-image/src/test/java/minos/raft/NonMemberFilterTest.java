@@ -33,7 +33,7 @@ class NonMemberFilterTest {
   static List<Message> whatOnlyMembersMaySay() {
     return List.of(
         new Message.PreVoteRequest(9, LAST),
-        new Message.VoteRequest(9, LAST),
+        new Message.VoteRequest(9, LAST, false),
         new Message.VoteRequest(9, LAST, true),
         new Message.ReadIndexRequest(9, 1),
         new Message.TimeoutNow(9),
@@ -108,7 +108,7 @@ class NonMemberFilterTest {
     SingleServer server = FlawScenario.server(RaftRules.OF_THE_PAPER);
     server.passes(300);
 
-    server.receives(DORA, new Message.VoteRequest(4, LAST));
+    server.receives(DORA, new Message.VoteRequest(4, LAST, false));
     server.persistAll();
 
     assertEquals(List.of(new Message.VoteReply(4, true)), server.sentTo(DORA));

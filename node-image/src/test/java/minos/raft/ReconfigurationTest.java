@@ -19,10 +19,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ReconfigurationTest {
   private static final MembershipChange TWO_OF_THREE =
-      MembershipChange.replace(node(2), node(4), "").and(replace(3, 5));
+      MembershipChange.add(node(4), "").and(MembershipChange.remove(node(2))).and(replace(3, 5));
 
   private static MembershipChange replace(int old, int server) {
-    return MembershipChange.replace(node(old), node(server), "");
+    return MembershipChange.add(node(server), "").and(MembershipChange.remove(node(old)));
   }
 
   private static MembershipChange add(int server) {

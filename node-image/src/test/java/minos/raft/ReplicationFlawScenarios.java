@@ -63,7 +63,7 @@ final class ReplicationFlawScenarios {
   private static Object lastIndexAfterOldRequest(RaftRules rules) {
     SingleServer follower = server(rules);
     follower.receives(ANNA, append(3, EntryId.NONE, 0, SingleServer.entry(1, 1)));
-    return follower.core().status().lastIndex();
+    return follower.core().status().log().lastIndex();
   }
 
   private static Object takesAnAppendAtAnOlderTerm(RaftRules rules) {

@@ -42,7 +42,7 @@ class SnapshotAbandonedTest {
   private static void apply(SingleServer leader, long request) {
     leader.steps(new Event.Proposed(request, new Payload(new byte[100])));
     leader.persistAll();
-    long last = leader.core().status().lastIndex();
+    long last = leader.core().status().log().lastIndex();
     leader.receives(ANNA, new Message.AppendReply(1, true, last, 0));
   }
 

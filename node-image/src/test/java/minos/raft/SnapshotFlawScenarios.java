@@ -131,7 +131,7 @@ final class SnapshotFlawScenarios {
   }
 
   private static Object lastIndexAfterInstall(RaftRules rules) {
-    return installed(rules).core().status().lastIndex();
+    return installed(rules).core().status().log().lastIndex();
   }
 
   private static Object votersAfterInstall(RaftRules rules) {

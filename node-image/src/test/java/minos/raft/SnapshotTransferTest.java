@@ -123,7 +123,7 @@ class SnapshotTransferTest {
     assertEquals(List.of(), before);
     assertEquals(List.of(new Effect.Compact(new EntryId(2, 3))), follower.of(Effect.Compact.class));
     assertEquals(4, follower.core().firstIndex());
-    assertEquals(5, follower.core().status().lastIndex(), "what is not committed stays");
+    assertEquals(5, follower.core().status().log().lastIndex(), "what is not committed stays");
   }
 
   /**
@@ -337,7 +337,7 @@ class SnapshotTransferTest {
     assertEquals(List.of(new Effect.LoadSnapshot(mark)), follower.of(Effect.LoadSnapshot.class));
     assertEquals(
         List.of(5L, 4L, 4L),
-        List.of(status.lastIndex() + 1, status.lastIndex(), status.commitIndex()));
+        List.of(status.log().lastIndex() + 1, status.log().lastIndex(), status.commitIndex()));
     assertEquals(mark.membership(), status.membership());
     assertEquals(new Message.AppendReply(3, true, 4, 0), follower.sentTo(ANNA).getLast());
   }
@@ -354,7 +354,7 @@ class SnapshotTransferTest {
 
     follower.receives(ANNA, install(3, mark, 0, 4, true));
 
-    assertEquals(5, follower.core().status().lastIndex());
+    assertEquals(5, follower.core().status().log().lastIndex());
     assertEquals(3, follower.core().status().commitIndex(), "what is in a snapshot is committed");
     assertEquals(List.of(), follower.of(Effect.LoadSnapshot.class));
     assertEquals(new Message.AppendReply(3, true, 3, 0), follower.sentTo(ANNA).getLast());
@@ -373,7 +373,7 @@ class SnapshotTransferTest {
     for (int i = 0; i < commands.size(); i++) {
       cluster.propose(1, i, commands.get(i)).settle();
     }
-    assertTrue(cluster.status(1).firstIndex() > 10, "the leader has forgotten what n3 lacks");
+    assertTrue(cluster.status(1).log().firstIndex() > 10, "the leader has forgotten what n3 lacks");
 
     List<Long> arrived = new ArrayList<>();
     cluster.heal().lose(message -> isThirdChunk(message, arrived)).pass(Duration.ofMillis(500));

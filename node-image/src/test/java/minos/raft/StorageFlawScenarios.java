@@ -82,10 +82,10 @@ final class StorageFlawScenarios {
 
   private static Object commandsTakenWhenFull(RaftRules rules) {
     SingleServer leader = SingleServer.leader(rules, ANNA, BERT);
-    long before = leader.core().status().lastIndex();
+    long before = leader.core().status().log().lastIndex();
     leader.steps(new Event.SpaceChanged(DiskSpace.LOW));
     leader.steps(new Event.Proposed(42, new Payload(new byte[1])));
-    return leader.core().status().lastIndex() - before;
+    return leader.core().status().log().lastIndex() - before;
   }
 
   private static DurableLog open(Disk disk, int segmentBytes, RaftRules rules) throws IOException {

@@ -74,7 +74,7 @@ final class VotingFlawScenarios {
 
   private static Object writeBeforeVote(RaftRules rules) {
     SingleServer voter = server(rules);
-    voter.receives(ANNA, new Message.VoteRequest(4, LAST));
+    voter.receives(ANNA, new Message.VoteRequest(4, LAST, false));
     return voter.sends().getLast().afterWrite();
   }
 
@@ -83,20 +83,20 @@ final class VotingFlawScenarios {
         new RecoveredState(new TermAndVote(3, Optional.of(ANNA)), SingleServer.log(1, 1, 2, 2, 2));
     SingleServer voter = new SingleServer(votedForAnna, rules, ANNA, BERT);
     voter.receives(ANNA, append(3, LAST, 0));
-    voter.receives(BERT, new Message.VoteRequest(3, LAST));
+    voter.receives(BERT, new Message.VoteRequest(3, LAST, false));
     return lastVote(voter);
   }
 
   private static Object voteForBertAfterAnna(RaftRules rules) {
     SingleServer voter = server(rules);
-    voter.receives(ANNA, new Message.VoteRequest(4, LAST));
-    voter.receives(BERT, new Message.VoteRequest(4, LAST));
+    voter.receives(ANNA, new Message.VoteRequest(4, LAST, false));
+    voter.receives(BERT, new Message.VoteRequest(4, LAST, false));
     return lastVote(voter);
   }
 
   private static Object voteFor(EntryId lastEntry, RaftRules rules) {
     SingleServer voter = server(rules);
-    voter.receives(ANNA, new Message.VoteRequest(4, lastEntry));
+    voter.receives(ANNA, new Message.VoteRequest(4, lastEntry, false));
     return lastVote(voter);
   }
 
@@ -147,7 +147,7 @@ final class VotingFlawScenarios {
   private static Object termAfterRivalOfTheLeader(RaftRules rules) {
     SingleServer voter = server(rules);
     voter.receives(BERT, append(3, LAST, 0));
-    voter.receives(ANNA, new Message.VoteRequest(4, LAST));
+    voter.receives(ANNA, new Message.VoteRequest(4, LAST, false));
     return voter.core().status().term();
   }
 
@@ -180,7 +180,7 @@ final class VotingFlawScenarios {
     SingleServer voter = server(rules);
     long deadline = voter.core().nextDeadlineNanos();
     voter.tickAt(200);
-    voter.receives(ANNA, new Message.VoteRequest(4, new EntryId(1, 1)));
+    voter.receives(ANNA, new Message.VoteRequest(4, new EntryId(1, 1), false));
     return voter.core().nextDeadlineNanos() == deadline;
   }
 }

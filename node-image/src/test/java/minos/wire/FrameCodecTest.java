@@ -70,7 +70,8 @@ class FrameCodecTest {
                 new ClientRequest.Administer(
                     7,
                     new ClusterAdminRequest.Change(
-                        MembershipChange.replace(new NodeId("n1"), new NodeId("n4"), "h:1")
+                        MembershipChange.add(new NodeId("n4"), "h:1")
+                            .and(MembershipChange.remove(new NodeId("n1")))
                             .and(MembershipChange.addLearner(new NodeId("n5"), "h:2"))))),
             new Frame.Ask(
                 new ClientRequest.Administer(
@@ -104,10 +105,7 @@ class FrameCodecTest {
                 7,
                 Role.LEADER,
                 Optional.of(new NodeId("n1")),
-                1,
-                2,
-                3,
-                4,
+                new ServerAdminResponse.LogIndices(1, 2, 3, 4),
                 true,
                 Map.of(new NodeId("n1"), "127.0.0.1:7101"),
                 Set.of(new NodeId("n2"), new NodeId("n3")))),
@@ -124,7 +122,7 @@ class FrameCodecTest {
     return Stream.of(
         new Message.PreVoteRequest(7, LAST),
         new Message.PreVoteReply(7, true),
-        new Message.VoteRequest(8, EntryId.NONE),
+        new Message.VoteRequest(8, EntryId.NONE, false),
         new Message.VoteRequest(8, LAST, true),
         new Message.TimeoutNow(9),
         new Message.VoteReply(8, false),

@@ -110,7 +110,8 @@ class FaultsInSimulationTest {
     List<FaultRecord> faults = run.result().faults();
     assertTrue(
         faults.stream()
-            .anyMatch(fault -> fault.evidence().toString().contains("not applicable to")),
+            .anyMatch(
+                fault -> fault.injection().evidence().toString().contains("not applicable to")),
         faults.toString());
     faults.forEach(
         fault -> assertTrue(fault.proven() || fault.hitNobody(), () -> "doubtful: " + fault));

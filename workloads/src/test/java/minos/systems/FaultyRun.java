@@ -70,7 +70,7 @@ record FaultyRun(RunResult result, Verdict verdict) {
 
   /** All evidence of one of its faults. */
   String evidence() {
-    return String.join("; ", result.faults().getFirst().evidence());
+    return String.join("; ", result.faults().getFirst().injection().evidence());
   }
 
   /** That it had the fault, proved it, healed it, and that the reference bore it. */
@@ -80,9 +80,9 @@ record FaultyRun(RunResult result, Verdict verdict) {
     for (FaultRecord fault : result.faults()) {
       assertEquals(List.of(), fault.errors(), fault.toString());
       assertEquals(true, fault.proven() && fault.healed(), fault.toString());
-      assertFalse(fault.healEvidence().isEmpty(), fault.toString());
+      assertFalse(fault.healing().evidence().isEmpty(), fault.toString());
     }
     assertEquals(List.of(), result.servers().deaths());
-    assertEquals(List.of(), result.recovery().missing());
+    assertEquals(List.of(), result.recovery().reads().missing());
   }
 }

@@ -7,13 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import minos.local.CommandResult;
+import minos.local.Folders;
 import minos.local.LocalProgram;
 
 /**
@@ -57,10 +57,10 @@ public record KnossosInstaller(Path folder) {
       Path work = Files.createTempDirectory(folder.getParent(), "fetching-");
       try {
         runMaven(work, repository, List.of(properties));
-        delete(folder);
+        Folders.delete(folder);
         Files.move(work.resolve("jars"), folder);
       } finally {
-        delete(work);
+        Folders.delete(work);
       }
     } catch (IOException e) {
       throw new KnossosMissingException(
@@ -113,17 +113,6 @@ public record KnossosInstaller(Path folder) {
           .filter(line -> line.startsWith(mark))
           .findFirst()
           .map(line -> line.substring(mark.length()));
-    }
-  }
-
-  private static void delete(Path tree) throws IOException {
-    if (!Files.exists(tree)) {
-      return;
-    }
-    try (Stream<Path> all = Files.walk(tree)) {
-      for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(each);
-      }
     }
   }
 }

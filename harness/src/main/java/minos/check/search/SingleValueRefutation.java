@@ -14,8 +14,11 @@ import minos.history.DenseNumbering;
  * far fewer calls differ, so a search over all orders is quick. It begins a few events earlier,
  * with everything that the calls before may have left. If it finds no order, there is none for the
  * whole history with all its values either.
+ *
+ * @param isOpen whether each call was open before the first event
  */
-final class SingleValueRefutation {
+record SingleValueRefutation(
+    Calls calls, RegisterTransitions steps, boolean isWhole, BitSet isOpen) {
   private static final int THIS = 0;
   private static final int OTHER = 1;
 
@@ -24,21 +27,6 @@ final class SingleValueRefutation {
    * already, which doubles the number of configurations to begin with.
    */
   private static final int MAYBE_DONE_MAX = 8;
-
-  private final Calls calls;
-  private final RegisterTransitions steps;
-  private final boolean isWhole;
-
-  /** Whether each call was open before the first event. */
-  private final BitSet isOpen;
-
-  private SingleValueRefutation(
-      Calls calls, RegisterTransitions steps, boolean isWhole, BitSet isOpen) {
-    this.calls = calls;
-    this.steps = steps;
-    this.isWhole = isWhole;
-    this.isOpen = isOpen;
-  }
 
   /**
    * Whether some value shows that no order explains the calls.

@@ -122,15 +122,13 @@ public final class SimBenchCommand implements Callable<Integer> {
     new RepeatedRuns(first, runs, 1, RunListener.NONE).run(results::add);
     List<Long> nanos = results.stream().map(RepeatedRuns.Result::nanos).sorted().toList();
     say(
-        runs
-            + " runs of "
-            + Durations.label(first.test().time())
-            + " one by one: first "
-            + Durations.readable(results.getFirst().nanos())
-            + ", median "
-            + Durations.readable(nanos.get(nanos.size() / 2))
-            + ", longest "
-            + Durations.readable(nanos.getLast()));
+        "%s runs of %s one by one: first %s, median %s, longest %s"
+            .formatted(
+                runs,
+                Durations.label(first.test().time()),
+                Durations.readable(results.getFirst().nanos()),
+                Durations.readable(nanos.get(nanos.size() / 2)),
+                Durations.readable(nanos.getLast())));
     return worst(results);
   }
 

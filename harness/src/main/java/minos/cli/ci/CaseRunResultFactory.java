@@ -40,7 +40,6 @@ public final class CaseRunResultFactory {
     Validity validity = outcome.verdict().validity();
     Optional<StoreFailure> failure = StoreFailure.in(outcome.verdict());
     return new CaseRunResult(
-        WallClock.system().now(),
         switch (validity) {
           case VALID -> CaseRunResult.Ending.VALID;
           case UNKNOWN -> CaseRunResult.Ending.UNKNOWN;
@@ -53,8 +52,10 @@ public final class CaseRunResultFactory {
             ? Optional.of(finding(outcome, failure))
             : Optional.empty(),
         SecondOpinion.in(outcome.verdict()).map(opinion -> opinion.comparison().label()),
-        Duration.ofNanos(wallNanos),
-        Duration.ofNanos(outcome.checkNanos()),
+        new CaseRunResult.Times(
+            WallClock.system().now(),
+            Duration.ofNanos(wallNanos),
+            Duration.ofNanos(outcome.checkNanos())),
         figures(report, faults(outcome.faults())));
   }
 
@@ -101,11 +102,11 @@ public final class CaseRunResultFactory {
   /** The name of the system with its program, its version and its flaws. */
   private static String system(RunInfo info) {
     Test test = info.test();
-    return VerdictLine.tested(test.deployment())
-        + " "
-        + info.cluster().getOrDefault("version", info.versions().minos())
-        + " "
-        + String.join(",", test.deployment().flaws());
+    return "%s %s %s"
+        .formatted(
+            VerdictLine.tested(test.deployment()),
+            info.cluster().getOrDefault("version", info.versions().minos()),
+            String.join(",", test.deployment().flaws()));
   }
 
   private static CaseRunResult.Faults faults(List<FaultRecord> records) {

@@ -218,7 +218,7 @@ final class SuiteRunner {
       return;
     }
     if (stopReason == null && attempt.ending() != CaseRunResult.Ending.ERROR) {
-      forecast.took(asked, attempt.wall());
+      forecast.took(asked, attempt.times().wall());
     }
     CaseRunResult known = runs.withFirstSeen(attempt);
     progress.attempted(index, known);

@@ -73,13 +73,8 @@ public record Subnet(long bits, int prefix) {
 
   private String address(int host) {
     long address = bits + host;
-    return (address >> 24 & 255)
-        + "."
-        + (address >> 16 & 255)
-        + "."
-        + (address >> 8 & 255)
-        + "."
-        + (address & 255);
+    return "%s.%s.%s.%s"
+        .formatted(address >> 24 & 255, address >> 16 & 255, address >> 8 & 255, address & 255);
   }
 
   /** Parses an address without a DNS lookup, which the JDK might do. */

@@ -56,11 +56,8 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
     // The log may arrive a moment after the process has exited.
     if (!cluster.await(LOG_LIMIT, () -> node.lastWords().contains(how))) {
       throw new FaultNotInjected(
-          node.name()
-              + " exited, but not at crash point "
-              + how
-              + "; last output: "
-              + node.lastWords());
+          "%s exited, but not at crash point %s; last output: %s"
+              .formatted(node.name(), how, node.lastWords()));
     }
     return new Injected(
         change, List.of(node.name() + ": " + State.GONE + " at " + how + meanwhile));

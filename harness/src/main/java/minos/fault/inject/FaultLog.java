@@ -56,14 +56,10 @@ final class FaultLog {
             fault,
             null,
             nanos,
-            null,
+            FaultRecord.Proof.NONE,
+            FaultRecord.Proof.NONE,
             List.of(),
-            null,
-            List.of(),
-            List.of(),
-            0,
-            0,
-            false,
+            FaultRecord.Service.NONE,
             FaultExposure.FULL);
     entries.add(new Entry(fault, asked));
     int place = entries.size() - 1;
@@ -78,23 +74,21 @@ final class FaultLog {
     FaultRecord asked = entry.record;
     entry.endedBefore = witness.ended();
     entry.okBefore = witness.ok();
+    boolean leavesMajority =
+        outcome.isWhole()
+            && entry.okBefore > 0 // else the store has not served anything yet
+            && outcome.value() != null
+            && !outcome.value().equals(FaultValue.Nodes.NOBODY) // hit no node
+            && entry.fault.leavesMajority(outcome.value(), nodes);
     entry.record =
         new FaultRecord(
             asked.fault(),
             outcome.value(),
             asked.askedNanos(),
-            outcome.isWhole() ? witness.nanos() : null,
-            outcome.evidence(),
-            null,
-            List.of(),
+            new FaultRecord.Proof(outcome.isWhole() ? witness.nanos() : null, outcome.evidence()),
+            FaultRecord.Proof.NONE,
             outcome.errors(),
-            0,
-            0,
-            outcome.isWhole()
-                && entry.okBefore > 0 // else the store has not served anything yet
-                && outcome.value() != null
-                && !outcome.value().equals(FaultValue.Nodes.NOBODY) // hit no node
-                && entry.fault.leavesMajority(outcome.value(), nodes),
+            new FaultRecord.Service(0, 0, leavesMajority),
             outcome.exposure());
   }
 
@@ -210,16 +204,16 @@ final class FaultLog {
                   was.fault(),
                   was.value(),
                   was.askedNanos(),
-                  was.appliedNanos(),
-                  was.evidence(),
-                  outcome.isWhole() ? witness.nanos() : null,
-                  outcome.evidence(),
+                  was.injection(),
+                  new FaultRecord.Proof(
+                      outcome.isWhole() ? witness.nanos() : null, outcome.evidence()),
                   Stream.concat(was.errors().stream(), outcome.errors().stream())
                       .distinct()
                       .toList(),
-                  was.appliedNanos() == null ? 0 : witness.begun() - entry.endedBefore,
-                  was.appliedNanos() == null ? 0 : witness.ok() - entry.okBefore,
-                  was.leavesMajority(),
+                  new FaultRecord.Service(
+                      was.appliedNanos() == null ? 0 : witness.begun() - entry.endedBefore,
+                      was.appliedNanos() == null ? 0 : witness.ok() - entry.okBefore,
+                      was.service().leavesMajority()),
                   was.exposure());
         });
   }

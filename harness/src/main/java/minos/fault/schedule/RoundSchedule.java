@@ -14,21 +14,8 @@ import minos.generate.Seed;
  *
  * @param needed number of rounds until each selected fault has had its turn
  * @param number of the next round, from 0
- * @param left steps of the current round, with times since the run began
- * @param isFresh whether no step of the current round has begun
- * @param over when the current round is over
- * @param asking when the last step began, until it has completed; empty if it is not awaited
  */
-record RoundSchedule(
-    Draw draw,
-    Pace pace,
-    Seed seed,
-    int needed,
-    int number,
-    List<Step> left,
-    boolean isFresh,
-    long over,
-    OptionalLong asking)
+record RoundSchedule(Draw draw, Pace pace, Seed seed, int needed, int number, CurrentRound current)
     implements FaultSchedule {
 
   /** Draws the faults of a round. */
@@ -49,62 +36,68 @@ record RoundSchedule(
     }
   }
 
+  /**
+   * How far the current round has come.
+   *
+   * @param left its remaining steps, with times since the run began
+   * @param isFresh whether no step of it has begun
+   * @param over when it is over
+   * @param asking when the last step began, until it has completed; empty if it is not awaited
+   */
+  record CurrentRound(List<Step> left, boolean isFresh, long over, OptionalLong asking) {
+    CurrentRound afterStep(OptionalLong began) {
+      return new CurrentRound(left.subList(1, left.size()), false, over, began);
+    }
+
+    /**
+     * Delays the remaining steps by the time that the previous step took, so that the intervals
+     * between them stay the same.
+     */
+    CurrentRound later(long nanos) {
+      List<Step> rest = left.stream().map(step -> step.later(nanos)).toList();
+      return new CurrentRound(rest, isFresh, over + nanos, OptionalLong.empty());
+    }
+  }
+
   static FaultSchedule of(Draw draw, Pace pace, Seed seed) {
     return of(draw, pace, seed, 0);
   }
 
   static FaultSchedule of(Draw draw, Pace pace, Seed seed, int needed) {
-    return new RoundSchedule(
-        draw, pace, seed, needed, 0, List.of(), false, pace.first(), OptionalLong.empty());
+    CurrentRound none = new CurrentRound(List.of(), false, pace.first(), OptionalLong.empty());
+    return new RoundSchedule(draw, pace, seed, needed, 0, none);
   }
 
   @Override
   public boolean hasFaultsToCome() {
-    return number < needed || (number == needed && !left.isEmpty());
+    return number < needed || (number == needed && !current.left().isEmpty());
   }
 
   @Override
   public Next next(long nanos) {
-    if (asking.isPresent()) {
-      return later(nanos - asking.getAsLong()).next(nanos);
+    if (current.asking().isPresent()) {
+      return with(current.later(nanos - current.asking().getAsLong())).next(nanos);
     }
-    if (left.isEmpty()) {
-      return over > pace.last() && number >= needed ? new Next.Done() : nextRound().next(nanos);
+    if (current.left().isEmpty()) {
+      return current.over() > pace.last() && number >= needed
+          ? new Next.Done()
+          : nextRound().next(nanos);
     }
-    Step step = left.getFirst();
+    Step step = current.left().getFirst();
+    OptionalLong asking = step.awaited() ? OptionalLong.of(nanos) : OptionalLong.empty();
     return nanos < step.nanos()
         ? new Next.Wait(step.nanos(), this)
-        : step.begin(
-            isFresh, after(step.awaited() ? OptionalLong.of(nanos) : OptionalLong.empty()));
+        : step.begin(current.isFresh(), with(current.afterStep(asking)));
   }
 
-  private RoundSchedule after(OptionalLong asking) {
-    return new RoundSchedule(
-        draw, pace, seed, needed, number, left.subList(1, left.size()), false, over, asking);
-  }
-
-  /**
-   * Delays the remaining steps by the time that the previous step took, so that the intervals
-   * between them stay the same.
-   */
-  private RoundSchedule later(long nanos) {
-    List<Step> rest = left.stream().map(step -> step.later(nanos)).toList();
-    return new RoundSchedule(
-        draw, pace, seed, needed, number, rest, isFresh, over + nanos, OptionalLong.empty());
+  private RoundSchedule with(CurrentRound round) {
+    return new RoundSchedule(draw, pace, seed, needed, number, round);
   }
 
   private RoundSchedule nextRound() {
     Round round = draw.round(number, seed);
-    List<Step> steps = round.steps().stream().map(step -> step.later(over)).toList();
+    CurrentRound fresh = new CurrentRound(round.steps(), true, round.nanos(), OptionalLong.empty());
     return new RoundSchedule(
-        draw,
-        pace,
-        seed.next(),
-        needed,
-        number + 1,
-        steps,
-        true,
-        over + round.nanos(),
-        OptionalLong.empty());
+        draw, pace, seed.next(), needed, number + 1, fresh.later(current.over()));
   }
 }

@@ -95,7 +95,7 @@ public final class TraceWriter {
       throws FileAccessException {
     List<Long> moments =
         core(run.folder()).stream()
-            .flatMap(span -> Stream.of(span.from(), span.from() + Math.max(0, span.latency())))
+            .flatMap(span -> Stream.of(span.from(), span.lastKnownTime()))
             .toList();
     return TraceWindow.of(run.history().ops(), from, to, moments);
   }

@@ -52,18 +52,14 @@ final class VerdictSection {
     }
     markup.leaf(
         "p",
-        "started "
-            + moment(run.info().started())
-            + ", "
-            + Durations.label(run.test().time())
-            + " in "
-            + run.test().deployment().world().label()
-            + ", checked in "
-            + Durations.readable(run.findings().checkNanos())
-            + " (checker: "
-            + run.verdict().checker()
-            + run.secondOpinion().map("; "::concat).orElse("")
-            + ")",
+        "started %s, %s in %s, checked in %s (checker: %s%s)"
+            .formatted(
+                moment(run.info().started()),
+                Durations.label(run.test().time()),
+                run.test().deployment().world().label(),
+                Durations.readable(run.findings().checkNanos()),
+                run.verdict().checker(),
+                run.secondOpinion().map("; "::concat).orElse("")),
         "class",
         "quiet");
     markup.close();

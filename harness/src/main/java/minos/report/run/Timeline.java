@@ -32,7 +32,7 @@ public record Timeline(
   public long end() {
     long end = 1;
     for (OperationSpan span : spans) {
-      end = Math.max(end, span.from() + Math.max(0, span.latency()));
+      end = Math.max(end, span.lastKnownTime());
     }
     for (FaultPeriod fault : faultPeriods) {
       end = Math.max(end, fault.to());

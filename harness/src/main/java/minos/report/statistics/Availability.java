@@ -38,7 +38,7 @@ public final class Availability {
     for (int i = earliestEnd.length - 2; i >= 0; i--) {
       earliestEnd[i] = Math.min(earliestEnd[i], earliestEnd[i + 1]);
     }
-    long end = spans.stream().mapToLong(Availability::waitedUntil).max().orElse(0);
+    long end = spans.stream().mapToLong(OperationSpan::lastKnownTime).max().orElse(0);
     slice = Math.max(SLICE_NANOS, end / SLICES_MAX);
     int slices = (int) (end / slice) + 1;
     served = new boolean[slices];
@@ -102,7 +102,7 @@ public final class Availability {
     int[] change = new int[slices + 1];
     for (OperationSpan span : spans) {
       change[(int) (span.from() / slice)]++;
-      change[(int) (waitedUntil(span) / slice) + 1]--;
+      change[(int) (span.lastKnownTime() / slice) + 1]--;
     }
     boolean[] any = new boolean[slices];
     int open = 0;
@@ -111,10 +111,6 @@ public final class Availability {
       any[i] = open > 0;
     }
     return any;
-  }
-
-  private static long waitedUntil(OperationSpan span) {
-    return span.from() + Math.max(0, span.latency());
   }
 
   private int firstBegunFrom(long nanos) {

@@ -29,7 +29,7 @@ public record OperationStatistics(
     for (OperationSpan span : spans) {
       counts.merge(span.outcome(), 1L, Long::sum);
       begin = Math.min(begin, span.from());
-      end = Math.max(end, span.from() + Math.max(0, span.latency()));
+      end = Math.max(end, span.lastKnownTime());
       if (span.outcome() == Op.Type.OK) {
         answered.computeIfAbsent(span.invoked().f(), f -> new ArrayList<>()).add(span.latency());
       }

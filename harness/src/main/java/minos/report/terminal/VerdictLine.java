@@ -76,20 +76,16 @@ public final class VerdictLine {
                 .map(name -> realName(name, run))
                 .distinct()
                 .collect(Collectors.joining(","));
-    return " · "
-        + test.clients().workload()
-        + key
-        + " · "
-        + run.info().storeName().orElseGet(() -> tested(test.deployment()))
-        + " x"
-        + test.deployment().nodes()
-        + flaws
-        + " · "
-        + faults
-        + " · seed "
-        + test.seed()
-        + " · "
-        + counts(run.statistics());
+    return " · %s%s · %s x%s%s · %s · seed %s · %s"
+        .formatted(
+            test.clients().workload(),
+            key,
+            run.info().storeName().orElseGet(() -> tested(test.deployment())),
+            test.deployment().nodes(),
+            flaws,
+            faults,
+            test.seed(),
+            counts(run.statistics()));
   }
 
   /** The name of a selected fault; {@code kill-one} if {@code kill-leader} never found a leader. */

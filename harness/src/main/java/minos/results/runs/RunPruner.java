@@ -15,7 +15,7 @@ import minos.results.FileAccessException;
 import minos.results.RunFolder;
 
 /** Removes old runs until a results folder is within its limits; failed runs last. */
-public final class RunPruner {
+public record RunPruner(Path results, Instant now) {
   /** A run without a verdict may still be active if it was written to so recently. */
   private static final Duration MAY_GO_ON = Duration.ofMinutes(15);
 
@@ -31,14 +31,6 @@ public final class RunPruner {
           3,
           RunSummary.UNREADABLE,
           3);
-
-  private final Path results;
-  private final Instant now;
-
-  public RunPruner(Path results, Instant now) {
-    this.results = results;
-    this.now = now;
-  }
 
   /**
    * The limits of a results folder; {@link Long#MAX_VALUE} for no limit.

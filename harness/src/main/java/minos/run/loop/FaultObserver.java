@@ -177,7 +177,7 @@ final class FaultObserver {
     if (firstChangeEnded > applied) {
       return Optional.of("no change had been acknowledged before it");
     }
-    if (fault.operations() == 0) {
+    if (fault.service().operations() == 0) {
       return Optional.of("no client had an open operation during it");
     }
     return unaskedSide(fault)

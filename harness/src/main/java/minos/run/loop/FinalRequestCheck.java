@@ -54,7 +54,7 @@ public record FinalRequestCheck(
    */
   public RunResult complete(RunResult result, Generator unused) {
     RunResult.Recovery recovery = result.recovery();
-    boolean isServed = recovery.reads() > 0 && recovery.missing().isEmpty();
+    boolean isServed = recovery.reads().succeeded() > 0 && recovery.reads().missing().isEmpty();
     if (!isServed || plan.operations().script().isPresent()) {
       return result;
     }

@@ -278,14 +278,15 @@ public final class Runner {
 
   private RunResult.Recovery recovery(FinalReadRunner reads) {
     return new RunResult.Recovery(
-        reads.succeeded(),
-        reads.missing(),
+        new RunResult.Reads(
+            reads.succeeded(),
+            reads.missing(),
+            reads.nanosToLastSuccess(),
+            reads.lastError(),
+            reads.missing().isEmpty() ? Map.of() : answers(reads.answers())),
         Map.of(),
-        reads.nanosToLastSuccess(),
         reads.limitNanos(),
         plan.limits().promisesRecovery(),
-        reads.lastError(),
-        reads.missing().isEmpty() ? Map.of() : answers(reads.answers()),
         cluster.isExtinct(),
         leaders.lastChange());
   }

@@ -17,17 +17,19 @@ import minos.run.RunResult;
 public final class ClientRecoveryCheck {
   static final String NAME = "recovery";
 
-  /** The state of a server that has ended, among {@link RunResult.Recovery#answers}. */
+  /** The state of a server that has ended, among {@link RunResult.Reads#answers}. */
   public static final String NOT_RUNNING = "not running";
 
   private static final int NAMED_MAX = 5;
 
   private final RunResult result;
   private final RunResult.Recovery recovery;
+  private final RunResult.Reads reads;
 
   private ClientRecoveryCheck(RunResult result) {
     this.result = result;
     this.recovery = result.recovery();
+    this.reads = recovery.reads();
   }
 
   /**
@@ -61,40 +63,39 @@ public final class ClientRecoveryCheck {
    * was healed, and there was enough time, unless no server was left.
    */
   private boolean isFaultOfStore() {
-    boolean wasServing = result.total().ok() > recovery.reads();
+    boolean wasServing = result.total().ok() > reads.succeeded();
     boolean isWhole =
         result.faults().stream().allMatch(fault -> fault.healed() || fault.hitNobody());
     return wasServing
         && isWhole
         && (!result.stopped() || recovery.extinct())
-        && !(recovery.missing().isEmpty() && recovery.unanswered().isEmpty());
+        && !(reads.missing().isEmpty() && recovery.unanswered().isEmpty());
   }
 
   /** Whether servers failed by themselves, and none is left that could serve clients. */
   private boolean haveAllCrashed() {
     return !result.servers().deaths().isEmpty()
-        && !recovery.answers().isEmpty()
-        && recovery.answers().values().stream().allMatch(NOT_RUNNING::equals);
+        && !reads.answers().isEmpty()
+        && reads.answers().values().stream().allMatch(NOT_RUNNING::equals);
   }
 
   private List<String> reasons() {
-    if (recovery.reads() == 0 && recovery.missing().isEmpty()) {
+    if (reads.succeeded() == 0 && reads.missing().isEmpty()) {
       return result.faults().isEmpty()
           ? List.of()
           : List.of("No final read was made after the faults were healed.");
     }
-    if (recovery.missing().isEmpty() && recovery.unanswered().isEmpty()) {
+    if (reads.missing().isEmpty() && recovery.unanswered().isEmpty()) {
       return List.of();
     }
     List<String> reasons = new ArrayList<>();
-    if (!recovery.missing().isEmpty()) {
+    if (!reads.missing().isEmpty()) {
       reasons.add(
-          "Final reads did not succeed within "
-              + after()
-              + ": "
-              + listed(recovery.missing())
-              + recovery.why().map(why -> "; last error: " + why).orElse("")
-              + ".");
+          "Final reads did not succeed within %s: %s%s."
+              .formatted(
+                  after(),
+                  listed(reads.missing()),
+                  reads.lastError().map(why -> "; last error: " + why).orElse("")));
       reasons.add("Last answers of the servers: " + answers() + ".");
     }
     recovery
@@ -114,7 +115,7 @@ public final class ClientRecoveryCheck {
   }
 
   private String answers() {
-    return recovery.answers().entrySet().stream()
+    return reads.answers().entrySet().stream()
         .map(answer -> answer.getKey() + ": " + answer.getValue())
         .collect(joining("; "));
   }

@@ -43,7 +43,8 @@ final class FaultScriptDeviations {
   private static List<String> of(FaultScript.Entry asked, FaultRecord fault) {
     if (fault.hitNobody()) {
       return List.of(
-          "Fault %s hit no node: %s.".formatted(named(asked), String.join("; ", fault.evidence())));
+          "Fault %s hit no node: %s."
+              .formatted(named(asked), String.join("; ", fault.injection().evidence())));
     }
     long end = asked.end().orElse(Long.MAX_VALUE);
     return end > asked.begin() && fault.askedNanos() >= end

@@ -63,7 +63,9 @@ record FaultTrustCheck(RunResult result) {
                     kind.name(),
                     of(kind).isEmpty()
                         ? "never started"
-                        : "hit no node (" + String.join("; ", of(kind).getLast().evidence()) + ")",
+                        : "hit no node ("
+                            + String.join("; ", of(kind).getLast().injection().evidence())
+                            + ")",
                     result.stopped() ? "the run was stopped" : "use a longer --time"));
   }
 
@@ -99,7 +101,8 @@ record FaultTrustCheck(RunResult result) {
 
   /** If not, that is reported by itself, and is why no fault was observed. */
   private boolean wasReadInTheEnd() {
-    return result.recovery().reads() > 0 && result.recovery().missing().isEmpty();
+    return result.recovery().reads().succeeded() > 0
+        && result.recovery().reads().missing().isEmpty();
   }
 
   private List<FaultRecord> complete(NamedFaults kind) {

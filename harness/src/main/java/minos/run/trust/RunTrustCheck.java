@@ -98,7 +98,7 @@ public final class RunTrustCheck {
   private static List<String> progress(RunResult result) {
     List<String> reasons =
         new SuccessRate(result.operations().counts(), result.operations().errors())
-            .tooFew(result.recovery().reads(), " under load")
+            .tooFew(result.recovery().reads().succeeded(), " under load")
             .map(List::of)
             .orElseGet(() -> Stream.concat(neverSucceeded(result), stalls(result)).toList());
     if (!result.stopped() || result.recovery().extinct()) {
@@ -122,7 +122,9 @@ public final class RunTrustCheck {
   private static Stream<String> stalls(RunResult result) {
     return result.faults().stream()
         .filter(fault ->
-            fault.leavesMajority() && fault.ok() == 0 && fault.operations() >= OPERATIONS_MIN)
+            fault.service().leavesMajority()
+                && fault.service().ok() == 0
+                && fault.service().operations() >= OPERATIONS_MIN)
         .filter(fault -> fault.inForceNanos() >= result.servers().takeoverNanos())
         .filter(fault ->
             result.faults().stream().noneMatch(it -> !it.equals(fault) && it.overlaps(fault)))
@@ -131,7 +133,7 @@ public final class RunTrustCheck {
                 .formatted(
                     FaultTrustCheck.named(fault),
                     seconds(fault.inForceNanos()),
-                    fault.operations()));
+                    fault.service().operations()));
   }
 
   static String seconds(long nanos) {

@@ -199,11 +199,8 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> usual) {
         if (last < first || last - first >= SEEDS_MAX) {
           throw part.error(
               SuiteCase.SEED,
-              "is "
-                  + text
-                  + "; expected a range from the lower to the higher seed, with at most "
-                  + SEEDS_MAX
-                  + " seeds");
+              "is %s; expected a range from the lower to the higher seed, with at most %s seeds"
+                  .formatted(text, SEEDS_MAX));
         }
         for (long seed = first; seed <= last; seed++) {
           seeds.add(Long.toString(seed));

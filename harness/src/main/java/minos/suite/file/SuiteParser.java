@@ -18,8 +18,15 @@ import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 import minos.yaml.YamlParser;
 
-/** Parses a suite file. Does not check the values of options, which {@code minos run} does. */
-public final class SuiteParser {
+/**
+ * Parses a suite file. Does not check the values of options, which {@code minos run} does.
+ *
+ * @param unknown makes the message for an unknown word from the word and the known ones
+ */
+public record SuiteParser(
+    Options options,
+    BiFunction<String, Collection<String>, String> unknown,
+    FileReader neighbours) {
   private static final String ALSO = "also";
   private static final String MUST_RUN = "must-run";
   private static final List<String> KEYS =
@@ -37,10 +44,6 @@ public final class SuiteParser {
           "quarantine");
   private static final int CASES_MAX = 100_000;
   private static final int RETRIES_MAX = 10;
-
-  private final Options options;
-  private final BiFunction<String, Collection<String>, String> unknown;
-  private final FileReader neighbours;
 
   /**
    * The options that cases can have, without their dashes.
@@ -64,18 +67,6 @@ public final class SuiteParser {
   /** The cases and quarantines of one file. */
   private record Content(
       List<SuiteCase> scenarios, List<CaseMatrix> blocks, List<Quarantine> quarantine) {}
-
-  /**
-   * @param unknown makes the message for an unknown word from the word and the known ones
-   */
-  public SuiteParser(
-      Options options,
-      BiFunction<String, Collection<String>, String> unknown,
-      FileReader neighbours) {
-    this.options = options;
-    this.unknown = unknown;
-    this.neighbours = neighbours;
-  }
 
   /**
    * @param file the name in error messages

@@ -52,7 +52,7 @@ public final class AttemptJson {
   }
 
   static void fill(ObjectNode node, CaseRunResult attempt) {
-    node.put("ended", attempt.ended().toString())
+    node.put("ended", attempt.times().ended().toString())
         .put("ending", attempt.ending().name().toLowerCase(Locale.ROOT));
     attempt.why().forEach(node.putArray("why")::add);
     attempt.command().ifPresent(command -> node.put("command", command));
@@ -66,8 +66,8 @@ public final class AttemptJson {
         });
     attempt.secondOpinion().ifPresent(comparison -> node.put(SECOND_OPINION, comparison));
     CaseRunResult.Figures figures = attempt.figures();
-    node.put("wallMillis", attempt.wall().toMillis())
-        .put("checkMillis", attempt.check().toMillis())
+    node.put("wallMillis", attempt.times().wall().toMillis())
+        .put("checkMillis", attempt.times().check().toMillis())
         .put("ops", figures.ops())
         .put("ok", figures.ok())
         .put("fail", figures.fail())
@@ -83,7 +83,6 @@ public final class AttemptJson {
 
   static CaseRunResult read(JsonNode node) {
     return new CaseRunResult(
-        Instant.parse(SuiteJson.text(node, "ended")),
         CaseRunResult.Ending.valueOf(SuiteJson.text(node, "ending").toUpperCase(Locale.ROOT)),
         SuiteJson.list(node.path("why")),
         SuiteJson.optional(node, "command"),
@@ -96,8 +95,10 @@ public final class AttemptJson {
                     SuiteJson.optional(node, "firstSeen").map(Instant::parse),
                     SuiteJson.optional(node, KNOWN_BUG))),
         SuiteJson.optional(node, SECOND_OPINION),
-        Duration.ofMillis(node.path("wallMillis").asLong()),
-        Duration.ofMillis(node.path("checkMillis").asLong()),
+        new CaseRunResult.Times(
+            Instant.parse(SuiteJson.text(node, "ended")),
+            Duration.ofMillis(node.path("wallMillis").asLong()),
+            Duration.ofMillis(node.path("checkMillis").asLong())),
         figures(node));
   }
 

@@ -94,7 +94,7 @@ public final class BaselineComparison {
         add(values, "availability", (double) figures.ok() / figures.ops());
       }
       figures.p99Micros().ifPresent(micros -> add(values, "p99 in ms", micros / 1e3));
-      add(values, "check time in ms", (double) each.check().toMillis());
+      add(values, "check time in ms", (double) each.times().check().toMillis());
       figures
           .recoveryMillis()
           .forEach((family, millis) -> add(values, "recovery from " + family + " in ms", millis));

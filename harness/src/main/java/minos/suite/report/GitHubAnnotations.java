@@ -23,11 +23,11 @@ public final class GitHubAnnotations {
     for (CaseReport each : report.bad()) {
       lines.add(
           line(
-              each.status().label()
-                  + ": "
-                  + each.testCase().storeClassname()
-                  + " "
-                  + each.testCase().title(),
+              "%s: %s %s"
+                  .formatted(
+                      each.status().label(),
+                      each.testCase().storeClassname(),
+                      each.testCase().title()),
               String.join("\n", CaseReportDetails.lines(each))));
     }
     if (lines.size() <= SHOWN_MAX) {

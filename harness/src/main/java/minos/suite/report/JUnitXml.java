@@ -105,7 +105,7 @@ public final class JUnitXml {
     begin(
         each.testCase().storeClassname(),
         each.testCase().title(),
-        each.last().map(CaseRunResult::wall).orElse(Duration.ZERO));
+        each.last().map(last -> last.times().wall()).orElse(Duration.ZERO));
     switch (each.status()) {
       case PASSED -> flaky(each);
       case VIOLATION, MISSED -> problem("failure", each.status().label(), each);

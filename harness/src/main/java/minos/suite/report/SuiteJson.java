@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -83,7 +82,7 @@ public final class SuiteJson {
         Instant.parse(text(root, "started")),
         Duration.ofMillis(root.path("wallMillis").asLong()),
         root.path("complete").asBoolean(),
-        strings(root.path("versions")),
+        JsonTrees.textFields(root.path("versions")),
         list(root.path("findings")),
         cases);
   }
@@ -134,7 +133,7 @@ public final class SuiteJson {
         new SuiteCase(
                 suite,
                 text(node, "name"),
-                strings(node.path("options")),
+                JsonTrees.textFields(node.path("options")),
                 SuiteCase.Expectation.valueOf(text(node, "expects").toUpperCase(Locale.ROOT)),
                 node.path("ifAvailable").asBoolean(),
                 text(node, "where"))
@@ -162,11 +161,5 @@ public final class SuiteJson {
     List<String> values = new ArrayList<>();
     array.forEach(element -> values.add(element.asText()));
     return List.copyOf(values);
-  }
-
-  private static Map<String, String> strings(JsonNode object) {
-    Map<String, String> values = new LinkedHashMap<>();
-    object.properties().forEach(entry -> values.put(entry.getKey(), entry.getValue().asText()));
-    return values;
   }
 }

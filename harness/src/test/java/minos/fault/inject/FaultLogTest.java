@@ -34,7 +34,7 @@ class FaultLogTest {
     int number = log.begin(Fault.byLabel("kill-one").orElseThrow(), 1);
     log.applied(number, outcome, new Seen(2, 9, 9, answers), NODES);
 
-    assertEquals(expected, log.records().getFirst().leavesMajority());
+    assertEquals(expected, log.records().getFirst().service().leavesMajority());
   }
 
   @Test

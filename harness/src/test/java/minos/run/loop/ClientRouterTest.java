@@ -111,7 +111,7 @@ class ClientRouterTest {
 
     FaultRecord fault = runs.run().faults().getFirst();
 
-    assertTrue(fault.ok() > 80 * fault.inForceNanos() / SECOND, fault::toString);
+    assertTrue(fault.service().ok() > 80 * fault.inForceNanos() / SECOND, fault::toString);
   }
 
   @Test

@@ -247,8 +247,8 @@ class RunnerTest {
 
     RunResult result = runs.run();
 
-    assertEquals(3, result.recovery().reads());
-    assertEquals(List.of(), result.recovery().missing());
+    assertEquals(3, result.recovery().reads().succeeded());
+    assertEquals(List.of(), result.recovery().reads().missing());
     assertEquals(4.0, recoveredAfter(result) / 1e9, 0.3);
   }
 
@@ -261,7 +261,7 @@ class RunnerTest {
 
     RunResult result = runs.run();
 
-    assertEquals(3, result.recovery().reads());
+    assertEquals(3, result.recovery().reads().succeeded());
     assertEquals(
         List.of(77L, 77L, 77L),
         runs.clientOps(Op.Type.OK).reversed().stream().limit(3).map(Op::key).toList());
@@ -274,9 +274,10 @@ class RunnerTest {
 
     RunResult result = runs.run();
 
-    assertEquals(0, result.recovery().reads());
-    assertEquals(Set.copyOf(SimulatedMapRun.reads()), Set.copyOf(result.recovery().missing()));
-    assertEquals(3, result.recovery().missing().size());
+    assertEquals(0, result.recovery().reads().succeeded());
+    assertEquals(
+        Set.copyOf(SimulatedMapRun.reads()), Set.copyOf(result.recovery().reads().missing()));
+    assertEquals(3, result.recovery().reads().missing().size());
     assertEquals(31.0, result.phases().getLast().endNanos() / 1e9, 1.0);
   }
 
@@ -287,8 +288,9 @@ class RunnerTest {
 
     RunResult result = runs.run();
 
-    assertEquals(Set.copyOf(SimulatedMapRun.reads()), Set.copyOf(result.recovery().missing()));
-    assertEquals(3, result.recovery().missing().size());
+    assertEquals(
+        Set.copyOf(SimulatedMapRun.reads()), Set.copyOf(result.recovery().reads().missing()));
+    assertEquals(3, result.recovery().reads().missing().size());
   }
 
   @Test
@@ -349,7 +351,7 @@ class RunnerTest {
   }
 
   private static long recoveredAfter(RunResult result) {
-    Long nanos = result.recovery().nanos();
+    Long nanos = result.recovery().reads().nanos();
     return nanos == null ? -1 : nanos;
   }
 }

@@ -122,7 +122,7 @@ class ClientRecoveryCheckTest {
 
     RunResult result = runs.run();
 
-    assertEquals(List.of(), result.recovery().missing());
+    assertEquals(List.of(), result.recovery().reads().missing());
     assertEquals(Optional.empty(), StoreFailure.in(RunTrustCheck.of(result)));
   }
 

@@ -156,13 +156,13 @@ class FaultScriptDeviationsTest {
         fault.value(),
         asked,
         asked,
-        fault.evidence(),
+        fault.injection().evidence(),
         asked,
-        fault.healEvidence(),
+        fault.healing().evidence(),
         fault.errors(),
-        fault.operations(),
-        fault.ok(),
-        fault.leavesMajority());
+        fault.service().operations(),
+        fault.service().ok(),
+        fault.service().leavesMajority());
   }
 
   private static RunResult with(RunResult result, List<FaultRecord> faults) {

@@ -44,7 +44,7 @@ class RunTrustCheckTest {
     assertTrue(result.faults().size() >= 3, result.faults()::toString);
     for (FaultRecord fault : result.faults()) {
       assertTrue(fault.proven() && fault.healed(), fault::toString);
-      assertTrue(fault.operations() > 0, fault::toString);
+      assertTrue(fault.service().operations() > 0, fault::toString);
       assertNotNull(fault.value(), fault::toString);
     }
     assertTrue(runs.system.isWhole());
@@ -235,13 +235,13 @@ class RunTrustCheckTest {
     FaultRecord fault = result.faults().getFirst();
 
     List<String> unseen = reasons(result, seen(fault, fault.value(), List.of()));
-    List<String> idle = reasons(result, seen(fault, List.of(), fault.evidence()));
+    List<String> idle = reasons(result, seen(fault, List.of(), fault.injection().evidence()));
 
     assertTrue(unseen.getFirst().endsWith("may not have taken effect."), unseen::toString);
     assertEquals(
         List.of(
             "Fault kill-one was requested but hit no node (%s): use a longer --time."
-                .formatted(String.join("; ", fault.evidence()))),
+                .formatted(String.join("; ", fault.injection().evidence()))),
         idle);
     assertEquals(
         List.of("Fault kill-one was requested but never started: use a longer --time."),
@@ -274,11 +274,11 @@ class RunTrustCheckTest {
         fault.appliedNanos(),
         evidence,
         fault.healedNanos(),
-        fault.healEvidence(),
+        fault.healing().evidence(),
         fault.errors(),
-        fault.operations(),
-        fault.ok(),
-        fault.leavesMajority());
+        fault.service().operations(),
+        fault.service().ok(),
+        fault.service().leavesMajority());
   }
 
   @Test
@@ -373,7 +373,7 @@ class RunTrustCheckTest {
 
     RunResult result = runs.run();
 
-    String note = result.faults().getFirst().evidence().getFirst();
+    String note = result.faults().getFirst().injection().evidence().getFirst();
     assertTrue(note.matches("no leader was known; n\\d was chosen at random"), note);
     assertEquals(Validity.VALID, RunTrustCheck.of(result).validity());
   }

@@ -73,15 +73,14 @@ class BaselineComparisonTest {
       int runs, CaseRunResult.Ending ending, long ok, long micros, long recovery, long check) {
     CaseRunResult attempt =
         new CaseRunResult(
-            SampleCases.NIGHT,
             ending,
             List.of(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            Duration.ofSeconds(1),
-            Duration.ofMillis(check),
+            new CaseRunResult.Times(
+                SampleCases.NIGHT, Duration.ofSeconds(1), Duration.ofMillis(check)),
             new CaseRunResult.Figures(
                 ok,
                 100 - ok,

@@ -2,7 +2,6 @@ package minos.node.config;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,39 +15,39 @@ import minos.node.storage.DurableLog;
 import minos.raft.Member;
 import minos.raft.Membership;
 import minos.raft.NodeId;
+import minos.raft.RaftTimeouts;
 
 /**
  * Options of a server.
  *
- * @param servers addresses of this and other servers: all members of a new cluster, or known
- *     members of an existing one
- * @param joins whether to wait until an existing cluster adds this server, instead of starting a
- *     new cluster
  * @param listen where this server listens, if not at its own address
  * @param admin address of the admin endpoint, if any
- * @param flaws at most one id of a flaw
- * @param leaseDrift bound on clock drift (0.01 is 1 %) if leaders answer reads by lease
  * @param operation event log, TLS and token
  */
 public record ServerOptions(
     NodeId id,
-    Map<NodeId, HostPort> servers,
     StorageOptions storage,
     Optional<HostPort> listen,
     Optional<HostPort> admin,
-    Duration electionTimeout,
-    Duration heartbeat,
-    List<String> flaws,
-    Optional<Long> seed,
-    OptionalDouble leaseDrift,
+    RaftOptions raft,
     LogAndSecurityOptions operation,
-    boolean joins) {
+    Peers peers) {
+
+  /**
+   * The cluster that a server belongs to.
+   *
+   * @param servers addresses of this and other servers: all members of a new cluster, or known
+   *     members of an existing one
+   * @param joins whether to wait until an existing cluster adds this server, instead of starting a
+   *     new cluster
+   */
+  public record Peers(Map<NodeId, HostPort> servers, boolean joins) {}
 
   /** The membership that applies until the log contains one. */
   public Membership initial() {
     SortedMap<NodeId, Member> members = new TreeMap<>();
-    servers.forEach((id, address) -> members.put(id, Member.at(address.toString())));
-    return joins ? Membership.EMPTY : Membership.of(members);
+    peers.servers().forEach((id, address) -> members.put(id, Member.at(address.toString())));
+    return peers.joins() ? Membership.EMPTY : Membership.of(members);
   }
 
   /** The address on which this server listens. */
@@ -58,9 +57,10 @@ public record ServerOptions(
 
   /** The address that others connect to. */
   public HostPort address() {
-    HostPort address = servers.get(id);
+    HostPort address = peers.servers().get(id);
     if (address == null) {
-      throw new IllegalArgumentException("--id " + id + ": not one of --peers " + servers.keySet());
+      throw new IllegalArgumentException(
+          "--id " + id + ": not one of --peers " + peers.servers().keySet());
     }
     return address;
   }
@@ -187,7 +187,6 @@ public record ServerOptions(
     ServerOptions options =
         new ServerOptions(
             id,
-            servers,
             StorageOptions.of(
                 CommandLineFlags.path("--data", given.required("--data")), given::one),
             given.one("--listen").map(text -> CommandLineFlags.address("--listen", text)),
@@ -195,13 +194,13 @@ public record ServerOptions(
                 .one("--admin")
                 .map(text -> text.startsWith(":") ? "127.0.0.1" + text : text)
                 .map(text -> CommandLineFlags.address("--admin", text)),
-            Duration.ofMillis(timeout),
-            Duration.ofMillis(heartbeat),
-            given.one("--flaw").stream().toList(),
-            given.one("--seed").map(text -> CommandLineFlags.number("--seed", text)),
-            drift(given.one("--lease-reads")),
+            new RaftOptions(
+                RaftTimeouts.ofMillis(timeout, heartbeat),
+                given.one("--flaw").stream().toList(),
+                given.one("--seed").map(text -> CommandLineFlags.number("--seed", text)),
+                drift(given.one("--lease-reads"))),
             operation(given, notes),
-            joins(given.one("--cluster").orElse("new")));
+            new Peers(servers, joins(given.one("--cluster").orElse("new"))));
     HostPort ignored = options.address(); // throws if the address is missing
     return options;
   }

@@ -22,25 +22,14 @@ import minos.node.json.JsonReader.Located;
  * timeOutMin    --election-timeout-ms
  * selfHandle, timeOutRand, startMsgId, bufSize   ignored
  * </pre>
+ *
+ * @param members of the JSON object, each a {@link Located}
  */
-final class StudentClusterConfig {
+record StudentClusterConfig(Path file, Map<?, ?> members, Optional<String> id) {
   private static final List<String> NEEDED = List.of("peersPid", "peersHandle", "startAddress");
   private static final List<String> WITHOUT_MEANING =
       List.of("selfHandle", "startMsgId", "bufSize", "timeOutRand");
   private static final String TIMEOUT = "timeOutMin";
-
-  private final Path file;
-  private final Map<?, ?> members;
-  private final Optional<String> id;
-
-  /**
-   * @param members of the JSON object, each a {@link Located}
-   */
-  StudentClusterConfig(Path file, Map<?, ?> members, Optional<String> id) {
-    this.file = file;
-    this.members = members;
-    this.id = id;
-  }
 
   static boolean isOne(Collection<?> keys) {
     return keys.contains("peersPid") || keys.contains("startAddress");

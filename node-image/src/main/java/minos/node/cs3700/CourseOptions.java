@@ -1,9 +1,9 @@
 package minos.node.cs3700;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import minos.node.memory.InMemoryServerOptions;
+import minos.raft.RaftTimeouts;
 
 /**
  * The command line of a server for the course CS3700: options of Minos, then {@code --cs3700}, then
@@ -24,7 +24,7 @@ public record CourseOptions(
    * points.
    */
   private static final InMemoryServerOptions USUAL =
-      new InMemoryServerOptions(Optional.empty(), Duration.ofMillis(450), Duration.ofMillis(150));
+      new InMemoryServerOptions(Optional.empty(), RaftTimeouts.ofMillis(450, 150));
 
   /**
    * @throws IllegalArgumentException with one line for the user

@@ -5,13 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Reads the fields of a JSON object from an untrusted source. */
-public final class JsonFields {
-  private final Map<?, ?> members;
-
-  private JsonFields(Map<?, ?> members) {
-    this.members = members;
-  }
-
+public record JsonFields(Map<?, ?> members) {
   /**
    * @throws IllegalArgumentException with one line if the text is no JSON object
    */

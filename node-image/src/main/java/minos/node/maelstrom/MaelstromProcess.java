@@ -6,7 +6,6 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -18,6 +17,7 @@ import minos.node.memory.InMemoryServerOptions;
 import minos.raft.NodeId;
 import minos.raft.RaftConfig;
 import minos.raft.RaftRules;
+import minos.raft.RaftTimeouts;
 
 /** Runs a {@link MaelstromNode} as a process: one thread reads lines, another handles them. */
 public final class MaelstromProcess {
@@ -25,7 +25,7 @@ public final class MaelstromProcess {
   public static final String FLAG = "--maelstrom";
 
   private static final InMemoryServerOptions USUAL =
-      new InMemoryServerOptions(Optional.empty(), Duration.ofMillis(300), Duration.ofMillis(50));
+      new InMemoryServerOptions(Optional.empty(), RaftTimeouts.USUAL);
 
   private static final int BATCH_BYTES = 64 << 10;
 

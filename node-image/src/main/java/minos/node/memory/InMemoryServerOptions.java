@@ -7,19 +7,19 @@ import java.util.Optional;
 import minos.raft.CompactionSettings;
 import minos.raft.NodeId;
 import minos.raft.RaftConfig;
+import minos.raft.RaftTimeouts;
 
 /**
  * Command-line options of an {@link InMemoryServer}.
  *
  * @param flaw id of a flaw
  */
-public record InMemoryServerOptions(
-    Optional<String> flaw, Duration electionTimeout, Duration heartbeat) {
+public record InMemoryServerOptions(Optional<String> flaw, RaftTimeouts timeouts) {
 
   private static final CompactionSettings NEVER = new CompactionSettings(Long.MAX_VALUE, 0, 1);
 
   public InMemoryServerOptions {
-    if (heartbeat.compareTo(electionTimeout) >= 0) {
+    if (timeouts.heartbeat().compareTo(timeouts.electionMin()) >= 0) {
       throw new IllegalArgumentException("--heartbeat-ms must be less than --election-timeout-ms");
     }
   }
@@ -36,9 +36,11 @@ public record InMemoryServerOptions(
     Duration timeout =
         take(options, "--election-timeout-ms")
             .map(InMemoryServerOptions::millis)
-            .orElse(electionTimeout);
+            .orElse(timeouts.electionMin());
     Duration beat =
-        take(options, "--heartbeat-ms").map(InMemoryServerOptions::millis).orElse(heartbeat);
+        take(options, "--heartbeat-ms")
+            .map(InMemoryServerOptions::millis)
+            .orElse(timeouts.heartbeat());
     if (!options.isEmpty()) {
       throw new IllegalArgumentException(
           options.getFirst()
@@ -46,12 +48,12 @@ public record InMemoryServerOptions(
               + word
               + " only --flaw, --election-timeout-ms and --heartbeat-ms are allowed");
     }
-    return new InMemoryServerOptions(otherFlaw.or(() -> flaw), timeout, beat);
+    return new InMemoryServerOptions(otherFlaw.or(() -> flaw), new RaftTimeouts(timeout, beat));
   }
 
   /** The settings of a server with these timeouts, which never takes a snapshot. */
   public RaftConfig config(NodeId self, List<NodeId> servers, int batchBytes, long seed) {
-    return new RaftConfig(self, servers, electionTimeout, heartbeat, batchBytes, seed).with(NEVER);
+    return new RaftConfig(self, servers, timeouts, batchBytes, seed).with(NEVER);
   }
 
   private static Optional<String> take(List<String> options, String name) {

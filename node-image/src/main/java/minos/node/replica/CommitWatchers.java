@@ -23,7 +23,7 @@ public final class CommitWatchers {
 
   CommitWatchers(RaftCore core) {
     this.core = core;
-    this.applied = core.status().snapshotIndex();
+    this.applied = core.status().log().snapshotIndex();
   }
 
   /**

@@ -66,7 +66,7 @@ public final class Replica {
     RaftCore.Status status = core.status();
     this.state =
         new AppliedState(
-            status.self(), core.rules(), clusterClock, machine, status.snapshotIndex());
+            status.self(), core.rules(), clusterClock, machine, status.log().snapshotIndex());
     this.requests = new ClientRequestHandler(core, state, clusterClock);
     this.watchers = new CommitWatchers(core);
   }

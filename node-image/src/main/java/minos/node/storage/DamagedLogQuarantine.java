@@ -15,16 +15,8 @@ import minos.node.disk.Disk;
  * <p>If power fails in between, the next start finds the damage again or takes it for a torn write;
  * the record is there in both cases.
  */
-final class DamagedLogQuarantine {
+record DamagedLogQuarantine(Disk disk, TermAndVoteFile ballots) {
   private static final int PIECE_BYTES = 1 << 20;
-
-  private final Disk disk;
-  private final TermAndVoteFile ballots;
-
-  DamagedLogQuarantine(Disk disk, TermAndVoteFile ballots) {
-    this.disk = disk;
-    this.ballots = ballots;
-  }
 
   /**
    * @return prefix of the new names of the damaged files

@@ -133,11 +133,8 @@ final class LogReader {
       throw new LogCorruptedException(
           LogSegments.name(names.lastKey()),
           goodEnd,
-          "the log ends with batch "
-              + replay.batches()
-              + ", but batch "
-              + slot.extent().batches()
-              + " was already fsynced");
+          "the log ends with batch %s, but batch %s was already fsynced"
+              .formatted(replay.batches(), slot.extent().batches()));
     }
   }
 }

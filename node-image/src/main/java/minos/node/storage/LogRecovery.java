@@ -202,12 +202,8 @@ final class LogRecovery {
       throws IOException {
     String name = LogSegments.name(read.headers().getLast().number());
     notice.accept(
-        name
-            + ": removed an unfinished write from offset "
-            + read.goodEnd()
-            + " to "
-            + read.dirtyEnd()
-            + ", which was never acknowledged");
+        "%s: removed an unfinished write from offset %s to %s, which was never acknowledged"
+            .formatted(name, read.goodEnd(), read.dirtyEnd()));
     if (rules.clearsTornWrites()) {
       damaged.clear(name, read.goodEnd(), read.dirtyEnd());
     }

@@ -27,6 +27,7 @@ import minos.raft.NodeId;
 import minos.secure.Credentials;
 import minos.wire.Frame;
 import minos.wire.FrameStream;
+import minos.wire.TrafficCounters;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -74,7 +75,7 @@ class SocketClientTest {
   void keeps_one_connection_for_all_its_calls() throws Exception {
     client.ask(new StateQuery.Get("x"), outcomes::add);
     try (Socket socket = server.accept()) {
-      FrameStream stream = new FrameStream(socket);
+      FrameStream stream = new FrameStream(socket, socket, 64 << 10, new TrafficCounters());
       Frame hello = stream.read(Frame.MAX_HELLO_BYTES);
       answer(stream, new Reply.Value(Optional.of("a")));
       CallOutcome first = outcome();
@@ -102,7 +103,7 @@ class SocketClientTest {
   void says_indeterminate_when_a_change_left_and_no_answer_came() throws Exception {
     client.change(PUT, outcomes::add);
     try (Socket socket = server.accept()) {
-      FrameStream stream = new FrameStream(socket);
+      FrameStream stream = new FrameStream(socket, socket, 64 << 10, new TrafficCounters());
       assertInstanceOf(Frame.Hello.class, stream.read(Frame.MAX_HELLO_BYTES));
       answer(stream, new Reply.SessionOpened(5));
       Frame change = stream.read(Frame.MAX_BYTES);
@@ -117,13 +118,13 @@ class SocketClientTest {
   void retries_under_the_same_number_when_its_connection_breaks() throws Exception {
     client.change(PUT, outcomes::add);
     try (Socket first = server.accept()) {
-      FrameStream stream = new FrameStream(first);
+      FrameStream stream = new FrameStream(first, first, 64 << 10, new TrafficCounters());
       assertInstanceOf(Frame.Hello.class, stream.read(Frame.MAX_HELLO_BYTES));
       answer(stream, new Reply.SessionOpened(5));
       assertInstanceOf(Frame.Ask.class, stream.read(Frame.MAX_BYTES));
     }
     try (Socket second = server.accept()) {
-      FrameStream stream = new FrameStream(second);
+      FrameStream stream = new FrameStream(second, second, 64 << 10, new TrafficCounters());
       assertInstanceOf(Frame.Hello.class, stream.read(Frame.MAX_HELLO_BYTES));
       Frame retry = answer(stream, new Reply.Done());
 
@@ -146,7 +147,7 @@ class SocketClientTest {
   void calls_back_once_even_if_the_answer_comes_after_it_was_closed() throws Exception {
     client.ask(new StateQuery.Get("x"), outcomes::add);
     try (Socket socket = server.accept()) {
-      FrameStream stream = new FrameStream(socket);
+      FrameStream stream = new FrameStream(socket, socket, 64 << 10, new TrafficCounters());
       assertInstanceOf(Frame.Hello.class, stream.read(Frame.MAX_HELLO_BYTES));
       Frame asked = stream.read(Frame.MAX_BYTES);
 
@@ -165,7 +166,7 @@ class SocketClientTest {
     client.ask(new StateQuery.Get("x"), outcomes::add);
     client.ask(new StateQuery.Get("y"), outcomes::add);
     try (Socket socket = server.accept()) {
-      FrameStream stream = new FrameStream(socket);
+      FrameStream stream = new FrameStream(socket, socket, 64 << 10, new TrafficCounters());
       assertInstanceOf(Frame.Hello.class, stream.read(Frame.MAX_HELLO_BYTES));
       Frame first = stream.read(Frame.MAX_BYTES);
       answer(stream, new Reply.Value(Optional.of("y")));
@@ -183,7 +184,7 @@ class SocketClientTest {
     client.ask(
         new StateQuery.Get("x"), first -> client.ask(new StateQuery.Get("y"), second::complete));
     try (Socket socket = server.accept()) {
-      FrameStream stream = new FrameStream(socket);
+      FrameStream stream = new FrameStream(socket, socket, 64 << 10, new TrafficCounters());
       assertInstanceOf(Frame.Hello.class, stream.read(Frame.MAX_HELLO_BYTES));
       answer(stream, new Reply.Value(Optional.empty()));
       answer(stream, new Reply.Value(Optional.of("y")));

@@ -68,7 +68,7 @@ class ConfigFileTest {
             "--disk",
             "real");
 
-    assertEquals(Optional.of(2L), options.seed());
+    assertEquals(Optional.of(2L), options.raft().seed());
   }
 
   @Test
@@ -81,9 +81,9 @@ class ConfigFileTest {
             new NodeId("1"), new HostPort("localhost", 9001),
             new NodeId("2"), new HostPort("localhost", 9002),
             new NodeId("3"), new HostPort("localhost", 9003)),
-        options.servers());
-    assertEquals(Duration.ofMillis(100), options.electionTimeout());
-    assertEquals(Duration.ofMillis(25), options.heartbeat());
+        options.peers().servers());
+    assertEquals(Duration.ofMillis(100), options.raft().timeouts().electionMin());
+    assertEquals(Duration.ofMillis(25), options.raft().timeouts().heartbeat());
     assertEquals(
         List.of(
             folder.resolve("node.json")

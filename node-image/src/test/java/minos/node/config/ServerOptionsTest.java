@@ -15,6 +15,7 @@ import minos.node.storage.DurableLog;
 import minos.raft.CompactionSettings;
 import minos.raft.Membership;
 import minos.raft.NodeId;
+import minos.raft.RaftTimeouts;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -34,7 +35,6 @@ class ServerOptionsTest {
     assertEquals(
         new ServerOptions(
             new NodeId("n1"),
-            Map.of(new NodeId("n1"), new HostPort("a", 1), new NodeId("n2"), new HostPort("b", 2)),
             new StorageOptions(
                 Path.of("d"),
                 StorageOptions.Kind.REAL,
@@ -42,13 +42,13 @@ class ServerOptionsTest {
                 DurableLog.SEGMENT_BYTES),
             Optional.empty(),
             Optional.empty(),
-            Duration.ofMillis(300),
-            Duration.ofMillis(50),
-            List.of(),
-            Optional.empty(),
-            OptionalDouble.empty(),
+            new RaftOptions(
+                RaftTimeouts.USUAL, List.of(), Optional.empty(), OptionalDouble.empty()),
             LogAndSecurityOptions.PLAIN,
-            false),
+            new ServerOptions.Peers(
+                Map.of(
+                    new NodeId("n1"), new HostPort("a", 1), new NodeId("n2"), new HostPort("b", 2)),
+                false)),
         options);
   }
 
@@ -63,10 +63,10 @@ class ServerOptionsTest {
                 + " --segment 128k --sabotage obeyed");
 
     assertEquals(Optional.of(new HostPort("127.0.0.1", 9)), options.admin());
-    assertEquals(Duration.ofMillis(100), options.electionTimeout());
-    assertEquals(Duration.ofMillis(10), options.heartbeat());
-    assertEquals(Optional.of(-7L), options.seed());
-    assertEquals(List.of("RD01"), options.flaws());
+    assertEquals(Duration.ofMillis(100), options.raft().timeouts().electionMin());
+    assertEquals(Duration.ofMillis(10), options.raft().timeouts().heartbeat());
+    assertEquals(Optional.of(-7L), options.raft().seed());
+    assertEquals(List.of("RD01"), options.raft().flaws());
     assertEquals(
         new StorageOptions(
             Path.of("d"),
@@ -78,7 +78,7 @@ class ServerOptionsTest {
     assertEquals(new HostPort("0.0.0.0", 7), options.listensAt());
     assertEquals(new HostPort("a", 1), options.address());
     assertEquals(Membership.EMPTY, options.initial());
-    assertEquals(OptionalDouble.of(0.05), options.leaseDrift());
+    assertEquals(OptionalDouble.of(0.05), options.raft().leaseDrift());
   }
 
   @Test

@@ -25,8 +25,8 @@ class CourseOptionsTest {
     assertEquals("0002", options.id());
     assertEquals(List.of("0001", "0003"), options.others());
     assertEquals(Optional.of("RD01"), options.server().flaw());
-    assertEquals(Duration.ofMillis(500), options.server().electionTimeout());
-    assertEquals(Duration.ofMillis(150), options.server().heartbeat());
+    assertEquals(Duration.ofMillis(500), options.server().timeouts().electionMin());
+    assertEquals(Duration.ofMillis(150), options.server().timeouts().heartbeat());
   }
 
   @ParameterizedTest

@@ -3,7 +3,6 @@ package minos.node.cs3700;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -20,6 +19,7 @@ import minos.node.json.JsonReader;
 import minos.raft.NodeId;
 import minos.raft.RaftConfig;
 import minos.raft.RaftRules;
+import minos.raft.RaftTimeouts;
 import minos.raft.Role;
 import minos.raft.flaw.Flaws;
 import org.junit.jupiter.api.DisplayName;
@@ -51,12 +51,7 @@ class CourseReplicaTest {
               .toList();
       RaftConfig config =
           new RaftConfig(
-              new NodeId(id),
-              servers,
-              Duration.ofMillis(300),
-              Duration.ofMillis(100),
-              24 << 10,
-              id.hashCode());
+              new NodeId(id), servers, RaftTimeouts.ofMillis(300, 100), 24 << 10, id.hashCode());
       replicas.put(id, new CourseReplica(config, rules, 0, wire::addLast));
     }
   }

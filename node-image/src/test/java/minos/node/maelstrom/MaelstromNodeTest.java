@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -18,6 +17,7 @@ import minos.node.json.JsonFields;
 import minos.raft.NodeId;
 import minos.raft.RaftConfig;
 import minos.raft.RaftRules;
+import minos.raft.RaftTimeouts;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -40,13 +40,7 @@ class MaelstromNodeTest {
     List<NodeId> servers = NAMES.stream().map(NodeId::new).toList();
     for (NodeId self : servers) {
       RaftConfig config =
-          new RaftConfig(
-              self,
-              servers,
-              Duration.ofMillis(300),
-              Duration.ofMillis(50),
-              1 << 16,
-              self.hashCode());
+          new RaftConfig(self, servers, RaftTimeouts.USUAL, 1 << 16, self.hashCode());
       nodes.put(self.name(), new MaelstromNode(config, RaftRules.OF_THE_PAPER, 0, wire::addLast));
     }
     pass(2000);

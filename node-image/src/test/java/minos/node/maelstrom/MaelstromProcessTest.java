@@ -8,12 +8,12 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import minos.node.memory.InMemoryServerOptions;
 import minos.raft.RaftRules;
+import minos.raft.RaftTimeouts;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -50,9 +50,7 @@ class MaelstromProcessTest {
         MaelstromProcess.parse(List.of("--flaw", "RD01", "--heartbeat-ms", "20", "--maelstrom"));
 
     assertEquals(
-        new InMemoryServerOptions(
-            Optional.of("RD01"), Duration.ofMillis(300), Duration.ofMillis(20)),
-        options);
+        new InMemoryServerOptions(Optional.of("RD01"), RaftTimeouts.ofMillis(300, 20)), options);
     assertThrows(
         IllegalArgumentException.class,
         () -> MaelstromProcess.parse(List.of("--maelstrom", "--flaw")));

@@ -80,7 +80,7 @@ class OutboundPeerLinkTest {
   @Test
   void says_who_it_is_then_delivers_in_order() throws IOException {
     try (Socket socket = peer.accept()) {
-      FrameStream stream = new FrameStream(socket);
+      FrameStream stream = new FrameStream(socket, socket, 64 << 10, new TrafficCounters());
       assertEquals(
           new Frame.Hello(Optional.of(SELF), Optional.of(N2)), stream.read(Frame.MAX_HELLO_BYTES));
       assertEquals(new Frame.Ping(), stream.read(Frame.MAX_HELLO_BYTES));
@@ -113,7 +113,7 @@ class OutboundPeerLinkTest {
   @Test
   void stays_connected_as_long_as_its_pings_are_answered() throws IOException {
     try (Socket socket = peer.accept()) {
-      FrameStream stream = new FrameStream(socket);
+      FrameStream stream = new FrameStream(socket, socket, 64 << 10, new TrafficCounters());
       assertEquals(
           new Frame.Hello(Optional.of(SELF), Optional.of(N2)), stream.read(Frame.MAX_HELLO_BYTES));
       for (int i = 0; i < 7; i++) { // longer than the silence that it would bear
@@ -130,7 +130,7 @@ class OutboundPeerLinkTest {
   @Test
   void disconnects_when_it_is_detached_and_reconnects_when_it_is_attached() throws IOException {
     try (Socket socket = peer.accept()) {
-      FrameStream stream = new FrameStream(socket);
+      FrameStream stream = new FrameStream(socket, socket, 64 << 10, new TrafficCounters());
       assertTrue(stream.read(Frame.MAX_HELLO_BYTES) instanceof Frame.Hello);
 
       isolation.detach();
@@ -142,7 +142,7 @@ class OutboundPeerLinkTest {
     peer.setSoTimeout(5000);
     isolation.attach();
     try (Socket again = peer.accept()) {
-      FrameStream stream = new FrameStream(again);
+      FrameStream stream = new FrameStream(again, again, 64 << 10, new TrafficCounters());
       assertTrue(stream.read(Frame.MAX_HELLO_BYTES) instanceof Frame.Hello);
       assertEquals(new Frame.Ping(), stream.read(Frame.MAX_HELLO_BYTES));
 

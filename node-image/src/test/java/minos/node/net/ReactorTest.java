@@ -55,7 +55,7 @@ class ReactorTest {
       near = port.socket().accept();
     }
     far.setSoTimeout(10_000);
-    farStream = new FrameStream(far);
+    farStream = new FrameStream(far, far, 64 << 10, new TrafficCounters());
     reactor.start();
   }
 

@@ -142,8 +142,9 @@ class CommitWatchersTest {
     for (int i = 0; i < 5; i++) {
       core.step(new Event.Persisted(writes.getLast().number()), disk);
     }
-    while (core.status().lastIndex() < 4) {
-      core.step(new Event.Proposed(core.status().lastIndex(), new Payload(new byte[1])), disk);
+    while (core.status().log().lastIndex() < 4) {
+      core.step(
+          new Event.Proposed(core.status().log().lastIndex(), new Payload(new byte[1])), disk);
     }
     return core;
   }

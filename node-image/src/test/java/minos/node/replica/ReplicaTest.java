@@ -45,7 +45,7 @@ class ReplicaTest {
   void sends_a_vote_only_after_term_and_vote_are_durable() {
     Replica replica = replica(N1, N2, N3);
 
-    replica.received(N2, 1, new Message.VoteRequest(1, EntryId.NONE));
+    replica.received(N2, 1, new Message.VoteRequest(1, EntryId.NONE, false));
     List<Message> before = List.copyOf(sent);
     replica.persisted(writes.getLast().number());
 

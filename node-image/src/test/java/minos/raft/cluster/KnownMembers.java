@@ -24,7 +24,7 @@ final class KnownMembers {
         .filter(status -> !status.membership().members().isEmpty())
         .max(
             Comparator.comparingLong(RaftCore.Status::term)
-                .thenComparingLong(status -> status.lastIndex()))
+                .thenComparingLong(status -> status.log().lastIndex()))
         .map(RaftCore.Status::membership)
         .orElse(Membership.EMPTY);
   }

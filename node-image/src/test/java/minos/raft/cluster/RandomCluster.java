@@ -23,6 +23,7 @@ import minos.raft.NodeId;
 import minos.raft.RaftConfig;
 import minos.raft.RaftCore;
 import minos.raft.RaftRules;
+import minos.raft.RaftTimeouts;
 
 /**
  * A cluster with clients and operators in one thread, on virtual time, from one seed. {@link
@@ -90,8 +91,7 @@ public final class RandomCluster implements RandomClusterServer.SimulatedIo {
                 id,
                 ++incarnations,
                 initial,
-                Duration.ofMillis(300),
-                Duration.ofMillis(50),
+                RaftTimeouts.USUAL,
                 conditions.batchBytes(),
                 random.nextLong())
             .withWindow(Math.max(512, 4 * conditions.batchBytes()))

@@ -114,14 +114,11 @@ final class RandomClusterServer implements ObservedServer {
         id,
         config.incarnation(),
         config.initial(),
-        config.electionTimeoutMin(),
-        config.heartbeat(),
-        config.maxBatchBytes(),
-        config.windowBytes(),
+        config.timeouts(),
+        config.batching(),
         config.seed() + life,
         config.leaseDrift(),
-        config.compaction(),
-        config.savesMessages());
+        config.compaction());
   }
 
   void crash(SplittableRandom random) {

@@ -124,9 +124,11 @@ final class RandomOperator implements ServerCaller {
     if (at < 10) {
       return MembershipChange.add(joining, "");
     }
-    MembershipChange first = MembershipChange.replace(inside.getFirst(), joining, "");
+    MembershipChange first =
+        MembershipChange.add(joining, "").and(MembershipChange.remove(inside.getFirst()));
     return outside.size() > 1 && inside.size() > 1
-        ? first.and(MembershipChange.replace(inside.get(1), outside.get(1), ""))
+        ? first.and(
+            MembershipChange.add(outside.get(1), "").and(MembershipChange.remove(inside.get(1))))
         : first;
   }
 

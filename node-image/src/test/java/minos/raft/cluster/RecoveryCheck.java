@@ -58,7 +58,7 @@ final class RecoveryCheck {
       boolean follows =
           members.members().containsKey(server.id)
               && MembershipChecker.means(members, server.incarnation());
-      if (follows && server.status().orElseThrow().commitIndex() != leader.lastIndex()) {
+      if (follows && server.status().orElseThrow().commitIndex() != leader.log().lastIndex()) {
         return Optional.of("Liveness: a server lags " + server.status() + " behind " + leader);
       }
       if (follows && server.machine().digest() != leaders.getFirst().machine().digest()) {

@@ -122,7 +122,7 @@ final class UnansweredRequests {
     Payload stamped = new TimestampedCommand(surroundings.clusterNanos(), command).encode();
     server.step(new Event.Proposed(number, stamped));
     RaftCore.Status after = server.status().orElseThrow();
-    if (alone && server.hasTakenUp(stamped, before.lastIndex())) {
+    if (alone && server.hasTakenUp(stamped, before.log().lastIndex())) {
       taken.add(number);
     } else if (alone && server.isUpToDate() && after.role() == Role.LEADER) {
       watch.leaderChecker().onNotTaken(server);

@@ -28,12 +28,8 @@ record Retry(LongSupplier clock) {
       } catch (IOException e) {
         if (clock.getAsLong() > end) {
           throw new IOException(
-              "gave up after "
-                  + limit.toSeconds()
-                  + " s of waiting for "
-                  + what
-                  + ": "
-                  + e.getMessage(),
+              "gave up after %s s of waiting for %s: %s"
+                  .formatted(limit.toSeconds(), what, e.getMessage()),
               e);
         }
       }

@@ -97,12 +97,8 @@ final class CourseCommand implements Callable<Integer> {
   public Integer call() throws BadArguments, FileAccessException, ClusterFailed {
     if (seeds < 1 || parallel < 1 || parallel > PARALLEL_MAX) {
       throw new BadArguments(
-          "--seeds must be at least 1, --parallel 1 to "
-              + PARALLEL_MAX
-              + ", not "
-              + seeds
-              + ", "
-              + parallel);
+          "--seeds must be at least 1, --parallel 1 to %s, not %s, %s"
+              .formatted(PARALLEL_MAX, seeds, parallel));
     }
     List<String> words = words();
     List<Asked> all = asked(CourseTestLoader.of(tests));

@@ -35,7 +35,7 @@ final class ConvergenceCheck {
   }
 
   private static Optional<String> lag(RaftCore.Status follows, RaftCore.Status leads) {
-    return follows.term() == leads.term() && follows.commitIndex() == leads.lastIndex()
+    return follows.term() == leads.term() && follows.commitIndex() == leads.log().lastIndex()
         ? Optional.empty()
         : Optional.of(
             "%s has commit index %d in term %d, but the leader's log ends at index %d in term %d"
@@ -43,7 +43,7 @@ final class ConvergenceCheck {
                     follows.self(),
                     follows.commitIndex(),
                     follows.term(),
-                    leads.lastIndex(),
+                    leads.log().lastIndex(),
                     leads.term()));
   }
 

@@ -252,7 +252,8 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
       if (refuses && event instanceof Event.Proposed && leads(then) && leads(after)) {
         watch().leaderChecker().onNotTaken(this);
       }
-      boolean takenUp = event instanceof Event.Proposed && after.lastIndex() > then.lastIndex();
+      boolean takenUp =
+          event instanceof Event.Proposed && after.log().lastIndex() > then.log().lastIndex();
       PropertyViolationError.unless(
           !takenUp || space == DiskSpace.ENOUGH, "A full disk accepts no entries", space, after);
       if (refuses && (event instanceof Event.Proposed || event instanceof Event.ReadRequested)) {

@@ -8,6 +8,7 @@ import minos.raft.CompactionSettings;
 import minos.raft.Membership;
 import minos.raft.NodeId;
 import minos.raft.RaftConfig;
+import minos.raft.RaftTimeouts;
 import minos.sim.ExtraDelayRule;
 import minos.sim.SimSettings;
 
@@ -107,13 +108,11 @@ public record SimulatedKvSettings(
         self,
         incarnation,
         Membership.of(servers),
-        Duration.ofMillis(300),
-        Duration.ofMillis(50),
-        batchBytes,
-        Math.clamp(4L * batchBytes, WINDOW_MIN, 1 << 20),
+        RaftTimeouts.USUAL,
+        new RaftConfig.Batching(
+            batchBytes, Math.clamp(4L * batchBytes, WINDOW_MIN, 1 << 20), false),
         seed,
         leases ? OptionalDouble.of(RaftKvSimulation.LEASE_DRIFT) : OptionalDouble.empty(),
-        compaction,
-        false);
+        compaction);
   }
 }

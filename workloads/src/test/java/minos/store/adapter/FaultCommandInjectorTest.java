@@ -117,7 +117,7 @@ class FaultCommandInjectorTest {
 
     FaultRecord fault = run.result().faults().getFirst();
     assertTrue(fault.proven() && fault.healed(), fault::toString);
-    assertEquals("n1: RUNNING", fault.healEvidence().getFirst());
+    assertEquals("n1: RUNNING", fault.healing().evidence().getFirst());
     assertEquals(List.of(), run.result().servers().deaths());
   }
 

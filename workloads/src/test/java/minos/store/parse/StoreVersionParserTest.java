@@ -125,7 +125,8 @@ class StoreVersionParserTest {
     FaultRecord upgrade = run.result().faults().getFirst();
     assertTrue(upgrade.proven() && upgrade.healed(), upgrade::toString);
     assertEquals(Map.of("n1", "old to new"), upgrade.storedValue());
-    assertTrue(upgrade.evidence().getFirst().contains("store-1.1.py "), upgrade::toString);
+    assertTrue(
+        upgrade.injection().evidence().getFirst().contains("store-1.1.py "), upgrade::toString);
     assertEquals(List.of(), run.result().servers().deaths());
     assertEquals(Validity.VALID, run.verdict().validity(), run.verdict()::toString);
   }

@@ -73,13 +73,12 @@ public final class IsolationChecker implements Checker {
               .filter(event -> (event & 1) == 0)
               .map(event -> event >> 1);
       String which = name == null ? name() : name() + " key " + name;
-      parts.add(isOver.getAsBoolean() ? late(which) : judge(which, columns, operations, isOver));
+      parts.add(
+          isOver.getAsBoolean()
+              ? Verdict.unknown(which, UniqueValueHistoryChecker.LATE)
+              : judge(which, columns, operations, isOver));
     }
     return parts.size() == 1 ? parts.getFirst() : Verdict.of(name(), parts);
-  }
-
-  private static Verdict late(String name) {
-    return Verdict.unknown(name, UniqueValueHistoryChecker.LATE);
   }
 
   private Verdict judge(

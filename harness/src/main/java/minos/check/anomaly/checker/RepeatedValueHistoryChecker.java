@@ -13,7 +13,7 @@ import minos.check.anomaly.transaction.Transactions;
  * read saw. First the other reads are checked, then all ways to match such reads with writes, the
  * most likely first, up to a limit.
  */
-final class RepeatedValueHistoryChecker {
+record RepeatedValueHistoryChecker(Isolation isolation, BooleanSupplier isOver) {
   /** Limit on transactions to check, summed over all matches. */
   private static final int WORK_MAX = 20_000;
 
@@ -24,14 +24,6 @@ final class RepeatedValueHistoryChecker {
   private static final int WORK_ALONE_MAX = 500_000;
 
   private static final int TRIES_MIN = 5;
-
-  private final Isolation isolation;
-  private final BooleanSupplier isOver;
-
-  private RepeatedValueHistoryChecker(Isolation isolation, BooleanSupplier isOver) {
-    this.isolation = isolation;
-    this.isOver = isOver;
-  }
 
   static IsolationResult check(
       Transactions transactions, Isolation isolation, BooleanSupplier isOver) {

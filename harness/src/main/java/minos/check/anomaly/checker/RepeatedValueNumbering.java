@@ -1,5 +1,7 @@
 package minos.check.anomaly.checker;
 
+import static java.util.Collections.singletonList;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -103,7 +105,7 @@ final class RepeatedValueNumbering {
     boolean wasFirst = transactions.isInitial(read.key(), read.value());
     Object any = wasFirst || all.isEmpty() ? read.value() : all.getFirst().name();
     if (isolation.level() == Level.READ_UNCOMMITTED) {
-      return one(any);
+      return singletonList(any);
     }
     List<@Nullable Object> own =
         steps.get(reader.number()).subList(0, at).stream()
@@ -117,17 +119,17 @@ final class RepeatedValueNumbering {
     if (isolation.level().readsAnyVersion() && !isCursor) {
       for (Object name : own) {
         if (name instanceof NumberedValue named && Objects.equals(named.value(), read.value())) {
-          return one(name);
+          return singletonList(name);
         }
       }
       if (wasFirst) {
-        return one(read.value());
+        return singletonList(read.value());
       }
     } else if (!own.isEmpty()) {
       boolean isLast =
           own.getLast() instanceof NumberedValue named
               && Objects.equals(named.value(), read.value());
-      return one(isLast ? own.getLast() : any);
+      return singletonList(isLast ? own.getLast() : any);
     }
     List<@Nullable Object> possible = new ArrayList<>();
     all.stream()
@@ -137,13 +139,7 @@ final class RepeatedValueNumbering {
     if (wasFirst) {
       possible.add(read.value());
     }
-    return possible.isEmpty() ? one(any) : possible;
-  }
-
-  private static List<@Nullable Object> one(@Nullable Object name) {
-    List<@Nullable Object> one = new ArrayList<>();
-    one.add(name);
-    return one;
+    return possible.isEmpty() ? singletonList(any) : possible;
   }
 
   private boolean isPossible(RecordedTransaction writer, RecordedTransaction reader) {

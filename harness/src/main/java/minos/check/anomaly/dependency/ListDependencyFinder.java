@@ -186,25 +186,15 @@ final class ListDependencyFinder extends DependencyFinder {
     }
   }
 
-  /** The order of appends to one key. */
-  private static final class Appends {
-    private final int key;
-
-    /** Writes of the elements that were read. */
-    private final Write[] writes;
-
-    /** Transactions whose appends nobody read; they came after all that were read, in any order. */
-    private final int[] unreadAppenders;
-
-    private final RangeEdgeBuilder unread;
-
-    private Appends(int key, Write[] writes, int[] unreadAppenders, RangeEdgeBuilder unread) {
-      this.key = key;
-      this.writes = writes;
-      this.unreadAppenders = unreadAppenders;
-      this.unread = unread;
-    }
-
+  /**
+   * The order of appends to one key.
+   *
+   * @param writes writes of the elements that were read
+   * @param unreadAppenders transactions whose appends nobody read; they came after all that were
+   *     read, in any order
+   */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record Appends(int key, Write[] writes, int[] unreadAppenders, RangeEdgeBuilder unread) {
     /**
      * Derives the order of the appends to one key from its longest read; empty if that read shows
      * the appends of a transaction with a gap or in the wrong order.

@@ -16,7 +16,6 @@ import minos.check.anomaly.transaction.RecordedTransaction;
 import minos.check.anomaly.transaction.TransactionKeyEffect;
 import minos.check.anomaly.transaction.Transactions;
 import minos.check.anomaly.transaction.Transactions.Write;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the dependencies between transactions on registers. Little is known of the order of
@@ -105,13 +104,10 @@ final class RegisterDependencyFinder extends DependencyFinder {
         FoundAnomaly.of(
             kind,
             "%s read %s as %s, but %s"
-                .formatted(where(reader), keyName(read.key()), shown(read.value()), why),
+                .formatted(
+                    where(reader), keyName(read.key()), Objects.toString(read.value(), "nil"), why),
             reader,
             writer));
-  }
-
-  private static String shown(@Nullable Object value) {
-    return value == null ? "nil" : value.toString();
   }
 
   private void finds(TransactionKeyEffect access, int reader, Key key) {

@@ -20,15 +20,8 @@ import minos.check.special.SpecializedAlgorithm;
  * {@link RealTimeOrderCheck} checks it against real time. An append of unknown outcome happened if
  * some read found its value; otherwise it can be left out.
  */
-public final class AppendOnlyListAlgorithm implements SpecializedAlgorithm {
-  private final Calls calls;
-  private final CollectionCalls readings;
-
-  private AppendOnlyListAlgorithm(Calls calls, CollectionCalls readings) {
-    this.calls = calls;
-    this.readings = readings;
-  }
-
+public record AppendOnlyListAlgorithm(Calls calls, CollectionCalls readings)
+    implements SpecializedAlgorithm {
   /**
    * Creates the algorithm; empty if some value is appended or read twice, or if some call does not
    * belong to a list.
@@ -37,11 +30,6 @@ public final class AppendOnlyListAlgorithm implements SpecializedAlgorithm {
     return CollectionCalls.of(calls, "append")
         .filter(readings -> Arrays.stream(readings.adders()).allMatch(adders -> adders.length <= 1))
         .map(readings -> new AppendOnlyListAlgorithm(calls, readings));
-  }
-
-  @Override
-  public Calls calls() {
-    return calls;
   }
 
   @Override

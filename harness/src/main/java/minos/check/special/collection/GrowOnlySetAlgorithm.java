@@ -24,15 +24,8 @@ import minos.check.special.SpecializedAlgorithm;
  * unknown outcome happened if some read found an element that nobody else added; otherwise it can
  * be left out.
  */
-public final class GrowOnlySetAlgorithm implements SpecializedAlgorithm {
-  private final Calls calls;
-  private final CollectionCalls readings;
-
-  private GrowOnlySetAlgorithm(Calls calls, CollectionCalls readings) {
-    this.calls = calls;
-    this.readings = readings;
-  }
-
+public record GrowOnlySetAlgorithm(Calls calls, CollectionCalls readings)
+    implements SpecializedAlgorithm {
   /**
    * Creates the algorithm; empty if some call does not belong to such a set, or if the result of a
    * read is no set.
@@ -40,11 +33,6 @@ public final class GrowOnlySetAlgorithm implements SpecializedAlgorithm {
   public static Optional<SpecializedAlgorithm> of(Calls calls) {
     return CollectionCalls.of(calls, "add")
         .map(readings -> new GrowOnlySetAlgorithm(calls, readings));
-  }
-
-  @Override
-  public Calls calls() {
-    return calls;
   }
 
   @Override

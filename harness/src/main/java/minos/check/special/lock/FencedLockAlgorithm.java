@@ -14,13 +14,7 @@ import org.jspecify.annotations.Nullable;
  * was held is known, except by clients that never learned their token. {@link FencedLockSchedule}
  * decides which release ended which time.
  */
-public final class FencedLockAlgorithm implements OrderFinder {
-  private final FencedLockCalls all;
-
-  private FencedLockAlgorithm(FencedLockCalls all) {
-    this.all = all;
-  }
-
+public record FencedLockAlgorithm(FencedLockCalls all) implements OrderFinder {
   /**
    * Creates the algorithm; empty if some call does not belong to a lock, or if releases of unknown
    * outcome that name their token leave the result open.

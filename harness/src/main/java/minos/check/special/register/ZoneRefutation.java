@@ -15,24 +15,14 @@ import minos.check.special.FirstContradictionFinder;
  * Finds the first event that makes the calls on a register contradictory, for {@link ZoneCheck}. An
  * event after a contradiction has one, too.
  */
-public final class ZoneRefutation {
+public record ZoneRefutation(Calls calls, RegisterTransitions values, ZoneCheck zones) {
   private static final int SHRINK_MAX = 64;
   private static final int POSSIBLE_MAX = 20;
-
-  private final Calls calls;
-  private final RegisterTransitions values;
-  private final ZoneCheck zones;
 
   /**
    * @param core calls that contradict each other, the refused one among them
    */
   public record Refuted(SearchResult.Refused refused, BitSet core) {}
-
-  private ZoneRefutation(Calls calls, RegisterTransitions values, ZoneCheck zones) {
-    this.calls = calls;
-    this.values = values;
-    this.zones = zones;
-  }
 
   /**
    * Searches backwards from a known contradiction to the first event that has one.

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.check.Checker;
 import minos.check.Counterexample;
+import minos.check.Counterexamples;
 import minos.check.FallbackChecker;
 import minos.check.Limits;
 import minos.check.Verdict;
@@ -53,7 +54,7 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
   /** The unwritten value that was read from most objects. */
   private static Optional<Object> mostFrequentUnexplained(Verdict verdict) {
     Map<Object, Integer> counts = new LinkedHashMap<>();
-    counterexamples(verdict)
+    Counterexamples.in(verdict)
         .flatMap(example -> unexplained(example.certificate()).stream())
         .forEach(value -> counts.merge(value, 1, Integer::sum));
     return mostFrequent(counts);
@@ -148,13 +149,13 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
   }
 
   private static boolean hasUnwrittenReads(Verdict verdict) {
-    return counterexamples(verdict)
+    return Counterexamples.in(verdict)
         .anyMatch(example -> example.certificate().rule().equals(UNWRITTEN));
   }
 
   /** For each invalid object, the index of the operation that no order explains. */
   private static Map<Object, Long> violations(Verdict verdict) {
-    return counterexamples(verdict)
+    return Counterexamples.in(verdict)
         .map(Counterexample::refused)
         .collect(
             Collectors.toMap(
@@ -188,11 +189,5 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
       case Counter counter when value instanceof Long count -> Optional.of(new Counter(count));
       default -> Optional.empty();
     };
-  }
-
-  static Stream<Counterexample> counterexamples(Verdict verdict) {
-    return Stream.concat(
-        verdict.counterexample().stream(),
-        verdict.parts().stream().flatMap(InitialValueHint::counterexamples));
   }
 }

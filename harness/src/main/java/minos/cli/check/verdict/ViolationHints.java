@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import minos.check.Checker;
+import minos.check.Counterexamples;
 import minos.check.Limits;
 import minos.check.Validity;
 import minos.check.Verdict;
@@ -81,7 +82,7 @@ public final class ViolationHints {
 
   private Optional<String> ofNilReads(Verdict verdict) {
     boolean isOfNil =
-        InitialValueHint.counterexamples(verdict)
+        Counterexamples.in(verdict)
             .flatMap(example -> example.core().stream())
             .anyMatch(read -> read.isOk() && read.completion().orElseThrow().value() == null);
     if (!isOfNil

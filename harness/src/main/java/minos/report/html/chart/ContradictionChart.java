@@ -138,9 +138,7 @@ public record ContradictionChart(
             ? spans.subList(0, Math.min(FIRST_SHOWN, spans.size()))
             : spans.stream().filter(span -> core.contains(span.index())).toList();
     List<Interval> intervals =
-        inFocus.stream()
-            .map(span -> new Interval(span.from(), span.from() + Math.max(0, span.latency())))
-            .toList();
+        inFocus.stream().map(span -> new Interval(span.from(), span.lastKnownTime())).toList();
     return TimeAxis.around(intervals, ChartFrame.LEFT, ChartFrame.RIGHT);
   }
 
@@ -163,7 +161,7 @@ public record ContradictionChart(
    * client waited for it.
    */
   private static boolean isNear(TimeAxis axis, OperationSpan span) {
-    return axis.shows(span.from(), span.from() + Math.max(0, span.latency()));
+    return axis.shows(span.from(), span.lastKnownTime());
   }
 
   /** Lanes for the processes of the contradiction, and for others up to a limit. */
@@ -246,16 +244,14 @@ public record ContradictionChart(
   }
 
   public static String title(OperationSpan span) {
-    return "process "
-        + span.process()
-        + ": "
-        + span.call()
-        + " → "
-        + span.result()
-        + (span.node().isEmpty() ? "" : ", answered by " + span.node())
-        + ", from "
-        + RunReport.seconds(span.from())
-        + (span.latency() < 0 ? "" : " to " + RunReport.seconds(span.from() + span.latency()));
+    return "process %s: %s → %s%s, from %s%s"
+        .formatted(
+            span.process(),
+            span.call(),
+            span.result(),
+            span.node().isEmpty() ? "" : ", answered by " + span.node(),
+            RunReport.seconds(span.from()),
+            span.latency() < 0 ? "" : " to " + RunReport.seconds(span.from() + span.latency()));
   }
 
   private String caption(TimeAxis axis, long shown) {

@@ -46,7 +46,7 @@ record OutcomeChart(List<OperationSpan> spans, TimeAxis axis, double top, double
   private Map<Op.Type, int[]> counts(double columnNanos) {
     Map<Op.Type, int[]> counts = new EnumMap<>(Op.Type.class);
     for (OperationSpan span : spans) {
-      long ended = span.from() + Math.max(0, span.latency());
+      long ended = span.lastKnownTime();
       int column = (int) ((ended - axis.from()) / columnNanos);
       counts
           .computeIfAbsent(span.outcome(), outcome -> new int[COLUMNS])[

@@ -62,11 +62,7 @@ public record ZoomWindow(long from, long to) {
   private static ZoomWindow firstOperations(Timeline timeline) {
     List<OperationSpan> first =
         timeline.spansOf(timeline.shownKey()).stream().limit(FIRST_SHOWN).toList();
-    long last =
-        first.stream()
-            .mapToLong(span -> span.from() + Math.max(0, span.latency()))
-            .max()
-            .orElse(timeline.end());
+    long last = first.stream().mapToLong(OperationSpan::lastKnownTime).max().orElse(timeline.end());
     return new ZoomWindow(0, Math.clamp(last, 1_000_000, Math.max(1_000_000, timeline.end())));
   }
 
@@ -78,7 +74,7 @@ public record ZoomWindow(long from, long to) {
 
   /** The time between an operation and this part, in nanoseconds; 0 if they overlap. */
   long distance(OperationSpan span) {
-    long waited = span.from() + Math.max(0, span.latency());
+    long waited = span.lastKnownTime();
     return span.from() > to ? span.from() - to : Math.max(0, from - waited);
   }
 }

@@ -62,7 +62,7 @@ final class SpaceTimeDiagram {
     lanes = TraceLanes.of(part, LEFT);
     faults = trace.faults().stream().map(fault -> FaultPeriod.of(fault, trace.end())).toList();
     states = NodeStates.of(part.nodes(), trace.faults(), trace.nodeEvents(), trace.end());
-    axis = new TraceLayout(marks(), part.period().cuts(), TOP);
+    axis = new TraceLayout(TraceLayout.marks(part, lanes, faults), part.period().cuts(), TOP);
   }
 
   void draw() {
@@ -131,39 +131,6 @@ final class SpaceTimeDiagram {
             "orient",
             "auto");
     markup.empty("path", "d", "M0,0 L7,3 L0,6 z").close().close();
-  }
-
-  private List<TraceLayout.Mark> marks() {
-    List<TraceLayout.Mark> marks = new ArrayList<>();
-    marks.add(new TraceLayout.Mark(part.period().from(), TraceLayout.NONE));
-    for (Message message : part.messages()) {
-      int column = lanes.column(message.sent().from(), message.sent().to());
-      marks.add(new TraceLayout.Mark(message.sent().nanos(), TraceLayout.NONE));
-      message.lost().ifPresent(lost -> marks.add(new TraceLayout.Mark(lost.nanos(), column)));
-      message.received().stream()
-          .filter(part::shows)
-          .forEach(nanos -> marks.add(new TraceLayout.Mark(nanos, column)));
-    }
-    for (OperationSpan span : part.operations()) {
-      if (part.shows(span.from())) {
-        marks.add(
-            new TraceLayout.Mark(span.from(), lanes.place(TraceExcerpt.CLIENT + span.process())));
-      }
-      if (part.shows(span.waitedUntil())) {
-        marks.add(new TraceLayout.Mark(span.waitedUntil(), TraceLayout.NONE));
-      }
-    }
-    part.notes()
-        .forEach(
-            note -> marks.add(new TraceLayout.Mark(note.nanos(), lanes.place(note.node()) + 1)));
-    for (FaultPeriod fault : faults) {
-      for (long edge : new long[] {fault.from(), fault.to()}) {
-        if (part.shows(edge)) {
-          marks.add(new TraceLayout.Mark(edge, TraceLayout.ALL));
-        }
-      }
-    }
-    return marks;
   }
 
   private void grid(double width) {

@@ -34,9 +34,6 @@ public record TraceFocus(
    * drawn part.
    */
   public long moment() {
-    return core.stream()
-        .mapToLong(span -> span.from() + Math.max(0, span.latency()))
-        .max()
-        .orElse(from);
+    return core.stream().mapToLong(OperationSpan::lastKnownTime).max().orElse(from);
   }
 }

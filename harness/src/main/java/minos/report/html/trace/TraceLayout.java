@@ -7,6 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import minos.report.FaultPeriod;
+import minos.report.OperationSpan;
+import minos.report.html.trace.TraceExcerpt.Message;
 
 /**
  * The vertical positions of a trace: proportional to time as far as labels leave room. Close events
@@ -113,5 +116,36 @@ final class TraceLayout {
       }
     }
     return ticks;
+  }
+
+  /** The moments at which the diagram shows something, which need room on its axis. */
+  static List<Mark> marks(TraceExcerpt part, TraceLanes lanes, List<FaultPeriod> faults) {
+    List<Mark> marks = new ArrayList<>();
+    marks.add(new Mark(part.period().from(), NONE));
+    for (Message message : part.messages()) {
+      int column = lanes.column(message.sent().from(), message.sent().to());
+      marks.add(new Mark(message.sent().nanos(), NONE));
+      message.lost().ifPresent(lost -> marks.add(new Mark(lost.nanos(), column)));
+      message.received().stream()
+          .filter(part::shows)
+          .forEach(nanos -> marks.add(new Mark(nanos, column)));
+    }
+    for (OperationSpan span : part.operations()) {
+      if (part.shows(span.from())) {
+        marks.add(new Mark(span.from(), lanes.place(TraceExcerpt.CLIENT + span.process())));
+      }
+      if (part.shows(span.waitedUntil())) {
+        marks.add(new Mark(span.waitedUntil(), NONE));
+      }
+    }
+    part.notes().forEach(note -> marks.add(new Mark(note.nanos(), lanes.place(note.node()) + 1)));
+    for (FaultPeriod fault : faults) {
+      for (long edge : new long[] {fault.from(), fault.to()}) {
+        if (part.shows(edge)) {
+          marks.add(new Mark(edge, ALL));
+        }
+      }
+    }
+    return marks;
   }
 }

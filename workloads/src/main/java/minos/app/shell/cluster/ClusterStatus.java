@@ -88,7 +88,7 @@ public record ClusterStatus(
     return known.values().stream()
         .max(
             Comparator.comparingLong(ServerStatus::term)
-                .thenComparingLong(ServerStatus::lastIndex));
+                .thenComparingLong(status -> status.log().lastIndex()));
   }
 
   /**

@@ -61,11 +61,11 @@ final class ClusterVerbs {
     ServerStatus leader = LeaderWait.leader(session);
     List<String> lines = new ArrayList<>();
     lines.add(LogEntryText.head());
-    long requested = Math.max(1, leader.lastIndex() - count + 1);
-    long next = Math.max(leader.firstIndex(), requested);
-    while (next <= leader.lastIndex()) {
+    long requested = Math.max(1, leader.log().lastIndex() - count + 1);
+    long next = Math.max(leader.log().firstIndex(), requested);
+    while (next <= leader.log().lastIndex()) {
       ServerAdminRequest wanted =
-          new ServerAdminRequest.Entries(next, (int) (leader.lastIndex() - next + 1));
+          new ServerAdminRequest.Entries(next, (int) (leader.log().lastIndex() - next + 1));
       if (!(ask(session, leader.self(), wanted)
               instanceof ServerAdminResponse.LogEntries(long commit, List<Entry> entries))
           || entries.isEmpty()
@@ -79,8 +79,8 @@ final class ClusterVerbs {
       next = entries.getLast().index() + 1;
     }
     String before =
-        requested < leader.firstIndex()
-            ? "; entries before " + leader.firstIndex() + " are only in the snapshot"
+        requested < leader.log().firstIndex()
+            ? "; entries before " + leader.log().firstIndex() + " are only in the snapshot"
             : "";
     return new VerbResult.Ok("log of " + leader.self() + before, lines);
   }

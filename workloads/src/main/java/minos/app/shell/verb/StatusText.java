@@ -33,9 +33,9 @@ final class StatusText {
         learners.contains(node) ? "learner" : status.role().name().toLowerCase(Locale.ROOT),
         status.leader().map(NodeId::name).orElse("-"),
         "" + status.term(),
-        "" + status.commitIndex(),
-        "" + status.appliedIndex(),
-        "" + status.lastIndex(),
+        "" + status.log().commitIndex(),
+        "" + status.log().appliedIndex(),
+        "" + status.log().lastIndex(),
         status.detached() ? "detached" : "");
   }
 }

@@ -86,7 +86,10 @@ final class WatchVerb {
 
   private static long next(ClusterStatus survey) {
     return 1
-        + survey.known().values().stream().mapToLong(ServerStatus::commitIndex).max().orElse(0);
+        + survey.known().values().stream()
+            .mapToLong(status -> status.log().commitIndex())
+            .max()
+            .orElse(0);
   }
 
   private VerbResult follow(NodeId first) throws ClusterFailed {

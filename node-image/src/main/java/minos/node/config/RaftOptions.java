@@ -1,0 +1,16 @@
+package minos.node.config;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import minos.raft.RaftTimeouts;
+
+/**
+ * The options that change how a server runs Raft.
+ *
+ * @param flaws at most one id of a flaw
+ * @param seed of the election timeouts
+ * @param leaseDrift bound on clock drift (0.01 is 1 %) if leaders answer reads by lease
+ */
+public record RaftOptions(
+    RaftTimeouts timeouts, List<String> flaws, Optional<Long> seed, OptionalDouble leaseDrift) {}
