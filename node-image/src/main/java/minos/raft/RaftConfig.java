@@ -47,7 +47,6 @@ public record RaftConfig(
   }
 
   public RaftConfig {
-
     leaseDrift.ifPresent(drift ->
         Assertion.that(
             drift >= 0 && drift < 1, "the clock drift must be at least 0 and less than 1"));

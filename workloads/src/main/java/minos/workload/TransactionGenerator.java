@@ -21,17 +21,9 @@ import org.jspecify.annotations.Nullable;
  * @param keys keys of the objects in use
  * @param writes number of writes to each object, which is also the last value
  * @param fresh the next unused key
- * @param stepsMax greatest number of steps in a transaction
- * @param writesMax number of writes to an object before a new one replaces it
  */
 public record TransactionGenerator(
-    String write,
-    Seed seed,
-    List<Long> keys,
-    List<Long> writes,
-    long fresh,
-    int stepsMax,
-    int writesMax)
+    String write, Seed seed, List<Long> keys, List<Long> writes, long fresh, Sizes sizes)
     implements Generator {
   /** The name of the setting for the number of steps. */
   static final String STEPS = "max-txn-length";
@@ -45,6 +37,14 @@ public record TransactionGenerator(
 
   private static final int STEPS_MAX = 4;
   private static final int WRITES_MAX = 16;
+
+  /**
+   * How large transactions and objects get.
+   *
+   * @param stepsMax greatest number of steps in a transaction
+   * @param writesMax number of writes to an object before a new one replaces it
+   */
+  public record Sizes(int stepsMax, int writesMax) {}
 
   static Generator of(Workload.Options options, String write) {
     return of(options, write, options.settings().count(STEPS, STEPS_MAX));
@@ -62,8 +62,7 @@ public record TransactionGenerator(
         LongStream.range(0, options.keys()).boxed().toList(),
         Collections.nCopies(options.keys(), 0L),
         options.keys(),
-        stepsMax,
-        options.settings().count(WRITES, WRITES_MAX));
+        new Sizes(stepsMax, options.settings().count(WRITES, WRITES_MAX)));
   }
 
   /** Creates a transaction that reads the first objects. */
@@ -92,7 +91,7 @@ public record TransactionGenerator(
     List<Long> nextKeys = new ArrayList<>(keys);
     List<Long> counts = new ArrayList<>(writes);
     long newest = fresh;
-    int size = 1 + seed.child("size").below(stepsMax);
+    int size = 1 + seed.child("size").below(sizes.stepsMax());
     for (int step = 0; step < size; step++) {
       Seed chance = seed.child("step " + step);
       int at = chance.child("list").below(nextKeys.size());
@@ -103,14 +102,13 @@ public record TransactionGenerator(
       long value = counts.get(at) + 1;
       steps.add(List.of(write, nextKeys.get(at), value));
       counts.set(at, value);
-      if (value == writesMax) {
+      if (value == sizes.writesMax()) {
         nextKeys.set(at, newest++);
         counts.set(at, 0L);
       }
     }
     return new Next.Invoke(
         transaction(write, steps),
-        new TransactionGenerator(
-            write, seed.next(), nextKeys, counts, newest, stepsMax, writesMax));
+        new TransactionGenerator(write, seed.next(), nextKeys, counts, newest, sizes));
   }
 }
