@@ -7,34 +7,27 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import minos.local.CommandResult;
+import minos.local.Folders;
 import minos.local.LocalProgram;
 
 /**
  * Installs Knossos, which Minos does not include, and the libraries that it needs into a folder of
  * the user, with Maven.
+ *
+ * @param folder that the libraries are in, and nothing else
  */
-public final class KnossosInstaller {
+public record KnossosInstaller(Path folder) {
   /** Where Knossos is published. */
   public static final String CLOJARS = "https://repo.clojars.org";
 
   private static final long LIMIT_MINUTES = 5;
   private static final int CONNECT_MILLIS = 5_000;
-
-  private final Path folder;
-
-  /**
-   * @param folder that the libraries are in, and nothing else
-   */
-  KnossosInstaller(Path folder) {
-    this.folder = folder;
-  }
 
   /** Creates an installer for a folder in the user's cache. */
   public static KnossosInstaller inCache(Map<String, String> environment) {
@@ -42,10 +35,6 @@ public final class KnossosInstaller {
     Path root =
         cache.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(cache);
     return new KnossosInstaller(root.resolve("minos").resolve("knossos"));
-  }
-
-  Path folder() {
-    return folder;
   }
 
   /** The class path of Knossos; empty if it was not fetched. */
@@ -68,10 +57,10 @@ public final class KnossosInstaller {
       Path work = Files.createTempDirectory(folder.getParent(), "fetching-");
       try {
         runMaven(work, repository, List.of(properties));
-        delete(folder);
+        Folders.delete(folder);
         Files.move(work.resolve("jars"), folder);
       } finally {
-        delete(work);
+        Folders.delete(work);
       }
     } catch (IOException e) {
       throw new KnossosMissingException(
@@ -124,17 +113,6 @@ public final class KnossosInstaller {
           .filter(line -> line.startsWith(mark))
           .findFirst()
           .map(line -> line.substring(mark.length()));
-    }
-  }
-
-  private static void delete(Path tree) throws IOException {
-    if (!Files.exists(tree)) {
-      return;
-    }
-    try (Stream<Path> all = Files.walk(tree)) {
-      for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(each);
-      }
     }
   }
 }

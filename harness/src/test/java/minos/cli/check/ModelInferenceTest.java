@@ -20,6 +20,7 @@ import minos.cli.check.infer.ModelInference;
 import minos.cli.check.verdict.AmbiguousModelCheck;
 import minos.cli.check.verdict.HistoryChecker;
 import minos.history.Columns;
+import minos.history.format.FieldNames;
 import minos.history.read.HistoryReader;
 import minos.history.write.JsonLines;
 import minos.model.FifoQueue;
@@ -154,8 +155,7 @@ class ModelInferenceTest {
     CheckOptions judging = new CheckOptions();
     HistoryChecker judges = new HistoryChecker(judging, Optional.empty());
     return AmbiguousModelCheck.check(
-            judging.checkersForHistory("h", columns, JepsenTest.NONE),
-            choice -> judges.check("h", columns, choice))
+            judges, "h", columns, judging.checkersForHistory("h", columns, JepsenTest.NONE))
         .checkResult()
         .verdict()
         .validity();
@@ -183,7 +183,10 @@ class ModelInferenceTest {
       edn.append(event.formatted(":ok", call[0], result));
     }
     return HistoryReader.load(
-            new ByteArrayInputStream(edn.toString().getBytes(StandardCharsets.UTF_8)), "h", false)
+            new ByteArrayInputStream(edn.toString().getBytes(StandardCharsets.UTF_8)),
+            "h",
+            false,
+            FieldNames.USUAL)
         .columns();
   }
 }

@@ -8,14 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /** Repeats an attempt until it succeeds or the time limit is reached. */
-final class Retry {
+record Retry(LongSupplier clock) {
   private static final long STEP_MILLIS = 20;
-
-  private final LongSupplier clock;
-
-  Retry(LongSupplier clock) {
-    this.clock = clock;
-  }
 
   /** A task that may fail at first. */
   interface Attempt<T> {
@@ -34,12 +28,8 @@ final class Retry {
       } catch (IOException e) {
         if (clock.getAsLong() > end) {
           throw new IOException(
-              "gave up after "
-                  + limit.toSeconds()
-                  + " s of waiting for "
-                  + what
-                  + ": "
-                  + e.getMessage(),
+              "gave up after %s s of waiting for %s: %s"
+                  .formatted(limit.toSeconds(), what, e.getMessage()),
               e);
         }
       }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import minos.check.Validity;
 import minos.fault.FaultRecord;
@@ -124,7 +125,8 @@ class StoreVersionParserTest {
     FaultRecord upgrade = run.result().faults().getFirst();
     assertTrue(upgrade.proven() && upgrade.healed(), upgrade::toString);
     assertEquals(Map.of("n1", "old to new"), upgrade.storedValue());
-    assertTrue(upgrade.evidence().getFirst().contains("store-1.1.py "), upgrade::toString);
+    assertTrue(
+        upgrade.injection().evidence().getFirst().contains("store-1.1.py "), upgrade::toString);
     assertEquals(List.of(), run.result().servers().deaths());
     assertEquals(Validity.VALID, run.verdict().validity(), run.verdict()::toString);
   }
@@ -136,7 +138,7 @@ class StoreVersionParserTest {
 
   private static LocalProgram command(StoreVersion version) {
     ServerLocation server =
-        new ServerLocation("n1", 1, "127.0.0.1", Path.of("/data"), Map.of(), Map.of());
+        new ServerLocation("n1", 1, "127.0.0.1", Path.of("/data"), Map.of(), Map.of(), Set.of());
     return version.server().command(server, List.of(server));
   }
 

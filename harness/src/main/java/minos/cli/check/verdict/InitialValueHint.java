@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.check.Checker;
 import minos.check.Counterexample;
+import minos.check.Counterexamples;
 import minos.check.FallbackChecker;
 import minos.check.Limits;
 import minos.check.Verdict;
@@ -30,16 +31,11 @@ import minos.report.Contradiction;
  * Suggests {@code --initial} if only a wrong initial value makes a history invalid: checks the
  * history again with a value that was read but never written.
  */
-final class InitialValueHint {
-
+record InitialValueHint(Columns columns, Checker checker, Limits limits) {
   private static final int STEP_PARTS = 3;
 
   /** The anomaly of transactions that read a value that nobody wrote. */
   private static final String UNWRITTEN = "garbage-read";
-
-  private final Columns columns;
-  private final Checker checker;
-  private final Limits limits;
 
   /**
    * A suggestion.
@@ -47,12 +43,6 @@ final class InitialValueHint {
    * @param explainsAll whether the history is valid with it
    */
   record Hint(String text, boolean explainsAll) {}
-
-  InitialValueHint(Columns columns, Checker checker, Limits limits) {
-    this.columns = columns;
-    this.checker = checker;
-    this.limits = limits;
-  }
 
   /** The suggestion for a violation, if there is one. */
   Optional<Hint> of(Verdict verdict) {
@@ -64,7 +54,7 @@ final class InitialValueHint {
   /** The unwritten value that was read from most objects. */
   private static Optional<Object> mostFrequentUnexplained(Verdict verdict) {
     Map<Object, Integer> counts = new LinkedHashMap<>();
-    counterexamples(verdict)
+    Counterexamples.in(verdict)
         .flatMap(example -> unexplained(example.certificate()).stream())
         .forEach(value -> counts.merge(value, 1, Integer::sum));
     return mostFrequent(counts);
@@ -159,13 +149,13 @@ final class InitialValueHint {
   }
 
   private static boolean hasUnwrittenReads(Verdict verdict) {
-    return counterexamples(verdict)
+    return Counterexamples.in(verdict)
         .anyMatch(example -> example.certificate().rule().equals(UNWRITTEN));
   }
 
   /** For each invalid object, the index of the operation that no order explains. */
   private static Map<Object, Long> violations(Verdict verdict) {
-    return counterexamples(verdict)
+    return Counterexamples.in(verdict)
         .map(Counterexample::refused)
         .collect(
             Collectors.toMap(
@@ -199,11 +189,5 @@ final class InitialValueHint {
       case Counter counter when value instanceof Long count -> Optional.of(new Counter(count));
       default -> Optional.empty();
     };
-  }
-
-  static Stream<Counterexample> counterexamples(Verdict verdict) {
-    return Stream.concat(
-        verdict.counterexample().stream(),
-        verdict.parts().stream().flatMap(InitialValueHint::counterexamples));
   }
 }

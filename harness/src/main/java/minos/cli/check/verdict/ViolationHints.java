@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import minos.check.Checker;
+import minos.check.Counterexamples;
 import minos.check.Limits;
 import minos.check.Validity;
 import minos.check.Verdict;
@@ -17,6 +18,7 @@ import minos.check.linear.Linearizability;
 import minos.cli.check.choice.AssumedModel;
 import minos.cli.check.choice.ChosenChecker;
 import minos.cli.check.infer.JepsenTest;
+import minos.cli.check.verdict.HistoryChecker.CheckResult;
 import minos.execution.TimedCheck;
 import minos.history.Columns;
 import minos.model.Models;
@@ -52,7 +54,7 @@ public final class ViolationHints {
             limits.time().compareTo(PATIENCE) < 0 ? limits.time() : PATIENCE, limits.memoryBytes());
   }
 
-  public HistoryChecker.CheckResult addTo(HistoryChecker.CheckResult result) {
+  public CheckResult addTo(CheckResult result) {
     if (result.verdict().validity() != Validity.INVALID) {
       return result;
     }
@@ -80,7 +82,7 @@ public final class ViolationHints {
 
   private Optional<String> ofNilReads(Verdict verdict) {
     boolean isOfNil =
-        InitialValueHint.counterexamples(verdict)
+        Counterexamples.in(verdict)
             .flatMap(example -> example.core().stream())
             .anyMatch(read -> read.isOk() && read.completion().orElseThrow().value() == null);
     if (!isOfNil
