@@ -7,48 +7,46 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import minos.host.cluster.ListeningPorts;
+import minos.process.relay.SocketTable.End;
 
-/**
- * Finds out which nodes opened the TCP connections on this machine, from Linux's /proc.
- *
- * @param programs process ids by node
- */
-record ConnectionOwners(Supplier<Map<String, List<Long>>> programs) {
+/** Finds out which nodes opened the TCP connections on this machine, from Linux's /proc. */
+final class ConnectionOwners {
   static final String SOMEBODY_ELSE = "";
-  private static final String NOBODYS = "0";
-  private static final List<Path> TABLES =
-      List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
-  private static final int LOCAL = 1;
-  private static final int REMOTE = 2;
-  private static final int STATE = 3;
-  private static final int INODE = 9;
+
+  private final Supplier<Map<String, List<Long>>> programs;
+
+  /** The last answer of {@link #programs}, which has to search all processes of the machine. */
+  private volatile Map<String, List<Long>> knownProcesses = Map.of();
+
+  private final ReentrantLock reading = new ReentrantLock();
+  private final AtomicLong readings = new AtomicLong();
+
+  /** Guarded by the lock: the latest reading of the table that had the last caller. */
+  private List<End> latest = List.of();
+
+  private SocketTable usual = SocketTable.IPV4;
 
   /**
-   * The length of the end of an address in /proc, which is the same for IPv4 and IPv6: four bytes
-   * and a port.
+   * @param programs process ids by node
    */
-  private static final int TAIL = "0100007F:0050".length();
-
-  /** The state of a socket that accepts connections. */
-  private static final String LISTENS = "0A";
-
-  /** One end of a connection, as the kernel writes it. */
-  private record End(String local, String remote, String state, String inode) {}
+  ConnectionOwners(Supplier<Map<String, List<Long>>> programs) {
+    this.programs = programs;
+  }
 
   /** Whether this operating system shows the owners of connections. */
   static boolean isSupported() {
-    return Files.isReadable(TABLES.getFirst());
+    return SocketTable.IPV4.exists();
   }
 
   /**
@@ -57,33 +55,49 @@ record ConnectionOwners(Supplier<Map<String, List<Long>>> programs) {
    * @return a node, or {@link #SOMEBODY_ELSE}; empty if it was closed too early
    */
   Optional<String> caller(int port, int called) throws IOException {
-    String from = ":%04X".formatted(port);
-    String to = ":%04X".formatted(called);
-    for (End end : ends()) {
-      if (end.local.endsWith(from) && end.remote.endsWith(to) && !end.inode.equals(NOBODYS)) {
-        return Optional.of(owners().getOrDefault(end.inode, SOMEBODY_ELSE));
+    return socket(end -> end.port() == port && end.remotePort() == called)
+        .map(end ->
+            Optional.ofNullable(owners(knownProcesses).get(end.inode()))
+                .orElseGet(() -> owners().getOrDefault(end.inode(), SOMEBODY_ELSE)));
+  }
+
+  /** Connections that arrive while a table is being read share the next reading. */
+  private Optional<End> socket(Predicate<End> wanted) throws IOException {
+    long before = readings.get();
+    reading.lock();
+    try {
+      // An earlier reading may have an earlier connection between the same ports.
+      Optional<End> found =
+          latest.stream().filter(end -> readings.get() > before).filter(wanted).findFirst();
+      for (int tables = 0; tables < 2 && found.isEmpty(); tables++) {
+        usual = tables == 0 ? usual : usual.other();
+        readings.incrementAndGet();
+        latest = usual.read();
+        found = latest.stream().filter(wanted).findFirst();
       }
+      return found;
+    } finally {
+      reading.unlock();
     }
-    return Optional.empty();
   }
 
   /** Connections between two nodes that bypass Minos, so that it cannot cut them. */
   List<String> direct() throws IOException {
     Map<String, String> owners = owners();
     Map<String, End> byPair = new HashMap<>();
-    for (End end : ends()) {
-      if (owners.containsKey(end.inode)) {
-        byPair.put(end.local + " " + end.remote, end);
+    for (End end : SocketTable.readAll()) {
+      if (owners.containsKey(end.inode())) {
+        byPair.put(end.local() + " " + end.remote(), end);
       }
     }
     List<String> direct = new ArrayList<>();
     for (End end : byPair.values()) {
-      End other = byPair.get(end.remote + " " + end.local);
-      String one = owners.get(end.inode);
+      End other = byPair.get(end.remote() + " " + end.local());
+      String one = owners.get(end.inode());
       if (other != null && one != null) {
-        String two = String.valueOf(owners.get(other.inode));
+        String two = String.valueOf(owners.get(other.inode()));
         if (one.compareTo(two) < 0) {
-          direct.add("%s and %s (ports %d and %d)".formatted(one, two, port(end), port(other)));
+          direct.add("%s and %s (ports %d and %d)".formatted(one, two, end.port(), other.port()));
         }
       }
     }
@@ -94,59 +108,24 @@ record ConnectionOwners(Supplier<Map<String, List<Long>>> programs) {
   ListeningPorts listening() throws IOException {
     Map<String, String> owners = owners();
     SortedMap<Integer, Set<String>> ports = new TreeMap<>();
-    for (End end : ends()) {
-      if (end.state.equals(LISTENS) && owners.containsKey(end.inode)) {
-        ports.computeIfAbsent(port(end), port -> new HashSet<>()).add(address(end));
+    for (End end : SocketTable.readAll()) {
+      if (end.listens() && owners.containsKey(end.inode())) {
+        ports.computeIfAbsent(end.port(), port -> new HashSet<>()).add(end.address());
       }
     }
     return new ListeningPorts(ports);
   }
 
-  /**
-   * Converts the local address from the form of the kernel, which writes 127.0.0.1 as 0100007F. Of
-   * an IPv6 address only the end is known.
-   */
-  private static String address(End end) {
-    byte[] reversed = HexFormat.of().parseHex(end.local, 0, end.local.indexOf(':'));
-    String address =
-        IntStream.range(0, reversed.length)
-            .mapToObj(i -> String.valueOf(reversed[reversed.length - 1 - i] & 0xFF))
-            .collect(Collectors.joining("."));
-    return address.equals("0.0.0.1") ? "::1" : address;
-  }
-
-  private static int port(End end) {
-    return Integer.parseInt(end.local.substring(end.local.indexOf(':') + 1), 16);
-  }
-
-  private static List<End> ends() throws IOException {
-    List<End> ends = new ArrayList<>();
-    for (Path table : TABLES) {
-      if (Files.isReadable(table)) {
-        Files.readAllLines(table).stream()
-            .skip(1)
-            .map(line -> line.strip().split("\\s+", -1))
-            .filter(words -> words.length > INODE)
-            .map(words ->
-                new End(tail(words[LOCAL]), tail(words[REMOTE]), words[STATE], words[INODE]))
-            .forEach(ends::add);
-      }
-    }
-    return ends;
-  }
-
-  private static String tail(String address) {
-    return address.substring(Math.max(0, address.length() - TAIL));
-  }
-
   /** The owning node of each open socket, by inode. */
   private Map<String, String> owners() {
+    knownProcesses = programs.get();
+    return owners(knownProcesses);
+  }
+
+  private static Map<String, String> owners(Map<String, List<Long>> byNode) {
     Map<String, String> owners = new HashMap<>();
-    programs
-        .get()
-        .forEach((node, processes) ->
-            processes.forEach(
-                process -> sockets(process).forEach(inode -> owners.put(inode, node))));
+    byNode.forEach((node, processes) ->
+        processes.forEach(process -> sockets(process).forEach(inode -> owners.put(inode, node))));
     return owners;
   }
 

@@ -1,6 +1,7 @@
 package minos.process.relay;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -112,20 +113,24 @@ final class TcpRelay implements Network, AutoCloseable {
 
   private void connect(Socket caller, ServerLocation site, int port) {
     int target = nodes.indexOf(site.node());
+    Socket server = null;
     try {
       caller.setTcpNoDelay(true);
+      // Servers call one that is down many times a second, and finding a caller is expensive.
+      if (!cuts) {
+        server = site.connect(port);
+      }
       Optional<String> known = connections.caller(caller.getPort(), caller.getLocalPort());
       int source = known.map(nodes::indexOf).orElse(PartitionPacketFilter.CLIENTS);
       // If the caller is gone already, it is unknown whether a fault affects it.
       boolean mayCall = known.isPresent() || !(cuts || disturbs);
       if (!mayCall || !awaitPassage(source, target) || !awaitPassage(target, source)) {
-        RelayedStream.reset(caller);
-        return;
+        throw new ConnectException("a fault resets it");
       }
       if (source != PartitionPacketFilter.CLIENTS && source != target) {
         carried.incrementAndGet();
       }
-      Socket server = site.connect(port);
+      server = server == null ? site.connect(port) : server;
       open.add(caller);
       open.add(server);
       RelayedStream.End from = new RelayedStream.End(caller, source);
@@ -134,6 +139,9 @@ final class TcpRelay implements Network, AutoCloseable {
       new RelayedStream(this, time, to, from, log).start();
     } catch (IOException e) {
       RelayedStream.reset(caller); // As if nobody listened.
+      if (server != null) {
+        RelayedStream.reset(server);
+      }
     }
   }
 
