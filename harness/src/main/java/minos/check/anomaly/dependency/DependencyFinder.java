@@ -144,16 +144,15 @@ public abstract class DependencyFinder {
   private void contradictions() {
     for (RecordedTransaction transaction : transactions.all()) {
       for (TransactionKeyEffect access : accesses.get(transaction.number())) {
-        access
-            .contradiction()
-            .ifPresent(words ->
-                found.add(
-                    FoundAnomaly.of(
-                        isOfCursors && access.updatesTwoVersions()
-                            ? AnomalyType.Kind.G_CURSOR
-                            : AnomalyType.Kind.INTERNAL,
-                        where(transaction.number()) + " " + words.formatted(keyName(access.key())),
-                        transaction.number())));
+        if (access.contradictsItself()) {
+          found.add(
+              FoundAnomaly.of(
+                  isOfCursors && access.updatesTwoVersions()
+                      ? AnomalyType.Kind.G_CURSOR
+                      : AnomalyType.Kind.INTERNAL,
+                  where(transaction.number()) + " " + access.contradiction(keyName(access.key())),
+                  transaction.number()));
+        }
       }
     }
   }

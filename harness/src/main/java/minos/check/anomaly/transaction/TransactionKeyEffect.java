@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,8 +91,8 @@ public final class TransactionKeyEffect {
     changedBeforeWrite |= written.isEmpty();
     if (contradiction == null) {
       contradiction =
-          "read %s as %s, but its own earlier reads and writes imply %s"
-              .formatted("%s", read == null ? "nil" : read, expected);
+          "%s, but its own earlier reads and writes imply %s"
+              .formatted(read == null ? "nil" : read, expected);
     }
   }
 
@@ -133,11 +132,12 @@ public final class TransactionKeyEffect {
     return changedBeforeWrite && writes();
   }
 
-  /**
-   * Describes how the transaction's reads contradict its own writes, with %s for the name of the
-   * key; empty if they do not.
-   */
-  public Optional<String> contradiction() {
-    return Optional.ofNullable(contradiction);
+  /** Describes how the transaction's reads contradict its own writes, if they do. */
+  public String contradiction(String keyName) {
+    return "read " + keyName + " as " + contradiction;
+  }
+
+  public boolean contradictsItself() {
+    return contradiction != null;
   }
 }

@@ -5,6 +5,7 @@ import static minos.check.anomaly.checker.TransactionScript.read;
 import static minos.check.anomaly.checker.TransactionScript.reads;
 import static minos.check.anomaly.checker.TransactionScript.write;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -137,6 +138,10 @@ enum AnomalyExamples {
   INTERNAL_OF_A_REGISTER(
       "internal",
       () -> new TransactionScript().ok(0, 3, write("px", 1), read("px", null)),
+      "read-atomic"),
+  INTERNAL_OF_A_TEXT_WITH_A_PERCENT_SIGN(
+      "internal",
+      () -> new TransactionScript().ok(0, 3, Arrays.asList("w", "px", "5%"), read("px", null)),
       "read-atomic"),
   FUTURE_READ(
       "future-read",
