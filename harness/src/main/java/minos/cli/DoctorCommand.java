@@ -40,7 +40,9 @@ final class DoctorCommand implements Callable<Integer> {
   private static final int EXIT_SIMULATION_ONLY = 2;
   private static final int EXIT_FAILED = 255;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  @Spec
+  private CommandSpec spec;
 
   @Option(
       names = "--fix",

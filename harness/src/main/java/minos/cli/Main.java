@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.ServiceConfigurationError;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import minos.cli.bench.BenchCommand;
 import minos.cli.bench.CheckBenchCommand;
@@ -40,7 +39,6 @@ import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -62,6 +60,18 @@ public final class Main {
       code = failed(console, e);
     } finally {
       // An error that left this method would end Java with 1, which means a violation.
+      exit(code);
+    }
+  }
+
+  /**
+   * {@link System#exit} searches all jars for a logger, which takes 50 ms; main can just return.
+   */
+  private static void exit(int code) {
+    boolean isAlone =
+        Thread.getAllStackTraces().keySet().stream()
+            .allMatch(thread -> thread.isDaemon() || thread.equals(Thread.currentThread()));
+    if (code != ExitCode.VALID || !isAlone) {
       System.exit(code);
     }
   }
@@ -83,56 +93,59 @@ public final class Main {
   }
 
   private static int executeWith(Console console, InstalledExtensions catalogue, String... args) {
+    // Loading picocli takes longer than all the rest of these three.
     if (args.length == 1 && List.of("--version", "-V").contains(args[0])) {
-      // Loading picocli would take longer than all the rest.
       List.of(new VersionText().getVersion()).forEach(console::say);
       return 0;
     }
+    if (args.length == 1 && List.of("--help", "-h").contains(args[0])) {
+      console.print(overview(console, catalogue));
+      return 0;
+    }
+    if (args.length > 1
+        && args[0].equals("check")
+        && Stream.of(args).noneMatch(Main::needsParser)) {
+      try {
+        return new CheckCommand(console, catalogue, List.of(args).subList(1, args.length)).call();
+      } catch (BadArguments | FileAccessException e) {
+        return failed(console, e);
+      }
+    }
     Supplier<Object> asked = args.length == 0 ? null : commands(console, catalogue).get(args[0]);
     if (asked == null) {
-      CommandLine line =
-          switch (String.join(" ", args)) {
-            case "--help", "-h" -> commandLine(console, catalogue, Main::headline);
-            default -> commandLine(console, catalogue);
-          };
-      return line.execute(args);
+      return commandLine(console, catalogue).execute(args);
     }
     CommandLine line = new CommandLine(new Minos());
     line.addSubcommand(asked.get());
     return configured(line, console).execute(args);
   }
 
+  /** Whether a word is an option, or names a file with further words. */
+  private static boolean needsParser(String word) {
+    return word.startsWith("-") || word.startsWith("@");
+  }
+
+  private static String overview(Console console, InstalledExtensions catalogue) {
+    Stream<Object> added =
+        catalogue.subcommands().stream()
+            .filter(it -> it.parent().isEmpty())
+            .map(it -> it.command(console));
+    return CommandOverview.of(
+        Stream.of(
+                commands(console, catalogue).values().stream().map(Supplier::get),
+                Stream.<Object>of(new BenchCommand()),
+                added)
+            .flatMap(some -> some));
+  }
+
   /** Creates all commands: those of the harness, and the {@link Subcommand}s of other modules. */
   static CommandLine commandLine(Console console, InstalledExtensions catalogue) {
-    return commandLine(console, catalogue, command -> command);
-  }
-
-  /**
-   * A command with no more than the list of commands shows; picocli is slow to find the options.
-   */
-  private static Object headline(Object command) {
-    Command about = command.getClass().getAnnotation(Command.class);
-    if (about == null) {
-      return command;
-    }
-    CommandSpec spec = CommandSpec.create().name(about.name());
-    spec.usageMessage()
-        .header(about.header())
-        .description(about.description())
-        .hidden(about.hidden());
-    return spec;
-  }
-
-  private static CommandLine commandLine(
-      Console console, InstalledExtensions catalogue, UnaryOperator<Object> shown) {
     CommandLine line = new CommandLine(new Minos());
-    line.getHelpSectionMap()
-        .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, help -> System.lineSeparator());
-    line.getHelpSectionMap()
-        .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandListFormatter::of);
-    commands(console, catalogue)
-        .values()
-        .forEach(command -> line.addSubcommand(shown.apply(command.get())));
+    line.getCommandSpec()
+        .usageMessage()
+        .sectionKeys(List.of("all"))
+        .sectionMap(Map.of("all", help -> overview(console, catalogue)));
+    commands(console, catalogue).values().forEach(command -> line.addSubcommand(command.get()));
     line.addSubcommand(new AutoComplete.GenerateCompletion());
     CommandLine bench = new CommandLine(new BenchCommand());
     Stream.of(
@@ -142,10 +155,9 @@ public final class Main {
             new RouterBenchCommand(console),
             new SimBenchCommand(console, catalogue),
             new ShrinkBenchCommand(console, catalogue))
-        .map(shown)
         .forEach(bench::addSubcommand);
     line.addSubcommand(bench);
-    addSubcommands(line, console, catalogue, shown);
+    addSubcommands(line, console, catalogue);
     return configured(line, console);
   }
 
@@ -205,10 +217,7 @@ public final class Main {
   }
 
   private static void addSubcommands(
-      CommandLine line,
-      Console console,
-      InstalledExtensions catalogue,
-      UnaryOperator<Object> shown) {
+      CommandLine line, Console console, InstalledExtensions catalogue) {
     for (Subcommand contribution : catalogue.subcommands()) {
       String name = contribution.parent();
       CommandLine parent = name.isEmpty() ? line : line.getSubcommands().get(name);
@@ -219,7 +228,7 @@ public final class Main {
                 + name
                 + "' does not exist");
       }
-      parent.addSubcommand(shown.apply(contribution.command(console)));
+      parent.addSubcommand(contribution.command(console));
     }
   }
 
@@ -308,21 +317,11 @@ public final class Main {
   }
 
   /** The root command, which only has subcommands. */
-  @Command(
-      name = "minos",
-      header = "Test replicated stores: inject faults and check what clients saw.",
-      synopsisSubcommandLabel = "COMMAND",
-      mixinStandardHelpOptions = true,
-      versionProvider = VersionText.class,
-      footer = {
-        "  minos run                        the default test: 5 nodes, 30 s",
-        "  minos run --in sim --flaw RD01   the same with a known bug, to see it fail",
-        "",
-        "Exit codes: 0 valid, 1 violation, 2 unknown, 254 bad arguments, 255 failed."
-      })
+  @Command(name = "minos", mixinStandardHelpOptions = true, versionProvider = VersionText.class)
   static final class Minos implements Runnable {
+    @SuppressWarnings("NullAway.Init") // set by picocli
     @CommandLine.Spec
-    private CommandLine.Model.CommandSpec spec = CommandLine.Model.CommandSpec.create();
+    private CommandLine.Model.CommandSpec spec;
 
     @Override
     public void run() {

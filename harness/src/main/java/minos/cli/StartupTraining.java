@@ -14,11 +14,13 @@ public final class StartupTraining {
    * @param args an empty folder for results, and then histories
    */
   public static void main(String[] args) {
+    StandardOutput output = StandardOutput.install();
     Console console = Console.standard(Map.of());
     InstalledExtensions extensions = InstalledExtensions.installed();
     for (String history : List.of(args).subList(1, args.length)) {
       Main.execute(console, extensions, "check", history);
     }
+    Main.execute(console, extensions, "check", "--json", args[1]);
     Main.execute(console, extensions, "--version");
     Main.execute(console, extensions, "--help");
     Main.execute(
@@ -33,6 +35,6 @@ public final class StartupTraining {
         "1",
         "--results",
         args[0]);
-    System.exit(0);
+    System.exit(output.exitCode(0, console));
   }
 }

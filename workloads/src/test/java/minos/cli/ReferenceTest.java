@@ -159,4 +159,15 @@ class ReferenceTest {
     PrintWriter nowhere = new PrintWriter(new StringWriter());
     return new Console(nowhere, nowhere, false, false, 100);
   }
+
+  @Test
+  void the_help_lists_every_command() {
+    CommandLine line = Main.commandLine(silent(), InstalledExtensions.installed());
+    String help = EmbeddedCommandLine.execute(List.of("--help")).text();
+
+    assertEquals(help, line.getUsageMessage());
+    line.getSubcommands()
+        .keySet()
+        .forEach(name -> assertTrue(help.contains("\n  " + name + " "), name));
+  }
 }

@@ -12,8 +12,9 @@ import picocli.CommandLine.ParameterException;
     synopsisSubcommandLabel = "WHAT",
     mixinStandardHelpOptions = true)
 public final class BenchCommand implements Runnable {
+  @SuppressWarnings("NullAway.Init") // set by picocli
   @CommandLine.Spec
-  private CommandLine.Model.CommandSpec spec = CommandLine.Model.CommandSpec.create();
+  private CommandLine.Model.CommandSpec spec;
 
   @Override
   public void run() {

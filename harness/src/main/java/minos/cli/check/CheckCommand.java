@@ -93,6 +93,12 @@ public final class CheckCommand implements Callable<Integer> {
     this.catalogue = catalogue;
   }
 
+  /** A check of these files without options; picocli is not needed then. */
+  public CheckCommand(Console console, InstalledExtensions catalogue, List<String> files) {
+    this(console, catalogue);
+    this.arguments = files;
+  }
+
   @Override
   public Integer call() throws BadArguments, FileAccessException {
     options.validate();

@@ -33,7 +33,7 @@ public final class TestOptions {
   private static final int NODES_MAX = 99;
 
   @Spec(Spec.Target.MIXEE)
-  private CommandSpec command = CommandSpec.create();
+  private @Nullable CommandSpec command;
 
   @Option(
       names = "--in",
@@ -256,7 +256,9 @@ public final class TestOptions {
 
   /** Gives options that the user left out the defaults of the system under test. */
   public void useDefaultsOf(SystemUnderTest tested) {
-    SystemDefaults.apply(tested.defaultOptions(), command);
+    if (command != null) {
+      SystemDefaults.apply(tested.defaultOptions(), command);
+    }
   }
 
   /** Selects the simulation, for commands that run tests only there. */

@@ -149,7 +149,10 @@ public final class SuiteCommand implements Callable<Integer> {
 
   @Mixin private CiReportOptions reports = new CiReportOptions();
   @Mixin private KubernetesJobOptions emit = new KubernetesJobOptions();
-  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  @Spec
+  private CommandSpec spec;
 
   @Mixin private ResultsOption results = new ResultsOption();
 

@@ -16,7 +16,9 @@ import picocli.CommandLine.Unmatched;
     synopsisSubcommandLabel = "test",
     mixinStandardHelpOptions = true)
 final class MaelstromCommand implements Runnable {
-  @Spec private CommandSpec spec = CommandSpec.create();
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  @Spec
+  private CommandSpec spec;
 
   /** Arguments that Minos does not know, such as a command that only Maelstrom has. */
   @Unmatched private List<String> others = new ArrayList<>();

@@ -47,7 +47,9 @@ import picocli.CommandLine.Spec;
 final class MaelstromTestCommand implements Callable<Integer> {
   private final Console console;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  @Spec
+  private CommandSpec spec;
 
   @Option(
       names = {"-w", "--workload"},

@@ -89,7 +89,7 @@ class MaelstromTestCommandTest {
 
     EmbeddedCommandLine.Result result =
         minos(
-            "-w txn-rw-register --node-count 1 --time-limit 1 --rate 40 --results "
+            "-w txn-rw-register --node-count 1 --time-limit 1 --rate 40 --seed 1 --results "
                 + folder
                 + " --bin src/test/programs/maelstrom/alone.py -- txn-rw-register 0");
 

@@ -1,0 +1,79 @@
+package minos.cli;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/**
+ * The text of {@code minos --help}: the commands in groups, with one line each. It only reads their
+ * annotations, since picocli needs 0.2 s to load.
+ */
+final class CommandOverview {
+  private static final List<String> EVERYDAY =
+      List.of(
+          "run", "init", "try", "suite", "results", "serve", "replay", "shrink", "clean", "doctor",
+          "list");
+  private static final List<String> ANALYSIS = List.of("check", "trace", "convert", "merge");
+
+  private CommandOverview() {}
+
+  /**
+   * @param commands objects whose classes have {@link Command}
+   */
+  static String of(Stream<Object> commands) {
+    Map<String, String> summaries =
+        new TreeMap<>(
+            Map.of("generate-completion", "Generate bash/zsh completion script for minos."));
+    commands
+        .map(CommandOverview::about)
+        .filter(about -> about != null && !about.hidden())
+        .forEach(about -> summaries.put(about.name(), summary(about)));
+    List<String> others = new ArrayList<>(summaries.keySet());
+    others.removeAll(EVERYDAY);
+    others.removeAll(ANALYSIS);
+    return """
+    Test replicated stores: inject faults and check what clients saw.
+
+    Usage: minos [-hV] COMMAND
+      -h, --help      Show this help message and exit.
+      -V, --version   Print version information and exit.
+
+    Everyday:
+    %sAnalysis:
+    %sAbout Minos itself:
+    %s
+    Examples:
+      minos run                        the default test: 5 nodes, 30 s
+      minos run --in sim --flaw RD01   the same with a known bug, to see it fail
+
+    Exit codes: 0 valid, 1 violation, 2 unknown, 254 bad arguments, 255 failed.
+    """
+        .formatted(
+            lines(EVERYDAY, summaries), lines(ANALYSIS, summaries), lines(others, summaries));
+  }
+
+  /** A user's command with commands of its own may come as picocli's object. */
+  private static @Nullable Command about(Object command) {
+    Command about = command.getClass().getAnnotation(Command.class);
+    return about == null && command instanceof CommandLine line ? about(line.getCommand()) : about;
+  }
+
+  private static String lines(List<String> names, Map<String, String> summaries) {
+    return names.stream()
+        .filter(summaries::containsKey)
+        .map(name -> "  %-19s  %s\n".formatted(name, summaries.get(name)))
+        .collect(Collectors.joining());
+  }
+
+  private static String summary(Command about) {
+    return Stream.concat(Stream.of(about.header()), Stream.of(about.description()))
+        .findFirst()
+        .orElse("");
+  }
+}
