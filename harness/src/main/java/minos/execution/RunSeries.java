@@ -1,4 +1,5 @@
 package minos.execution;
+import java.util.List;
 
 import java.util.Iterator;
 import java.util.Optional;
@@ -15,25 +16,20 @@ public final class RunSeries {
   private final Set<RunExecution> active = ConcurrentHashMap.newKeySet();
   private volatile boolean stopped;
 
-  /** A task that executes a run with {@link #execute}, and converts its outcome to a result. */
-  public interface Work<A, R> {
-    R of(A asked) throws FileAccessException, ClusterFailed;
-  }
+
 
   /**
    * Performs all tasks, except those that have not begun when {@link #stop} is called; see {@link
    * ParallelRuns#inOrder}.
    */
   public <A, R> void runAll(
-      Iterator<A> all, int ahead, int together, Work<A, R> work, Consumer<R> listener)
+      List<A> all, int together, ParallelRuns.Work<A, R> work, Consumer<R> listener)
       throws FileAccessException, ClusterFailed {
     ParallelRuns.Work<A, Optional<R>> unlessStopped =
-        asked -> stopped ? Optional.empty() : Optional.of(work.of(asked));
+        asked -> stopped ? Optional.empty() : Optional.of(work.perform(asked));
     try {
       ParallelRuns.inOrder(
-          all,
-          ahead,
-          together,
+          all, together,
           unlessStopped,
           (asked, result) -> result.orThrow(Exception.class).ifPresent(listener));
     } catch (FileAccessException | ClusterFailed | RuntimeException e) {

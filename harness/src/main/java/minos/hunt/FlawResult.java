@@ -28,7 +28,7 @@ public record FlawResult(
     OptionalLong reached,
     Map<BugDetector, Long> byDetector,
     Map<BugDetector, Long> firstBy,
-    Optional<Median> median,
+    Optional<Effort> median,
     List<ConditionsResult> conditions,
     List<Example> examples) {
 
@@ -37,8 +37,10 @@ public record FlawResult(
     return examples.stream().findFirst();
   }
 
-  /** The median effort from one catch to the next. */
-  public record Median(long trials, long virtualNanos, long processorNanos) {}
+  /** The effort from one catch to the next. */ public record Effort(long trials, long virtualNanos, long processorNanos) {
+static final Effort NONE = new Effort(0, 0, 0);
+
+Effort and(Trial.Outcome outcome) { return new Effort(trials + 1, virtualNanos + outcome.virtualNanos(), processorNanos + outcome.processorNanos()); } }
 
   /** Catches and trials under one set of conditions. */
   public record ConditionsResult(TrialConditions conditions, long caught, long trials) {}

@@ -1,4 +1,5 @@
 package minos.hunt;
+import minos.hunt.FlawResult.Effort;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,17 +31,7 @@ final class FlawResultBuilder {
     this.flaw = flaw;
   }
 
-  /** The effort for one catch. */
-  private record Effort(long trials, long virtualNanos, long processorNanos) {
-    private static final Effort NONE = new Effort(0, 0, 0);
 
-    Effort and(Trial.Outcome outcome) {
-      return new Effort(
-          trials + 1,
-          virtualNanos + outcome.virtualNanos(),
-          processorNanos + outcome.processorNanos());
-    }
-  }
 
   void add(TrialConditions conditions, Test test, Trial.Outcome outcome) {
     trials++;
@@ -93,7 +84,7 @@ final class FlawResultBuilder {
         efforts.isEmpty()
             ? Optional.empty()
             : Optional.of(
-                new FlawResult.Median(
+                new Effort(
                     median(Effort::trials),
                     median(Effort::virtualNanos),
                     median(Effort::processorNanos))),

@@ -100,8 +100,7 @@ public final class Hunt {
       throws ClusterFailed {
     List<FlawResultBuilder> left = new ArrayList<>();
     ParallelRuns.inOrder(
-        open.iterator(),
-        open.size(),
+        open,
         threads,
         hunt -> isOver(hunt, isWithoutFlaw(hunt) ? share : share / 2),
         (hunt, isOver) -> {

@@ -62,36 +62,13 @@ public final class ParallelRuns<J, R> {
   /**
    * Performs all jobs. If the receiver throws, no further one starts, and those that have started
    * end first.
-   *
-   * @param jobs is asked for a job after the receiver has got all but the last {@code ahead - 1}
-   *     results. So jobs may depend on results, but not on the number of threads
    * @param together maximum number of runs at a time
    */
-  public static <J, R, E extends Exception> void inOrder(
-      Iterator<J> jobs, int ahead, int together, Work<J, R> work, Receiver<J, R, E> receiver)
-      throws E {
-    ParallelRuns<Integer, R> runs = new ParallelRuns<>();
-    Map<Integer, J> planned = new HashMap<>();
-    Map<Integer, Attempt<R>> results = new HashMap<>();
-    int received = 0;
-    int started = 0;
-    try {
-      // In this order, since hasNext() of a stream already creates the next job.
-      while (!planned.isEmpty() || jobs.hasNext()) {
-        while (planned.size() < ahead && jobs.hasNext()) {
-          planned.put(received + planned.size(), jobs.next());
-        }
-        Attempt<R> due = results.remove(received);
-        if (due != null) {
-          receiver.accept(Objects.requireNonNull(planned.remove(received++)), due);
-        } else if (runs.active.size() < together && planned.containsKey(started)) {
-          J job = planned.get(started);
-          runs.start(started++, () -> work.perform(job));
-        } else {
-          runs.await().ifPresent(one -> results.put(one.job(), one.result()));
-        }
-      }
-    } finally {
+  public static <J, R, E extends Exception> void inOrder(List<J> jobs, int together, Work<J, R> work, Receiver<J, R, E> receiver) throws E {
+ParallelRuns<Integer, R> runs = new ParallelRuns<>(); Map<Integer, Attempt<R>> results = new HashMap<>(); int received = 0; int started = 0;
+try { while (received < jobs.size()) { Attempt<R> due = results.remove(received);
+if (due != null) { receiver.accept(jobs.get(received++), due); } else if (runs.active.size() < together && started < jobs.size()) { J job = jobs.get(started); runs.start(started++, () -> work.perform(job)); } else { runs.await().ifPresent(one -> results.put(one.job(), one.result())); } }
+} finally {
       while (!runs.active.isEmpty() && !Thread.currentThread().isInterrupted()) {
         Optional<Ended<Integer, R>> unused = runs.await();
       }

@@ -23,10 +23,7 @@ public final class RealTime implements Time {
   /** Guarded by the lock: whether the loop must be woken for a new first task. */
   private boolean asleep;
 
-  /** The processor time that the current thread has used; other processes do not change it. */
-  public static long processorNanos() {
-    return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-  }
+
 
   @Override
   public long nanos() {

@@ -1,4 +1,8 @@
 package minos.execution;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.time.Duration;
+import minos.time.Polling;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -14,24 +18,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayName("Runs in parallel")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class RunSeriesTest {
-  @ParameterizedTest(name = "{0} threads")
-  @ValueSource(ints = {1, 2, 8})
-  void are_planned_with_the_same_results_whatever_the_number_of_threads(int threads)
-      throws Exception {
-    List<Integer> known = new ArrayList<>();
-    List<Integer> knownToEach = new ArrayList<>();
+@ParameterizedTest(name = "{0} threads") @ValueSource(ints = {2, 8})
+void give_their_results_in_order_even_if_the_first_one_ends_last(int threads) throws Exception {
+  List<Integer> known = new ArrayList<>();
+  AtomicInteger ended = new AtomicInteger();
 
-    new RunSeries()
-        .runAll(
-            IntStream.range(0, 6)
-                .mapToObj(run -> knownToEach.add(known.size()) ? run : -1)
-                .iterator(),
-            3,
-            threads,
-            run -> run * 10,
-            known::add);
+  new RunSeries().runAll(List.of(0, 1, 2, 3), threads, run -> {
+    assertTrue(run > 0 || Polling.until(Duration.ofSeconds(30), () -> ended.get() == 3));
+    ended.incrementAndGet();
+    return run * 10;
+  }, known::add);
 
-    assertEquals(List.of(0, 0, 0, 1, 2, 3), knownToEach);
-    assertEquals(List.of(0, 10, 20, 30, 40, 50), known);
-  }
+  assertEquals(List.of(0, 10, 20, 30), known);
+}
 }

@@ -1,4 +1,5 @@
 package minos.cli.bench;
+import minos.time.CpuTime;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,8 +41,8 @@ import picocli.CommandLine.Option;
     name = "check",
     description =
         "Checks hard histories, generated from one seed, with one thread: the first time in this"
-            + " process, and the best of several. Then checks them online, reads them in each"
-            + " format, and searches with each reduction disabled.",
+            + " process, and the best of several. Then checks them online, and reads them in"
+ + " each format.",
     mixinStandardHelpOptions = true)
 public final class CheckBenchCommand implements Callable<Integer> {
   private static final int OPERATIONS_A_KEY = 300;
@@ -133,7 +134,7 @@ public final class CheckBenchCommand implements Callable<Integer> {
     new RepeatedValueBenchmark(console).measure(seeds);
     new OnlineCheckBenchmark(console, clock).measure(ops);
     new HistoryParsingBenchmark(console, clock).measure(ops);
-    new SearchOptimizationBenchmark(console, clock).measure();
+    
     return ExitCode.VALID;
   }
 
@@ -226,9 +227,9 @@ public final class CheckBenchCommand implements Callable<Integer> {
     double best = Double.MAX_VALUE;
     Verdict verdict = Verdict.unknown(name, "");
     for (int round = 0; round < ROUNDS; round++) {
-      long begin = RealTime.processorNanos();
-      verdict = checker.check(history, new Budget(CAP, RealTime::processorNanos));
-      double millis = (RealTime.processorNanos() - begin) / NANOS_PER_MILLI;
+      long begin = CpuTime.nanos();
+      verdict = checker.check(history, new Budget(CAP, CpuTime::nanos));
+      double millis = (CpuTime.nanos() - begin) / NANOS_PER_MILLI;
       first = round == 0 ? millis : first;
       best = Math.min(best, millis);
       if (millis > CAP.toMillis() / 4.0) {

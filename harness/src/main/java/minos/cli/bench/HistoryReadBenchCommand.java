@@ -1,4 +1,5 @@
 package minos.cli.bench;
+import minos.time.CpuTime;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -117,7 +118,7 @@ public final class HistoryReadBenchCommand implements Callable<Integer> {
   }
 
   private static double processorMillis(Path file) throws IOException {
-    long begin = RealTime.processorNanos();
+    long begin = CpuTime.nanos();
     try {
       Columns columns = HistoryReader.load(file).columns();
       if (columns.isEmpty()) {
@@ -126,7 +127,7 @@ public final class HistoryReadBenchCommand implements Callable<Integer> {
     } catch (MalformedHistoryException e) {
       throw new IllegalStateException(e);
     }
-    return (RealTime.processorNanos() - begin) / NANOS_PER_MILLI;
+    return (CpuTime.nanos() - begin) / NANOS_PER_MILLI;
   }
 
   private static double median(double[] values) {

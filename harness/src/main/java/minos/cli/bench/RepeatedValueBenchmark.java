@@ -1,4 +1,5 @@
 package minos.cli.bench;
+import minos.time.CpuTime;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,10 +72,10 @@ final class RepeatedValueBenchmark {
   private void measure(HistoryShape shape) {
     Columns history = history(shape);
     Linearizability checker = Linearizability.ofRecorded(shape.kind().model()).brief();
-    long begin = RealTime.processorNanos();
+    long begin = CpuTime.nanos();
     Validity validity =
-        checker.check(history, new Budget(CAP, RealTime::processorNanos)).validity();
-    millis.add((RealTime.processorNanos() - begin) / NANOS_PER_MILLI);
+        checker.check(history, new Budget(CAP, CpuTime::nanos)).validity();
+    millis.add((CpuTime.nanos() - begin) / NANOS_PER_MILLI);
     if (validity == Validity.UNKNOWN) {
       undecided++;
       console.say("unknown: " + CheckBenchCommand.name(shape) + ", seed " + shape.seed());

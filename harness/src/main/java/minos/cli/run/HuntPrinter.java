@@ -247,7 +247,7 @@ final class HuntPrinter {
    * to several kinds.
    */
   private static String printSummary(String sight, List<FlawResult> rows) {
-    List<FlawResult.Median> medians = rows.stream().flatMap(row -> row.median().stream()).toList();
+    List<FlawResult.Effort> medians = rows.stream().flatMap(row -> row.median().stream()).toList();
     int middle = rows.size() / 2;
     long byHistory =
         rows.stream().filter(row -> row.byDetector().containsKey(BugDetector.HISTORY)).count();
@@ -259,14 +259,14 @@ final class HuntPrinter {
         : "%s; median effort for a catch: %s, %s sim, %s"
             .formatted(
                 counts,
-                runs(at(middle, medians, FlawResult.Median::trials)),
-                Durations.readable(at(middle, medians, FlawResult.Median::virtualNanos)),
-                Durations.readable(at(middle, medians, FlawResult.Median::processorNanos)));
+                runs(at(middle, medians, FlawResult.Effort::trials)),
+                Durations.readable(at(middle, medians, FlawResult.Effort::virtualNanos)),
+                Durations.readable(at(middle, medians, FlawResult.Effort::processorNanos)));
   }
 
   /** The value at this position in ascending order; flaws that were not caught come last. */
   private static long at(
-      int position, List<FlawResult.Median> medians, ToLongFunction<FlawResult.Median> effort) {
+      int position, List<FlawResult.Effort> medians, ToLongFunction<FlawResult.Effort> effort) {
     return medians.stream().mapToLong(effort).sorted().toArray()[position];
   }
 

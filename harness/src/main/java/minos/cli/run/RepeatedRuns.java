@@ -1,4 +1,5 @@
 package minos.cli.run;
+import java.util.List;
 
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -69,9 +70,9 @@ public final class RepeatedRuns {
   public void run(Consumer<Result> receiver) throws FileAccessException, ClusterFailed {
     long seed = first.test().seed();
     // The seed after the highest one is the lowest one.
-    Stream<Test> tests =
-        LongStream.iterate(seed, each -> each + 1).limit(count).mapToObj(first.test()::withSeed);
-    runs.runAll(tests.iterator(), count, threads, this::one, receiver);
+    List<Test> tests =
+        LongStream.iterate(seed, each -> each + 1).limit(count).mapToObj(first.test()::withSeed).toList();
+    runs.runAll(tests, threads, this::one, receiver);
   }
 
   /** Starts no further run, and stops the clients of running ones. From any thread. */

@@ -1,4 +1,5 @@
 package minos.check.linear;
+import minos.check.search.FewerOptimizations;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -72,8 +73,8 @@ class SearchOptimizationsTest {
     Map<String, SearchOptimizations> ways = new LinkedHashMap<>();
     ways.put("all", SearchOptimizations.ALL);
     ways.put("none", SearchOptimizations.NONE);
-    SearchOptimizations.allButOne()
-        .forEach((name, way) -> ways.put("neither a glance nor " + name, way.withoutQuickSearch()));
+    FewerOptimizations.allButOne()
+        .forEach((name, way) -> ways.put("neither a glance nor " + name, FewerOptimizations.withoutQuickSearch(way)));
     return ways;
   }
 

@@ -45,7 +45,7 @@ class RefusedTest {
     for (SearchOptimizations way :
         List.of(
             SearchOptimizations.ALL,
-            SearchOptimizations.ALL.withoutQuickSearch(),
+            FewerOptimizations.withoutQuickSearch(SearchOptimizations.ALL),
             SearchOptimizations.NONE)) {
       SearchResult found =
           LinearizationSearch.search(

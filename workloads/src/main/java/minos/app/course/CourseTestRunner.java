@@ -40,8 +40,7 @@ final class CourseTestRunner {
   void run(List<Asked> all, int parallel, Consumer<Done> listener)
       throws FileAccessException, ClusterFailed {
     runs.runAll(
-        all.iterator(),
-        all.size(),
+        all,
         parallel,
         this::one,
         done -> {
