@@ -170,13 +170,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   @Override
   public List<String> remarks() {
-    return store.compose().others().isEmpty()
-        ? List.of()
-        : List.of(
-            "%s: these services were not started, so the store was tested without them: %s; 'nodes' selects services"
-                .formatted(
-                    store.compose().services().getFirst().place().file(),
-                    String.join(", ", store.compose().others())));
+    return new UntestedParts(store, setup).lines();
   }
 
   @Override
