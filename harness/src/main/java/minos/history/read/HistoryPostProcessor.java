@@ -1,6 +1,11 @@
 package minos.history.read;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import minos.history.Columns;
 import minos.history.ColumnsBuilder;
 import minos.history.IndependentTuples;
@@ -13,6 +18,12 @@ import minos.history.read.event.InvalidInputHandler;
  * format.
  */
 final class HistoryPostProcessor {
+  /**
+   * False means that these were refused only if others returned true; else it may be a mere
+   * default.
+   */
+  private static final Set<String> REFUSABLE = Set.of("acquire", "release", "enqueue", "push");
+
   private HistoryPostProcessor() {}
 
   /**
@@ -26,29 +37,39 @@ final class HistoryPostProcessor {
     if (!columns.hasKeys() && IndependentTuples.takeApart(columns.builder())) {
       notes.add("values [key value] were split: one object for each key");
     }
-    failRefusedSwaps(columns.builder(), problems);
+    failRefused(columns.builder(), problems);
     return recorded;
   }
 
   /**
-   * Some recorders write {@code ok} for each cas that was answered, and the answer as its value.
+   * Some recorders write {@code ok} for each operation that was answered, and the answer as its
+   * value.
    */
-  private static void failRefusedSwaps(ColumnsBuilder columns, InvalidInputHandler problems) {
+  private static void failRefused(ColumnsBuilder columns, InvalidInputHandler problems) {
     Columns view = columns.columns();
     int refused = view.values().find(false);
-    int count = 0;
+    Map<String, Integer> counts = new TreeMap<>();
+    int granted = view.values().find(true);
+    Set<String> answering =
+        IntStream.range(0, refused == Values.NONE ? 0 : view.size())
+            .filter(operation -> view.isOk(operation) && view.result(operation) == granted)
+            .mapToObj(operation -> view.fAt(view.f(operation)))
+            .filter(REFUSABLE::contains)
+            .collect(Collectors.toSet());
     for (int operation = 0; refused != Values.NONE && operation < view.size(); operation++) {
+      String f = view.fAt(view.f(operation));
       if (view.isOk(operation)
           && view.result(operation) == refused
-          && view.fAt(view.f(operation)).equals("cas")) {
+          && view.argument(operation) != refused
+          && (f.equals("cas") || answering.contains(f))) {
         columns.markFailed(operation);
-        count++;
+        counts.merge(f, 1, Integer::sum);
       }
     }
-    if (count > 0) {
-      problems.warn(
-          "a cas that is ok and returned false counts as failed (%,d of them)".formatted(count));
-    }
+    counts.forEach((f, count) ->
+        problems.warn(
+            "%s %s that is ok and returned false counts as failed (%,d of them)"
+                .formatted(f.matches("[aeiou].*") ? "an" : "a", f, count)));
   }
 
   /** Completes a history whose values need no conversion. */

@@ -188,4 +188,49 @@ class NoSilentGuessTest {
     check(null, "{:process 0 :type :info :f :dequeue}\n" + write)
         .assertIs(254, "without invoking it");
   }
+
+  @ParameterizedTest(name = "{1}")
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "1 | NOT LINEARIZABLE | a,write,1,,1,2; a,write,2,,3,5; a,read,,1,5,6",
+        "1 | NOT LINEARIZABLE | a,write,1,,1,1; a,write,2,,1,1; a,read,,1,1,1",
+        "0 | 4 ops | a,write,1,,1,2; a,write,2,,3,5; a,read,,2,5,6; b,read,,1,5,7",
+        "0 | 4 ops | a,write,1,,1,2; b,read,,2,3,5; a,read,,1,4,5; a,write,2,,5,6",
+        "0 | 4 ops | a,write,1,,1,2; a,write,2,,3,5; a,read,,1,4,5; a,read,,1,5,6",
+        "0 | record finer times | a,write,1,,1,5; a,read,,1,5,6; b,write,2,,2,5; b,read,,1,5,6"
+      })
+  void in_operations_of_a_client_that_touch_in_time(int code, String text, String rows)
+      throws IOException {
+    check(
+            "--fields process=client,f=op,value=arg,result=res,call=start,return=end",
+            "client,op,arg,res,start,end\n" + rows.replace("; ", "\n") + "\n")
+        .assertIs(code, text);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"007, 7", "1.10, 1.1"})
+  void in_cells_that_may_be_texts_or_numbers(String cell, String number) throws IOException {
+    check(null, "process,type,f,value\n0,invoke,write,%s\n0,ok,write,%1$s\n".formatted(cell))
+        .assertIs(0, "has %s, which is read as the number %s;".formatted(cell, number));
+  }
+
+  @Test
+  void in_a_lock_that_answers_false() throws IOException {
+    check(null, CheckedText.edn("0 acquire nil > ok true; 1 acquire nil > ok false; 0 release nil"))
+        .assertIs(0, "an acquire that is ok and returned false counts as failed");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"key not found, 1", "ErrNoKey, 1", "leader not found, 0"})
+  void in_errors_that_answer_a_read(String error, int code) throws IOException {
+    check(
+            null,
+            """
+            {"ClientId":0,"Input":{"Op":"put","Key":"x","Value":"a"},"Output":{},"Call":1,"Return":2}
+            {"ClientId":1,"Input":{"Op":"get","Key":"x"},"Output":{"Value":"","Err":"%s"},"Call":3,"Return":4}
+            """
+                .formatted(error))
+        .assertIs(code, "2 ops");
+  }
 }

@@ -51,6 +51,8 @@ public final class CsvHistoryReader {
   /** The names of the columns, in lower case if they are usual; empty if a column has none. */
   private final List<String> names = new ArrayList<>();
 
+  private final FieldNames fieldNames;
+  private final Set<String> respelt = new HashSet<>();
   private FastCsvParser plain;
   private List<Cell> header = List.of();
   private long headerLine;
@@ -61,6 +63,7 @@ public final class CsvHistoryReader {
   private CsvHistoryReader(
       InputStream in, char separator, InvalidInputHandler problems, FieldNames fields) {
     this.problems = problems;
+    this.fieldNames = fields;
     this.rows = new CsvRowReader(new TextInput(in), separator, problems.file());
     this.events = new EventFieldsParser(fields, columns.numbering());
     this.operations = new OperationRecordParser(fields, records);
@@ -174,6 +177,7 @@ public final class CsvHistoryReader {
       String name = names.get(place);
       Cell cell = row.get(place);
       Object value = TEXTS.contains(name) ? text(cell) : value(cell, name);
+      warnIfRespelt(name, cell.text(), value);
       if (name.isEmpty() && value != null) {
         throw new MalformedHistoryException(
             problems.file(), headerLine, header.get(place).column(), "a column has no name");
@@ -187,6 +191,21 @@ public final class CsvHistoryReader {
       return;
     }
     problems.addOrReport(rows.line(), 1, events.op(fields), columns);
+  }
+
+  /** A table cannot tell the text 1.10 from the number 1.1, which would be the same key. */
+  private void warnIfRespelt(String column, String text, @Nullable Object value) {
+    boolean isTime =
+        List.of("call", "return").contains(fieldNames.timeOf(column))
+            || column.equals(fieldNames.theirs().getOrDefault("time", "time"));
+    if (value instanceof Number
+        && !isTime
+        && !value.toString().equals(text)
+        && respelt.add(column)) {
+      problems.warn(
+          "column %s has %s, which is read as the number %s; write a text in three pairs of quotes, such as \"\"\"%2$s\"\"\""
+              .formatted(column, text, value));
+    }
   }
 
   private static @Nullable String text(Cell cell) {

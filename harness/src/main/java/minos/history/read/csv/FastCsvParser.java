@@ -78,7 +78,9 @@ final class FastCsvParser {
   /** A whole number; -1 for anything else. */
   private static long natural(Cell cell) {
     String text = cell.text();
-    if (text.isEmpty() || text.length() > DIGITS_MAX) {
+    if (text.isEmpty()
+        || text.length() > DIGITS_MAX
+        || (text.length() > 1 && text.charAt(0) == '0')) {
       return NONE;
     }
     long number = 0;

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import minos.history.JsonValueNormalizer;
 import minos.history.Op;
 import minos.history.read.event.HistoryAssembler;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Creates a history from operations that have a start and an end time, instead of separate events.
  * Two operations are concurrent if one ends at the very time at which the other begins, as in
- * porcupine.
+ * porcupine, unless they are of the same client.
  */
 public final class OperationHistoryBuilder {
   /**
@@ -119,10 +120,7 @@ public final class OperationHistoryBuilder {
         events.add(new Event(operation.end(), true, i));
       }
     }
-    events.sort(
-        Comparator.comparingLong(Event::time)
-            .thenComparing(Event::ends)
-            .thenComparingInt(Event::operation));
+    events.sort(order());
     HistoryAssembler columns = new HistoryAssembler();
     columns.noteKeys(operations.stream().anyMatch(operation -> operation.key() != null));
     long begin = events.isEmpty() ? 0 : events.getFirst().time();
@@ -141,6 +139,29 @@ public final class OperationHistoryBuilder {
               event.ends() ? Map.of() : operation.further()));
     }
     return columns;
+  }
+
+  private Comparator<Event> order() {
+    TouchingOperations touching = TouchingOperations.of(operations);
+    ToIntFunction<Event> turn =
+        event ->
+            touching.keepsOrder(operations.get(event.operation()), event.time())
+                ? 0
+                : event.ends() ? 1 : -1;
+    return Comparator.comparingLong(Event::time)
+        .thenComparingInt(turn)
+        .thenComparing((one, other) ->
+            turn.applyAsInt(one) == 0
+                ? TouchingOperations.BY_TIME.compare(
+                    operations.get(one.operation()), operations.get(other.operation()))
+                : 0)
+        .thenComparingInt(Event::operation)
+        .thenComparing(Event::ends);
+  }
+
+  /** See {@link TouchingOperations#unordered}. */
+  int unorderedTies() {
+    return TouchingOperations.of(operations).unordered();
   }
 
   /**

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import minos.history.Op;
 import minos.history.format.FieldNames;
 import minos.history.read.event.InvalidInputHandler;
@@ -35,11 +36,13 @@ public final class OperationRecordParser {
           List.of("oldvalue", "newvalue"),
           List.of("arg1", "arg2"));
 
-  /** The error of MIT 6.5840 for a key that does not exist, which is an answer. */
-  private static final String NO_KEY = "ErrNoKey";
+  /** The errors that answer a read of a key that does not exist; not "leader not found". */
+  private static final Pattern ABSENT =
+      Pattern.compile("(?i)(err)?(no ?(such)? ?key|(key)? ?not ?found)");
 
   /** The errors that answer a put with a version. */
-  private static final Set<String> VERSION_ANSWERS = Set.of("", NO_KEY, "ErrVersion", "ErrMaybe");
+  private static final Set<String> VERSION_ANSWERS =
+      Set.of("", "ErrNoKey", "ErrVersion", "ErrMaybe");
 
   private final FieldNames names;
   private final OperationHistoryBuilder records;
@@ -76,6 +79,12 @@ public final class OperationRecordParser {
                   f,
                   isSet ? "their outcome counts as unknown" : "they count as successful"));
     });
+    int unordered = records.unorderedTies();
+    if (unordered > 0) {
+      problems.warn(
+          "%,d operations begin at the very time at which the previous one of their client ends, and count as concurrent with it, since other clients have such operations at that time, too; record finer times"
+              .formatted(unordered));
+    }
     if (errors > 0) {
       problems.warn(
           "the outcome of operations with an error counts as unknown (%,d, the first: %s)"
@@ -163,7 +172,9 @@ public final class OperationRecordParser {
     boolean isAnswer =
         hasVersion
             ? VERSION_ANSWERS.contains(output.error())
-            : output.error().isEmpty() || (output.error().equals(NO_KEY) && f.equals("get"));
+            : output.error().isEmpty()
+                || (ABSENT.matcher(output.error()).matches()
+                    && (f.equals("get") || f.equals("read")));
     if (type == Op.Type.OK && !isAnswer) {
       firstError = errors++ == 0 ? output.error() : firstError;
       type = Op.Type.INFO;
