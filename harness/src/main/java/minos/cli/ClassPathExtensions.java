@@ -31,7 +31,7 @@ final class ClassPathExtensions implements InstalledExtensions {
 
   @Override
   public List<Subcommand> subcommands() {
-    return Subcommands.ALL;
+    return all(Subcommand.class);
   }
 
   @Override
@@ -110,9 +110,5 @@ final class ClassPathExtensions implements InstalledExtensions {
 
   private static final class Versions {
     static final List<VersionedSystems> ALL = all(VersionedSystems.class);
-  }
-
-  private static final class Subcommands {
-    static final List<Subcommand> ALL = all(Subcommand.class);
   }
 }

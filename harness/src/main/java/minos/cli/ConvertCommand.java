@@ -13,14 +13,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.zip.GZIPOutputStream;
+import minos.cli.check.input.HistoryLoader;
 import minos.cli.options.HistoryFieldsOption;
 import minos.history.Columns;
 import minos.history.convert.ExportTarget;
 import minos.history.convert.HistoryConverter;
 import minos.history.convert.NotRepresentableException;
 import minos.history.format.HistoryFormat;
-import minos.history.format.MalformedHistoryException;
-import minos.history.read.HistoryReader;
 import minos.history.read.LoadedHistory;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
@@ -162,19 +161,12 @@ final class ConvertCommand implements Callable<Integer> {
   private LoadedHistory load() throws BadArguments, FileAccessException {
     Path path = Path.of(in);
     Path file = Files.isDirectory(path) ? history(path) : path;
-    try {
-      if (in.equals(STANDARD)) {
-        return HistoryReader.load(System.in, in, lenient, fields.names());
-      }
-      if (!Files.exists(file)) {
-        throw new BadArguments("cannot read " + file + ": no such file");
-      }
-      return HistoryReader.load(file, lenient, fields.names());
-    } catch (MalformedHistoryException e) {
-      throw new BadArguments(String.valueOf(e.getMessage()));
-    } catch (IOException e) {
-      throw FileAccessException.reading(file, e);
+    HistoryLoader loader = new HistoryLoader(lenient, fields.names());
+    if (in.equals(STANDARD)) {
+      return loader.loadInput();
     }
+    BadArguments.unless(Files.exists(file), "cannot read " + file + ": no such file");
+    return loader.load(file);
   }
 
   /** The history in a run's folder, of Minos or of Jepsen. */

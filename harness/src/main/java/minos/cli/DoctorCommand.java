@@ -1,6 +1,5 @@
 package minos.cli;
 
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
 import minos.check.knossos.KnossosInstaller;
@@ -19,9 +18,7 @@ import minos.time.RealTime;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code minos doctor}: shows what this machine can run, and installs what is missing. */
 @Command(
@@ -40,9 +37,7 @@ final class DoctorCommand implements Callable<Integer> {
   private static final int EXIT_SIMULATION_ONLY = 2;
   private static final int EXIT_FAILED = 255;
 
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  @Spec
-  private CommandSpec spec;
+  private final Console console;
 
   @Option(
       names = "--fix",
@@ -66,6 +61,10 @@ final class DoctorCommand implements Callable<Integer> {
 
   @Mixin private ResultsOption results = new ResultsOption();
 
+  DoctorCommand(Console console) {
+    this.console = console;
+  }
+
   /** What {@code --fix} can install. */
   enum Part {
     CONTAINERS,
@@ -74,16 +73,16 @@ final class DoctorCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    PrintWriter out = spec.commandLine().getOut();
-    if (fix && only != Part.CONTAINERS && !hasKnossos(out) && only == Part.KNOSSOS) {
+
+    if (fix && only != Part.CONTAINERS && !hasKnossos() && only == Part.KNOSSOS) {
       return EXIT_FAILED;
     }
-    if (fix && only != Part.KNOSSOS && !fixed(out)) {
+    if (fix && only != Part.KNOSSOS && !fixed()) {
       return EXIT_FAILED;
     }
-    boolean usable = new Doctor(finding -> print(out, finding), this::clear).examine();
-    print(out, knossos());
-    out.println(
+    boolean usable = new Doctor(this::print, this::clear).examine();
+    print(knossos());
+    console.say(
         usable
             ? "Containers are available: "
                 + MinosCommandName.get()
@@ -91,24 +90,24 @@ final class DoctorCommand implements Callable<Integer> {
             : "Containers are not available: "
                 + MinosCommandName.get()
                 + " run uses the simulation.");
-    out.flush();
+
     return usable ? EXIT_USABLE : EXIT_SIMULATION_ONLY;
   }
 
   /** Fetches Knossos if it is missing. Minos works without it, so a failure ends nothing. */
-  private boolean hasKnossos(PrintWriter out) {
+  private boolean hasKnossos() {
     KnossosInstaller installer = KnossosInstaller.inCache(System.getenv());
     if (installer.classPath().isPresent()) {
       return true;
     }
-    out.println("fetching Knossos from " + repository);
-    out.flush();
+    console.say("fetching Knossos from " + repository);
+
     try {
       installer.fetch(repository);
       return true;
     } catch (KnossosMissingException e) {
-      out.println(e.getMessage() + "; only --checker knossos and both need it");
-      out.flush();
+      console.say(e.getMessage() + "; only --checker knossos and both need it");
+
       return false;
     }
   }
@@ -136,27 +135,18 @@ final class DoctorCommand implements Callable<Integer> {
     }
   }
 
-  private boolean fixed(PrintWriter out) {
+  private boolean fixed() {
     try {
-      new DockerInstaller(
-              new RealTime(),
-              line -> {
-                out.println(line);
-                out.flush();
-              })
-          .run();
+      new DockerInstaller(new RealTime(), console::say).run();
       return true;
     } catch (ClusterFailed e) {
-      PrintWriter err = spec.commandLine().getErr();
-      err.println("minos: " + e.getMessage());
-      err.flush();
+      console.complain(String.valueOf(e.getMessage()));
       return false;
     }
   }
 
-  private static void print(PrintWriter out, DoctorFinding finding) {
+  private void print(DoctorFinding finding) {
     String remedy = finding.remedy().isEmpty() ? "" : "  -> " + finding.remedy();
-    out.println(TABLE.line(finding.status().label(), finding.what(), finding.detail() + remedy));
-    out.flush();
+    console.say(TABLE.line(finding.status().label(), finding.what(), finding.detail() + remedy));
   }
 }

@@ -10,15 +10,6 @@ public final class ExitCode {
   public static final int BAD_ARGUMENTS = 254;
   public static final int FAILED = 255;
 
-  /** The exit codes for help texts. */
-  static final String[] HELP = {
-    "0:valid",
-    "1:not linearizable",
-    "2:unknown: something could not be checked or verified",
-    "254:bad arguments",
-    "255:Minos itself failed"
-  };
-
   private ExitCode() {}
 
   public static int of(Validity validity) {

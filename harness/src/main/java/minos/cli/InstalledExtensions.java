@@ -9,7 +9,6 @@ import java.util.function.Function;
 import minos.check.anomaly.Isolation;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.VersionedSystems;
-import minos.model.Models;
 import minos.run.Workload;
 import minos.text.ClosestMatch;
 
@@ -91,11 +90,6 @@ public interface InstalledExtensions {
               flaw,
               tested.flaws().keySet().stream().sorted().toList()));
     }
-  }
-
-  /** Models by name, with a description. */
-  static Map<String, String> models() {
-    return Models.summaries();
   }
 
   /** Consistency models by name, with a description. */

@@ -12,6 +12,7 @@ import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.SchedulePattern;
+import minos.model.Models;
 import minos.report.WordWrap;
 import minos.run.Workload;
 import minos.run.WorkloadSettings;
@@ -80,7 +81,7 @@ final class ListCommand implements Callable<Integer> {
     for (SystemUnderTest system : catalogue.systems()) {
       print("flaws of " + system.name() + " (--flaw)", new TreeMap<>(system.flaws()));
     }
-    print("models (check --model)", InstalledExtensions.models());
+    print("models (check --model)", Models.summaries());
     print("consistency models (check --consistency)", InstalledExtensions.consistencies());
     print("aggregate checks (check --checks)", AggregateChecks.all());
     return ExitCode.VALID;

@@ -181,7 +181,7 @@ public final class Main {
     commands.put("clean", () -> new CleanCommand(console));
     commands.put("serve", () -> new ServeCommand(console));
     commands.put("list", () -> new ListCommand(console, catalogue));
-    commands.put("doctor", DoctorCommand::new);
+    commands.put("doctor", () -> new DoctorCommand(console));
     commands.put("self-test", () -> new SelfTestCommand(console, catalogue));
     return commands;
   }

@@ -17,13 +17,7 @@ import minos.results.VerdictJson;
 import minos.run.trust.RunTrustCheck;
 
 /** Runs whose files are deleted, except for those that are moved to the results of the user. */
-public final class TemporaryResultsFolder implements AutoCloseable {
-  private final Path folder;
-
-  private TemporaryResultsFolder(Path folder) {
-    this.folder = folder;
-  }
-
+public record TemporaryResultsFolder(Path folder) implements AutoCloseable {
   public static TemporaryResultsFolder create() throws FileAccessException {
     Path parent = Path.of(System.getProperty("java.io.tmpdir"));
     try {
@@ -31,11 +25,6 @@ public final class TemporaryResultsFolder implements AutoCloseable {
     } catch (IOException e) {
       throw FileAccessException.writing(parent, e);
     }
-  }
-
-  /** The results folder for these runs. */
-  public Path folder() {
-    return folder;
   }
 
   /**

@@ -1,7 +1,6 @@
 package minos.execution;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import minos.check.Budget;
@@ -16,11 +15,9 @@ import minos.check.linear.Linearizability;
 import minos.check.proof.Witness;
 import minos.history.Columns;
 import minos.history.History;
-import minos.history.format.FieldNames;
 import minos.history.format.HistoryTooLongException;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.HistoryReader;
-import minos.history.read.LoadedHistory;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import minos.time.RealTime;
@@ -114,20 +111,5 @@ public final class TimedCheck {
 
   private Budget budget() {
     return new Budget(limits, () -> givenUp ? GIVEN_UP_NANOS : clock.nanos());
-  }
-
-  /**
-   * @param lenient whether to ignore malformed lines
-   * @param names of the fields, for JSON and CSV
-   */
-  public static LoadedHistory load(Path file, boolean lenient, FieldNames names)
-      throws FileAccessException, MalformedHistoryException {
-    try {
-      return HistoryReader.load(file, lenient, names);
-    } catch (HistoryTooLongException e) {
-      throw new FileAccessException(String.valueOf(e.getMessage()));
-    } catch (IOException e) {
-      throw FileAccessException.reading(file, e);
-    }
   }
 }

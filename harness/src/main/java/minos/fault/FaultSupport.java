@@ -31,11 +31,6 @@ public record FaultSupport(int nodes, Map<Capability, String> lacks, Collection<
         deployment.nodes(), system.lacks(deployment.world()), system.customFaults().keySet());
   }
 
-  /** The support of a cluster that can have all faults. */
-  public static FaultSupport all(int nodes) {
-    return new FaultSupport(nodes, Map.of());
-  }
-
   /** A copy that also lacks these capabilities, each with the reason. */
   public FaultSupport without(Map<Capability, String> more) {
     Map<Capability, String> all = new HashMap<>(lacks);

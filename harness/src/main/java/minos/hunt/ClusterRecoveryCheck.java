@@ -14,7 +14,6 @@ import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generator.Next;
 import minos.generate.Seed;
-import minos.history.Op;
 import minos.run.RunResult;
 import minos.run.Workload;
 
@@ -102,17 +101,7 @@ record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.Options
   private boolean isAnswered(Invocation wanted, int process) {
     boolean[] answered = {false};
     try (Client client = cluster.open(process)) {
-      Op op =
-          new Op(
-              0,
-              0,
-              process,
-              Op.Type.INVOKE,
-              wanted.f(),
-              wanted.key(),
-              wanted.value(),
-              wanted.extra());
-      client.invoke(op, done -> answered[0] = true);
+      client.invoke(wanted.op(0, 0, process), done -> answered[0] = true);
       return cluster.await(PROMPT, () -> answered[0]);
     }
   }

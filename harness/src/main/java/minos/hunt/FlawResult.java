@@ -1,6 +1,5 @@
 package minos.hunt;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,10 +36,17 @@ public record FlawResult(
     return examples.stream().findFirst();
   }
 
-  /** The effort from one catch to the next. */ public record Effort(long trials, long virtualNanos, long processorNanos) {
-static final Effort NONE = new Effort(0, 0, 0);
+  /** The effort from one catch to the next. */
+  public record Effort(long trials, long virtualNanos, long processorNanos) {
+    static final Effort NONE = new Effort(0, 0, 0);
 
-Effort and(Trial.Outcome outcome) { return new Effort(trials + 1, virtualNanos + outcome.virtualNanos(), processorNanos + outcome.processorNanos()); } }
+    Effort and(Trial.Outcome outcome) {
+      return new Effort(
+          trials + 1,
+          virtualNanos + outcome.virtualNanos(),
+          processorNanos + outcome.processorNanos());
+    }
+  }
 
   /** Catches and trials under one set of conditions. */
   public record ConditionsResult(TrialConditions conditions, long caught, long trials) {}
@@ -63,12 +69,7 @@ Effort and(Trial.Outcome outcome) { return new Effort(trials + 1, virtualNanos +
     return ConfidenceInterval.of(caught, trials);
   }
 
-  /** The conditions under which the flaw is caught most reliably. */
-  public Optional<ConditionsResult> best() {
-    return conditions.stream()
-        .filter(on -> on.caught() > 0)
-        .max(
-            Comparator.comparingDouble(
-                on -> ConfidenceInterval.of(on.caught(), on.trials()).low()));
+  public boolean isWithoutFlaw() {
+    return flaw.equals(Hunt.NONE);
   }
 }

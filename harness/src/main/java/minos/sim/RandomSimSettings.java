@@ -1,6 +1,5 @@
 package minos.sim;
 
-import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import minos.link.DelayDistribution;
@@ -18,29 +17,28 @@ public final class RandomSimSettings {
   public static SimSettings drawn(long seed) {
     RandomGenerator random = new SplittableRandom(seed);
     DelayDistribution network = network(random);
-    return SimSettings.CALM
-        .withNetwork(network)
-        .withResent(one(random, List.of(0.0, 0.001, 0.01, 0.05)))
-        .withLoss(one(random, List.of(0.0, 0.002, 0.02, 0.1)))
-        .withResets(one(random, List.of(0.0, 0.002, 0.02)))
-        .withDuplication(one(random, List.of(0.0, 0.0, 0.05, 0.3)))
-        .withForce(force(random, network.maxNanos() < SLOW))
-        .withPowerLoss(one(random, List.of(0.0, 0.5, 1.0)))
-        .withBias(
-            one(
-                random,
-                List.of(
-                    ExtraDelayRule.NONE,
-                    ExtraDelayRule.NONE,
-                    ExtraDelayRule.NEWEST_LAST,
-                    ExtraDelayRule.PRIORITIES)))
-        .withRetried(one(random, List.of(0.0, 0.1, 1.0)));
+    double resent = one(random, 0.0, 0.001, 0.01, 0.05);
+    double loss = one(random, 0.0, 0.002, 0.02, 0.1);
+    double resets = one(random, 0.0, 0.002, 0.02);
+    double duplication = one(random, 0.0, 0.0, 0.05, 0.3);
+    DelayDistribution force = force(random, network.maxNanos() < SLOW);
+    double powerLoss = one(random, 0.0, 0.5, 1.0);
+    ExtraDelayRule bias =
+        one(
+            random,
+            ExtraDelayRule.NONE,
+            ExtraDelayRule.NONE,
+            ExtraDelayRule.NEWEST_LAST,
+            ExtraDelayRule.PRIORITIES);
+    Retransmission tcp =
+        new Retransmission(resent, SimSettings.CALM.tcp().resend(), one(random, 0.0, 0.1, 1.0));
+    return new SimSettings(network, tcp, loss, resets, duplication, force, powerLoss, bias);
   }
 
   /** Draws the delay of messages. */
   private static DelayDistribution network(RandomGenerator random) {
-    long max = one(random, List.of(1L, 1L, 4L, 16L, 60L, 100L)) * MILLISECOND;
-    double tail = one(random, List.of(0.0, 0.02, 0.1));
+    long max = one(random, 1L, 1L, 4L, 16L, 60L, 100L) * MILLISECOND;
+    double tail = one(random, 0.0, 0.02, 0.1);
     return new DelayDistribution(200_000, max, tail, Math.max(max, 10 * MILLISECOND));
   }
 
@@ -49,12 +47,13 @@ public final class RandomSimSettings {
    *     be elected in time
    */
   private static DelayDistribution force(RandomGenerator random, boolean maySlow) {
-    long max = one(random, List.of(1L, 5L, 5L, 30L, maySlow ? 200L : 30L)) * MILLISECOND;
-    double tail = one(random, List.of(0.0, 0.02, 0.1));
+    long max = one(random, 1L, 5L, 5L, 30L, maySlow ? 200L : 30L) * MILLISECOND;
+    double tail = one(random, 0.0, 0.02, 0.1);
     return new DelayDistribution(MILLISECOND, max, tail, Math.max(max, 50 * MILLISECOND));
   }
 
-  private static <T> T one(RandomGenerator random, List<T> choices) {
-    return choices.get(random.nextInt(choices.size()));
+  @SafeVarargs
+  private static <T> T one(RandomGenerator random, T... choices) {
+    return choices[random.nextInt(choices.length)];
   }
 }

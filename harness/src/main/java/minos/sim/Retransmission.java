@@ -17,12 +17,4 @@ record Retransmission(double resent, DelayDistribution resend, double retried) {
     Fractions.require("resent", resent);
     Fractions.require("retried", retried);
   }
-
-  Retransmission withResent(double share) {
-    return new Retransmission(share, resend, retried);
-  }
-
-  Retransmission withRetried(double share) {
-    return new Retransmission(resent, resend, share);
-  }
 }

@@ -50,7 +50,7 @@ public record SimSettings(
    * after 200 to 400 ms, and one in five hundred is lost, so that clients have to retry.
    */
   public static final SimSettings DEFAULT =
-      CALM.withResent(0.001).withLoss(0.002).withResets(0.002);
+      CALM.with(new Retransmission(0.001, CALM.tcp.resend(), 0)).withLoss(0.002).withResets(0.002);
 
   public SimSettings {
     Fractions.require("loss", loss);
@@ -59,18 +59,8 @@ public record SimSettings(
     Fractions.require("powerLoss", powerLoss);
   }
 
-  SimSettings withNetwork(DelayDistribution delay) {
-    return new SimSettings(delay, tcp, loss, resets, duplication, force, powerLoss, bias);
-  }
-
-  SimSettings withResent(double share) {
-    return new SimSettings(
-        network, tcp.withResent(share), loss, resets, duplication, force, powerLoss, bias);
-  }
-
-  SimSettings withRetried(double share) {
-    return new SimSettings(
-        network, tcp.withRetried(share), loss, resets, duplication, force, powerLoss, bias);
+  SimSettings with(Retransmission repeats) {
+    return new SimSettings(network, repeats, loss, resets, duplication, force, powerLoss, bias);
   }
 
   SimSettings withLoss(double share) {
@@ -91,10 +81,6 @@ public record SimSettings(
 
   public SimSettings withPowerLoss(double share) {
     return new SimSettings(network, tcp, loss, resets, duplication, force, share, bias);
-  }
-
-  SimSettings withBias(ExtraDelayRule wanted) {
-    return new SimSettings(network, tcp, loss, resets, duplication, force, powerLoss, wanted);
   }
 
   /** Describes the settings in words, for the report of a run. */

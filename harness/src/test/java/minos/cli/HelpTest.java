@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import minos.fault.NamedFaults;
+import minos.model.Models;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -76,7 +77,7 @@ class HelpTest {
   @Test
   void has_words_for_every_fault_and_model() {
     NamedFaults.types().forEach((name, words) -> assertFalse(words.isEmpty(), name));
-    InstalledExtensions.models().forEach((name, words) -> assertFalse(words.isEmpty(), name));
+    Models.summaries().forEach((name, words) -> assertFalse(words.isEmpty(), name));
   }
 
   @Test

@@ -54,7 +54,8 @@ class CustomFaultTypeTest {
   void is_not_available_if_the_store_defines_none() {
     Exception e =
         assertThrows(
-            IllegalArgumentException.class, () -> NamedFaults.parse("custom", FaultSupport.all(5)));
+            IllegalArgumentException.class,
+            () -> NamedFaults.parse("custom", new FaultSupport(5, Map.of())));
 
     assertEquals(
         "fault custom is not available here: the store defines no faults itself", e.getMessage());

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("Kinds of faults, as users ask for them,")
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class NamedFaultsTest {
-  private static final FaultSupport ALL = FaultSupport.all(5);
+  private static final FaultSupport ALL = new FaultSupport(5, Map.of());
   private static final Set<FaultType> ONLY_BY_NAME =
       Set.of(BuiltInFaultType.PACKETS_LATE, BuiltInFaultType.WIPE_RESTART);
 
@@ -36,7 +36,8 @@ class NamedFaultsTest {
 
   @Test
   void are_a_family_or_one_of_its_members() {
-    List<NamedFaults> kinds = NamedFaults.parse("partition, kill-leader", FaultSupport.all(5));
+    List<NamedFaults> kinds =
+        NamedFaults.parse("partition, kill-leader", new FaultSupport(5, Map.of()));
 
     assertEquals(
         List.of("partition", "kill-leader"), kinds.stream().map(NamedFaults::name).toList());
@@ -128,7 +129,7 @@ class NamedFaultsTest {
 
   @Test
   void are_none_if_none_is_asked_for() {
-    List<NamedFaults> kinds = NamedFaults.parse("none", FaultSupport.all(5));
+    List<NamedFaults> kinds = NamedFaults.parse("none", new FaultSupport(5, Map.of()));
 
     assertEquals(List.of(), kinds);
   }
@@ -136,7 +137,7 @@ class NamedFaultsTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("names")
   void are_all_known_by_the_names_in_the_list(String name) {
-    List<NamedFaults> kinds = NamedFaults.parse(name, FaultSupport.all(5));
+    List<NamedFaults> kinds = NamedFaults.parse(name, new FaultSupport(5, Map.of()));
 
     assertEquals(name, kinds.getFirst().name());
     assertTrue(kinds.getFirst().faults().stream().allMatch(f -> f.label().startsWith(name)));
@@ -148,7 +149,8 @@ class NamedFaultsTest {
 
   @Test
   void leave_out_what_would_do_nothing_in_so_small_a_cluster() {
-    List<Fault> faults = NamedFaults.parse("partition", FaultSupport.all(3)).getFirst().faults();
+    List<Fault> faults =
+        NamedFaults.parse("partition", new FaultSupport(3, Map.of())).getFirst().faults();
 
     assertEquals(
         List.of(
@@ -179,7 +181,8 @@ class NamedFaultsTest {
   void are_refused_in_one_line(String list, int nodes, String message) {
     IllegalArgumentException e =
         assertThrows(
-            IllegalArgumentException.class, () -> NamedFaults.parse(list, FaultSupport.all(nodes)));
+            IllegalArgumentException.class,
+            () -> NamedFaults.parse(list, new FaultSupport(nodes, Map.of())));
 
     assertEquals(message, e.getMessage());
   }
@@ -189,7 +192,8 @@ class NamedFaultsTest {
   void are_guessed_where_they_are_unknown(String wrong, String meant) {
     IllegalArgumentException e =
         assertThrows(
-            IllegalArgumentException.class, () -> NamedFaults.parse(wrong, FaultSupport.all(5)));
+            IllegalArgumentException.class,
+            () -> NamedFaults.parse(wrong, new FaultSupport(5, Map.of())));
 
     String message = String.valueOf(e.getMessage());
     assertEquals(

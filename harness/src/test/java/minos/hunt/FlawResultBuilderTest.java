@@ -46,7 +46,8 @@ class FlawResultBuilderTest {
             new FlawResult.ConditionsResult(QUEUE, 1, 4),
             new FlawResult.ConditionsResult(SET, 2, 3)),
         row.conditions());
-    assertEquals(Optional.of(new FlawResult.ConditionsResult(SET, 2, 3)), row.best());
+    assertTrue(
+        row.conditions().contains(new FlawResult.ConditionsResult(SET, 2, 3)), row::toString);
     assertEquals(
         Optional.of(
             new FlawResult.Example(
@@ -68,7 +69,6 @@ class FlawResultBuilderTest {
     assertEquals(1, row.unknown());
     assertEquals(0, row.caught());
     assertEquals(Optional.empty(), row.median());
-    assertEquals(Optional.empty(), row.best());
   }
 
   @Test

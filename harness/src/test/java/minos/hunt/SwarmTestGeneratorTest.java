@@ -66,7 +66,8 @@ class SwarmTestGeneratorTest {
                     && faults.getLast().equals("partition-leader")));
     for (minos.run.Test test : inOrder) {
       List<NamedFaults> kinds =
-          NamedFaults.of(test.faults().kinds(), FaultSupport.all(test.deployment().nodes()));
+          NamedFaults.of(
+              test.faults().kinds(), new FaultSupport(test.deployment().nodes(), Map.of()));
       assertEquals(Optional.empty(), SchedulePattern.IN_ORDER.conflict(kinds, 5), test::toString);
       assertTrue(kinds.size() > 1, test::toString);
     }

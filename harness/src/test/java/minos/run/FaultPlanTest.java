@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class FaultPlanTest {
   private static final FaultSupport WITHOUT_CLOCKS =
-      FaultSupport.all(3)
+      new FaultSupport(3, Map.of())
           .without(
               Map.of(
                   Capability.CLOCK_WALL, "written in Go", Capability.CLOCK_RATE, "written in Go"));

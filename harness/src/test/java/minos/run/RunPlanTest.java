@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import minos.check.Budget;
 import minos.check.Checker;
@@ -66,7 +67,9 @@ class RunPlanTest {
 
     assertThrows(
         IllegalArgumentException.class,
-        () -> RunPlan.of(small.test(), new Reads(), FaultSupport.all(1), new ClientRouting() {}));
+        () ->
+            RunPlan.of(
+                small.test(), new Reads(), new FaultSupport(1, Map.of()), new ClientRouting() {}));
   }
 
   @Test
@@ -99,7 +102,7 @@ class RunPlanTest {
   }
 
   private static RunPlan plan(minos.run.Test test) {
-    return RunPlan.of(test, new Reads(), FaultSupport.all(5), new ClientRouting() {});
+    return RunPlan.of(test, new Reads(), new FaultSupport(5, Map.of()), new ClientRouting() {});
   }
 
   private static List<Op> history(RunPlan plan) {
@@ -111,7 +114,10 @@ class RunPlanTest {
 
   private static RunPlan plan(double rate, long seed) {
     return RunPlan.of(
-        new Asked(5, rate, seed).test(), new Reads(), FaultSupport.all(5), new ClientRouting() {});
+        new Asked(5, rate, seed).test(),
+        new Reads(),
+        new FaultSupport(5, Map.of()),
+        new ClientRouting() {});
   }
 
   /** What sets the tests of this class apart. */

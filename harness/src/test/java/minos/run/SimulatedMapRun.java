@@ -3,6 +3,7 @@ package minos.run;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -57,7 +58,7 @@ public final class SimulatedMapRun {
 
   public RunPlan plan() {
     Seed root = new Seed(seed);
-    List<NamedFaults> kinds = NamedFaults.parse(faults, FaultSupport.all(NODES));
+    List<NamedFaults> kinds = NamedFaults.parse(faults, new FaultSupport(NODES, Map.of()));
     SequentialSchedule.Pace pace =
         faultInterval
             .map(interval -> SequentialSchedule.Pace.every(interval, length))

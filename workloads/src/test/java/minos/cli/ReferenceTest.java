@@ -19,6 +19,7 @@ import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.SchedulePattern;
+import minos.model.Models;
 import minos.run.Workload;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -78,7 +79,7 @@ class ReferenceTest {
     for (SystemUnderTest system : catalogue.systems()) {
       table(page, "Flaws of " + system.name() + " (`--flaw`)", new TreeMap<>(system.flaws()));
     }
-    table(page, "Models (`check --model`)", InstalledExtensions.models());
+    table(page, "Models (`check --model`)", Models.summaries());
     table(page, "Consistency models (`check --consistency`)", InstalledExtensions.consistencies());
     table(page, "Aggregate checks (`check --checks`)", AggregateChecks.all());
 
@@ -87,7 +88,7 @@ class ReferenceTest {
 
   @Test
   void has_words_for_everything() {
-    InstalledExtensions.models().forEach((name, words) -> assertTrue(!words.isEmpty(), name));
+    Models.summaries().forEach((name, words) -> assertTrue(!words.isEmpty(), name));
     NamedFaults.types().forEach((name, words) -> assertTrue(!words.isEmpty(), name));
   }
 

@@ -45,7 +45,7 @@ class HuntTest {
 
     assertEquals(2, flawed.caught(), flawed::toString);
     assertTrue(flawed.byDetector().getOrDefault(BugDetector.HISTORY, 0L) > 0, flawed::toString);
-    assertEquals("counter", flawed.best().orElseThrow().conditions().workload());
+    assertEquals("counter", flawed.example().orElseThrow().conditions().workload());
     assertTrue(flawed.median().orElseThrow().virtualNanos() > 10_000_000_000L, flawed::toString);
   }
 

@@ -148,7 +148,8 @@ class ScriptedFaultsTest {
         system.start(
             new RunnableTest(test, new RegisterWorkload(), system).setup("scripted", false, false),
             time)) {
-      RunPlan plan = RunPlan.of(test, new RegisterWorkload(), FaultSupport.all(5), new RaftKv());
+      RunPlan plan =
+          RunPlan.of(test, new RegisterWorkload(), new FaultSupport(5, Map.of()), new RaftKv());
       Runner runner = new Runner(plan, cluster, time, history::add, status -> {});
       script.stream()
           .flatMap(entry -> Stream.of(entry.begin(), entry.end().orElseThrow()))

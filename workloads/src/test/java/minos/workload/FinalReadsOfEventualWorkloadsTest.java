@@ -66,7 +66,7 @@ class FinalReadsOfEventualWorkloadsTest {
             Duration.ofSeconds(1),
             1);
     Generator reads =
-        RunPlan.of(test, workload, FaultSupport.all(3), new ClientRouting() {})
+        RunPlan.of(test, workload, new FaultSupport(3, Map.of()), new ClientRouting() {})
             .operations()
             .finalReads();
     return assertInstanceOf(Next.Wait.class, reads.next(new Generator.Context(0, 0))).untilNanos();

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.ServiceLoader;
@@ -172,7 +173,7 @@ class WorkloadsTest {
     try (Cluster cluster = new RaftKv().start(setup, time)) {
       RunResult result =
           new Runner(
-                  RunPlan.of(test, workload, FaultSupport.all(5), new ClientRouting() {}),
+                  RunPlan.of(test, workload, new FaultSupport(5, Map.of()), new ClientRouting() {}),
                   cluster,
                   time,
                   history::add,

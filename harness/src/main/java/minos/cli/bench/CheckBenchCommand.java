@@ -1,5 +1,4 @@
 package minos.cli.bench;
-import minos.time.CpuTime;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +30,7 @@ import minos.history.format.MalformedHistoryException;
 import minos.history.read.HistoryReader;
 import minos.model.CasRegister;
 import minos.model.Register;
+import minos.time.CpuTime;
 import minos.time.RealTime;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -41,8 +41,7 @@ import picocli.CommandLine.Option;
     name = "check",
     description =
         "Checks hard histories, generated from one seed, with one thread: the first time in this"
-            + " process, and the best of several. Then checks them online, and reads them in"
- + " each format.",
+            + " process, and the best of several. Then checks them online.",
     mixinStandardHelpOptions = true)
 public final class CheckBenchCommand implements Callable<Integer> {
   private static final int OPERATIONS_A_KEY = 300;
@@ -133,8 +132,7 @@ public final class CheckBenchCommand implements Callable<Integer> {
     measureTransactions();
     new RepeatedValueBenchmark(console).measure(seeds);
     new OnlineCheckBenchmark(console, clock).measure(ops);
-    new HistoryParsingBenchmark(console, clock).measure(ops);
-    
+
     return ExitCode.VALID;
   }
 

@@ -1,5 +1,4 @@
 package minos.cli.bench;
-import minos.time.CpuTime;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -17,25 +16,30 @@ import minos.check.hard.HistoryShape.Kind;
 import minos.cli.Console;
 import minos.cli.ExitCode;
 import minos.history.Columns;
+import minos.history.convert.HistoryConverter;
 import minos.history.convert.JepsenFolderWriter;
 import minos.history.convert.NotRepresentableException;
+import minos.history.format.HistoryFormat;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.HistoryReader;
 import minos.local.Folders;
 import minos.local.LocalProgram;
+import minos.time.CpuTime;
 import minos.time.RealTime;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code minos bench read}: measures how fast a run of Jepsen is read and checked. */
+/** {@code minos bench read}: measures how fast each format is read. */
 @Command(
     name = "read",
     description =
-        "Writes a run's folder as Jepsen does, with the same history as EDN, text and log. Reads"
-            + " each several times in turn, and compares the processor time with that of EDN. Then"
-            + " checks the folder in a process of its own.",
+        "Writes one history as Jepsen does (EDN, text and log), as JSON lines and as CSV. Reads"
+            + " each file several times in turn, and compares the processor time with that of EDN."
+            + " Then checks Jepsen's folder in a process of its own.",
     mixinStandardHelpOptions = true)
 public final class HistoryReadBenchCommand implements Callable<Integer> {
+  private static final List<String> FILES =
+      List.of("history.edn", "history.txt", "jepsen.log", "events.jsonl", "events.csv");
   private static final int ROUNDS = 7;
   private static final int PROCESSES = 20;
   private static final int OPERATIONS_A_KEY = 300;
@@ -62,14 +66,9 @@ public final class HistoryReadBenchCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     Path folder = Files.createTempDirectory("minos-bench-");
-    List<Path> files =
-        List.of(
-            folder.resolve("history.edn"),
-            folder.resolve("history.txt"),
-            folder.resolve("jepsen.log"));
     try {
-      write(folder, files.get(1), files.get(2));
-      compare(files);
+      write(folder);
+      compare(FILES.stream().map(folder::resolve).toList());
       check(folder);
     } finally {
       Folders.delete(folder);
@@ -77,16 +76,20 @@ public final class HistoryReadBenchCommand implements Callable<Integer> {
     return ExitCode.VALID;
   }
 
-  private void write(Path folder, Path text, Path log) throws IOException {
+  private void write(Path folder) throws IOException {
     HistoryShape shape =
         HistoryShape.of(Kind.REGISTER, ops, PROCESSES).keys(Math.max(1, ops / OPERATIONS_A_KEY));
-    try {
-      JepsenFolderWriter.write(HardHistoryGenerator.of(shape), "{:valid? true}\n", folder);
+    Columns history = HardHistoryGenerator.of(shape);
+    try (Writer json = Files.newBufferedWriter(folder.resolve("events.jsonl"));
+        Writer table = Files.newBufferedWriter(folder.resolve("events.csv"))) {
+      JepsenFolderWriter.write(history, "{:valid? true}\n", folder);
+      var unused = HistoryConverter.write(history, HistoryFormat.JSON_LINES, json);
+      unused = HistoryConverter.write(history, HistoryFormat.CSV, table);
     } catch (NotRepresentableException e) {
       throw new IllegalStateException(e);
     }
-    try (BufferedReader lines = Files.newBufferedReader(text);
-        Writer out = Files.newBufferedWriter(log)) {
+    try (BufferedReader lines = Files.newBufferedReader(folder.resolve("history.txt"));
+        Writer out = Files.newBufferedWriter(folder.resolve("jepsen.log"))) {
       int number = 0;
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         int millis = (int) (60_000L * number++ / (2L * ops));

@@ -68,7 +68,7 @@ public abstract sealed class CompletionCandidates implements Iterable<String> {
 
   public static final class Models extends CompletionCandidates {
     Models() {
-      super(() -> InstalledExtensions.models().keySet());
+      super(() -> minos.model.Models.summaries().keySet());
     }
   }
 

@@ -269,13 +269,9 @@ public final class HuntCommand implements Callable<Integer> {
   }
 
   private static int exitCode(List<FlawResult> rows) {
-    boolean alarm = rows.stream().anyMatch(row -> isReference(row) && row.caught() > 0);
-    boolean missed = rows.stream().anyMatch(row -> !isReference(row) && row.caught() == 0);
+    boolean alarm = rows.stream().anyMatch(row -> row.isWithoutFlaw() && row.caught() > 0);
+    boolean missed = rows.stream().anyMatch(row -> !row.isWithoutFlaw() && row.caught() == 0);
     boolean untried = rows.stream().anyMatch(row -> row.trials() == row.unknown());
     return alarm ? ExitCode.INVALID : missed || untried ? ExitCode.UNKNOWN : ExitCode.VALID;
-  }
-
-  private static boolean isReference(FlawResult row) {
-    return row.flaw().equals(Hunt.NONE);
   }
 }

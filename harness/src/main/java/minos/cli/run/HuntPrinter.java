@@ -184,7 +184,7 @@ final class HuntPrinter {
    */
   void printSummary(List<FlawResult> rows, List<String> leftOut, long nanos) {
     long trials = rows.stream().mapToLong(FlawResult::trials).sum();
-    List<FlawResult> flaws = rows.stream().filter(row -> !row.flaw().equals(Hunt.NONE)).toList();
+    List<FlawResult> flaws = rows.stream().filter(row -> !row.isWithoutFlaw()).toList();
     List<FlawResult> missed = flaws.stream().filter(row -> row.caught() == 0).toList();
     String caughtFlaws =
         "%d of %d flaws caught; ".formatted(flaws.size() - missed.size(), flaws.size());
@@ -199,14 +199,14 @@ final class HuntPrinter {
       console.say("only shown by a unit test: " + flaw + " " + tested.flaws().get(flaw));
     }
     rows.stream()
-        .filter(row -> row.flaw().equals(Hunt.NONE))
+        .filter(FlawResult::isWithoutFlaw)
         .forEach(none ->
             console.say(
                 "without a flaw: %d false alarms in %s, %d unknown"
                     .formatted(none.caught(), runs(none.trials()), none.unknown())));
     List<FlawResult> caught = rows.stream().filter(row -> row.example().isPresent()).toList();
     caught.stream()
-        .filter(row -> row.flaw().equals(Hunt.NONE))
+        .filter(FlawResult::isWithoutFlaw)
         .findFirst()
         .or(() -> caught.stream().findFirst())
         .ifPresent(
@@ -227,7 +227,7 @@ final class HuntPrinter {
 
   /** Returns all examples of false alarms, but only the first example of a flaw. */
   private static List<FlawResult.Example> examplesToPrint(FlawResult row) {
-    return row.flaw().equals(Hunt.NONE) ? row.examples() : List.of(row.examples().getFirst());
+    return row.isWithoutFlaw() ? row.examples() : List.of(row.examples().getFirst());
   }
 
   private List<String> summariesByVisibility(List<FlawResult> flaws) {

@@ -17,9 +17,6 @@ import minos.time.Time;
 
 /** A run in the simulation that writes nothing to disk. */
 public record SimulatedRun(List<Op> history, RunResult result) {
-  public SimulatedRun {
-    history = List.copyOf(history);
-  }
 
   public static SimulatedRun of(Test test, Workload workload, SystemUnderTest system)
       throws ClusterFailed {

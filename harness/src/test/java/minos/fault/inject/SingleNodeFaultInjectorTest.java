@@ -35,11 +35,11 @@ class SingleNodeFaultInjectorTest {
     for (String fault : List.of("disk-flip-log-majority", "wipe-all", "wipe-n1+n2+n3")) {
       assertThrows(
           IllegalArgumentException.class,
-          () -> NamedFaults.parse(fault, FaultSupport.all(5)),
+          () -> NamedFaults.parse(fault, new FaultSupport(5, Map.of())),
           fault);
     }
-    assertEquals(1, NamedFaults.parse("wipe-n1+n2", FaultSupport.all(5)).size());
-    assertEquals(1, NamedFaults.parse("disk-slow-all", FaultSupport.all(5)).size());
+    assertEquals(1, NamedFaults.parse("wipe-n1+n2", new FaultSupport(5, Map.of())).size());
+    assertEquals(1, NamedFaults.parse("disk-slow-all", new FaultSupport(5, Map.of())).size());
   }
 
   @Test

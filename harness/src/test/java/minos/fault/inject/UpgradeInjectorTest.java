@@ -126,7 +126,7 @@ class UpgradeInjectorTest {
 
   @Test
   void is_one_of_all_nodes_unless_the_user_names_others() {
-    FaultSupport five = FaultSupport.all(5);
+    FaultSupport five = new FaultSupport(5, Map.of());
 
     assertEquals(
         List.of("upgrade-all"),

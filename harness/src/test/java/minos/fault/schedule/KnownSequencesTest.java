@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The schedule of known sequences")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class KnownSequencesTest {
-  private static final FaultSupport FIVE = FaultSupport.all(5);
+  private static final FaultSupport FIVE = new FaultSupport(5, Map.of());
   private static final List<String> NODES = Deployment.nodeNames(5);
 
   @Test
@@ -102,7 +102,7 @@ class KnownSequencesTest {
 
   @Test
   void shifts_no_majority_of_two_nodes() {
-    FaultSupport two = FaultSupport.all(2);
+    FaultSupport two = new FaultSupport(2, Map.of());
     SchedulePattern known = SchedulePattern.KNOWN_SEQUENCES;
 
     Set<String> all =
@@ -120,7 +120,7 @@ class KnownSequencesTest {
       List<String> nodes = Deployment.nodeNames(size);
       List<Fault> faults =
           faults(
-              NamedFaults.parse("partition,power-loss", FaultSupport.all(size)),
+              NamedFaults.parse("partition,power-loss", new FaultSupport(size, Map.of())),
               nodes,
               new Seed(size));
 
@@ -146,7 +146,7 @@ class KnownSequencesTest {
       List<String> nodes = Deployment.nodeNames(size);
       List<Fault> faults =
           faults(
-              NamedFaults.of(MembershipSplit.FAULTS, FaultSupport.all(size)),
+              NamedFaults.of(MembershipSplit.FAULTS, new FaultSupport(size, Map.of())),
               nodes,
               new Seed(size));
       int change =

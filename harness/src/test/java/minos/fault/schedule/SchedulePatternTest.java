@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class SchedulePatternTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
-  private static final FaultSupport FIVE = FaultSupport.all(5);
+  private static final FaultSupport FIVE = new FaultSupport(5, Map.of());
 
   /** An operation, when it was asked for, and how many faults were in force then. */
   private record Step(double seconds, FaultAction action, int inForce) {

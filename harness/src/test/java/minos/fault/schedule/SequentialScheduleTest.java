@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class SequentialScheduleTest {
   private static final List<NamedFaults> DEFAULTS =
-      NamedFaults.parse("partition,kill,pause", FaultSupport.all(5));
+      NamedFaults.parse("partition,kill,pause", new FaultSupport(5, Map.of()));
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})

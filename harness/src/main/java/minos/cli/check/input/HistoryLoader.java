@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import minos.cli.BadArguments;
-import minos.execution.TimedCheck;
 import minos.history.format.FieldNames;
+import minos.history.format.HistoryTooLongException;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.HistoryReader;
 import minos.history.read.LoadedHistory;
@@ -20,7 +20,11 @@ public record HistoryLoader(boolean lenient, FieldNames names) {
 
   public LoadedHistory load(Path file) throws BadArguments, FileAccessException {
     try {
-      return TimedCheck.load(file, lenient, names);
+      return HistoryReader.load(file, lenient, names);
+    } catch (HistoryTooLongException e) {
+      throw new FileAccessException(String.valueOf(e.getMessage()));
+    } catch (IOException e) {
+      throw FileAccessException.reading(file, e);
     } catch (MalformedHistoryException e) {
       throw new BadArguments(String.valueOf(e.getMessage()));
     }
