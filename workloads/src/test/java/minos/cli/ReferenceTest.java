@@ -28,13 +28,13 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /**
- * Compares {@code docs/commands.md} and {@code docs/catalogue.md} with the code; with {@code
- * -Dfix=true} it updates them.
+ * Compares {@code docs/reference/commands.md} and {@code docs/reference/catalogue.md} with the
+ * code; with {@code -Dfix=true} it updates them.
  */
 @DisplayName("The reference")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class ReferenceTest {
-  private static final Path DOCS = Path.of("..", "docs");
+  private static final Path DOCS = Path.of("..", "docs", "reference");
   private static final String HOW =
       "Generated from the code; to update it: `mvn -pl workloads -am test -Dtest=ReferenceTest"
           + " -Dfix=true -Dsurefire.failIfNoSpecifiedTests=false`.\n";
@@ -116,7 +116,7 @@ class ReferenceTest {
       Files.writeString(file, page);
       return;
     }
-    assertEquals(page, written, "docs/" + name + " is out of date: run this test with -Dfix=true");
+    assertEquals(page, written, file + " is out of date: run this test with -Dfix=true");
   }
 
   private static void add(CommandLine command, StringBuilder page) {
