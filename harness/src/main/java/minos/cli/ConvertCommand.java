@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.zip.GZIPOutputStream;
-import minos.cli.check.input.HistoryLoader;
 import minos.cli.options.HistoryFieldsOption;
 import minos.history.Columns;
 import minos.history.convert.ExportTarget;

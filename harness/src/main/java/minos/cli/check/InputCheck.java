@@ -9,6 +9,7 @@ import minos.check.Checker;
 import minos.check.Verdict;
 import minos.check.anomaly.transaction.TransactionSteps;
 import minos.cli.BadArguments;
+import minos.cli.HistoryLoader;
 import minos.cli.InstalledExtensions;
 import minos.cli.check.choice.AssumedModel;
 import minos.cli.check.choice.ChosenChecker;
@@ -16,7 +17,6 @@ import minos.cli.check.infer.JepsenTest;
 import minos.cli.check.infer.UnusedInput;
 import minos.cli.check.input.CheckInput;
 import minos.cli.check.input.FilePerClientFolder;
-import minos.cli.check.input.HistoryLoader;
 import minos.cli.check.verdict.AmbiguousModelCheck;
 import minos.cli.check.verdict.HistoryChecker;
 import minos.cli.check.verdict.HistoryChecker.CheckResult;
@@ -62,7 +62,7 @@ record InputCheck(
         }
         yield checkLoaded(target, histories.load(recorded.file()));
       }
-      case CheckInput.ClientFiles clients -> checkLoaded(target, histories.load(clients));
+      case CheckInput.ClientFiles clients -> checkLoaded(target, clients.load(histories));
       case CheckInput.StandardInput input -> checkLoaded(input, histories.loadInput());
     };
   }

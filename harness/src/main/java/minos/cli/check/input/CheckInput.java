@@ -1,6 +1,7 @@
 package minos.cli.check.input;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,8 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.cli.BadArguments;
+import minos.cli.HistoryLoader;
 import minos.cli.JepsenRunFolder;
 import minos.history.format.HistoryFormat;
+import minos.history.read.LoadedHistory;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 
@@ -38,10 +42,19 @@ public sealed interface CheckInput {
     public String name() {
       return folder.toString();
     }
+
+    public LoadedHistory load(HistoryLoader loader) throws BadArguments, FileAccessException {
+      try (InputStream in = FilePerClientFolder.open(files)) {
+        return loader.load(in, name());
+      } catch (IOException e) {
+        throw FileAccessException.reading(folder, e);
+      }
+    }
   }
 
   /** A history on standard input. */
   record StandardInput() implements CheckInput {
+
     @Override
     public String name() {
       return INPUT;

@@ -1,9 +1,8 @@
-package minos.cli.check.input;
+package minos.cli;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
-import minos.cli.BadArguments;
 import minos.history.format.FieldNames;
 import minos.history.format.HistoryTooLongException;
 import minos.history.format.MalformedHistoryException;
@@ -12,7 +11,7 @@ import minos.history.read.LoadedHistory;
 import minos.results.FileAccessException;
 
 /**
- * Loads the inputs of {@code minos check}.
+ * Loads recorded histories for {@code minos check} and {@code minos convert}.
  *
  * @param lenient whether to skip malformed lines
  */
@@ -30,22 +29,20 @@ public record HistoryLoader(boolean lenient, FieldNames names) {
     }
   }
 
-  public LoadedHistory load(CheckInput.ClientFiles clients)
-      throws BadArguments, FileAccessException {
-    try (InputStream in = FilePerClientFolder.open(clients.files())) {
-      return HistoryReader.load(in, clients.name(), lenient, names);
+  /**
+   * @param name of the stream in messages
+   */
+  public LoadedHistory load(InputStream in, String name) throws BadArguments, IOException {
+    try {
+      return HistoryReader.load(in, name, lenient, names);
     } catch (MalformedHistoryException e) {
       throw new BadArguments(String.valueOf(e.getMessage()));
-    } catch (IOException e) {
-      throw FileAccessException.reading(clients.folder(), e);
     }
   }
 
   public LoadedHistory loadInput() throws BadArguments, FileAccessException {
     try {
-      return HistoryReader.load(System.in, CheckInput.INPUT, lenient, names);
-    } catch (MalformedHistoryException e) {
-      throw new BadArguments(String.valueOf(e.getMessage()));
+      return load(System.in, "-");
     } catch (IOException e) {
       throw new FileAccessException("cannot read standard input: " + e.getMessage());
     }
