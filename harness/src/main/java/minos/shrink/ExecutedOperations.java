@@ -6,6 +6,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToIntFunction;
+import minos.cluster.Client;
 import minos.history.Op;
 import minos.history.Operation;
 
@@ -81,32 +83,48 @@ final class ExecutedOperations {
   }
 
   /**
-   * The schedule with only these operations, at the times at which they began. Clients get numbers
-   * with which they ask the same nodes again: each begins with the node of its number.
+   * The schedule with only these operations, at the times at which they began, and at the same
+   * nodes as far as that needs no more clients.
    */
   RunSchedule scheduleOf(List<Executed> some) {
-    Map<List<Integer>, Integer> numbers = new HashMap<>();
-    Map<Integer, Integer> clientsOfNode = new HashMap<>();
+    boolean namesNodes =
+        some.stream()
+            .allMatch(one -> one.operation().invocation().extra().containsKey(Client.CONTINUE_AT));
+    RunSchedule byNode = scheduleOf(some, numbersByNode());
+    return namesNodes || byNode.clients() > schedule.clients()
+        ? scheduleOf(some, Executed::client)
+        : byNode;
+  }
+
+  private RunSchedule scheduleOf(List<Executed> some, ToIntFunction<Executed> client) {
     List<Op> ops = new ArrayList<>();
     List<Op> finalReads = new ArrayList<>();
     for (Executed one : some) {
+      Op invocation = one.operation().invocation();
       if (one.isFinal()) {
-        finalReads.add(RunSchedule.at(one.operation().invocation(), 0, 0));
+        finalReads.add(RunSchedule.at(invocation, 0, 0));
       } else {
-        List<Integer> client = List.of(one.client(), one.node());
-        Integer number = numbers.get(client);
-        if (number == null) {
-          int before = clientsOfNode.merge(one.node(), 1, Integer::sum) - 1;
-          number = one.node() + before * schedule.nodes();
-          numbers.put(client, number);
-        }
-        ops.add(RunSchedule.at(one.operation().invocation(), one.begun(), number));
+        ops.add(RunSchedule.at(invocation, one.begun(), client.applyAsInt(one)));
       }
     }
-    int clients = 1 + numbers.values().stream().mapToInt(Integer::intValue).max().orElse(0);
     return schedule
         .withOps(ops)
         .withFinalReads(finalReads.stream().distinct().toList())
-        .withClients(clients);
+        .withClients(1 + ops.stream().mapToInt(Op::process).max().orElse(0));
+  }
+
+  /**
+   * Clients that find their node themselves begin with the node of their number. Of three nodes,
+   * those that asked n2 therefore become 1, 4, 7 and so on.
+   */
+  private ToIntFunction<Executed> numbersByNode() {
+    Map<List<Integer>, Integer> numbers = new HashMap<>();
+    Map<Integer, Integer> clientsOfNode = new HashMap<>();
+    return one ->
+        numbers.computeIfAbsent(
+            List.of(one.client(), one.node()),
+            any ->
+                one.node()
+                    + (clientsOfNode.merge(one.node(), 1, Integer::sum) - 1) * schedule.nodes());
   }
 }

@@ -6,14 +6,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import minos.cluster.Client;
 import minos.cluster.Grudge;
 import minos.cluster.Mishap;
 import minos.fault.Fault;
 import minos.fault.FaultValue;
 import minos.fault.NodeChange;
 import minos.fault.schedule.FaultScript;
+import minos.generate.Generator.Invocation;
+import minos.history.Op;
+import minos.run.NodeSwitches;
+import minos.run.OpScript;
 
-/** Removes nodes from the faults of a schedule, and renumbers the remaining nodes. */
+/** Removes nodes from a schedule, and renumbers the remaining nodes. */
 final class NodeRemoval {
   private final List<String> before;
   private final List<String> left;
@@ -29,8 +34,27 @@ final class NodeRemoval {
 
   /** Returns a copy of the schedule without the removed nodes. */
   RunSchedule of(RunSchedule from) {
-    RunSchedule fewer = from.withNodes(left.size(), of(from.faults()));
+    RunSchedule fewer =
+        from.withNodes(left.size(), of(from.faults()))
+            .withOps(redirected(from.ops()))
+            .withFinalReads(redirected(from.finalReads()));
     return from.mishaps().map(mishaps -> fewer.withMishaps(left(mishaps))).orElse(fewer);
+  }
+
+  /** Operations follow their node to its new name; those of a removed node may go anywhere. */
+  private List<Op> redirected(List<Op> ops) {
+    return ops.stream().map(this::redirected).toList();
+  }
+
+  private Op redirected(Op op) {
+    if (!(op.extra().get(Client.CONTINUE_AT) instanceof String node)) {
+      return op;
+    }
+    Invocation anywhere = NodeSwitches.anywhere(OpScript.invocation(op));
+    return newName(node)
+        .map(name -> NodeSwitches.at(name, anywhere))
+        .orElse(anywhere)
+        .op(op.index(), op.time(), op.process());
   }
 
   /** The faults that still have a target. */

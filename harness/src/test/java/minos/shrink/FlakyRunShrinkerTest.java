@@ -15,11 +15,15 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import minos.cluster.Client;
 import minos.fault.Fault;
 import minos.fault.schedule.FaultScript;
 import minos.history.History;
 import minos.history.Op;
 import minos.history.Operation;
+import minos.run.NodeSwitches;
+import minos.run.OpScript;
 import minos.shrink.ScheduleExecution.Ending;
 import minos.time.RealTime;
 import org.junit.jupiter.api.DisplayName;
@@ -64,6 +68,34 @@ class FlakyRunShrinkerTest {
     List<Integer> nodes =
         result.smallest().schedule().ops().stream().map(op -> op.process() % 3).toList();
     assertEquals(List.of(1, 2), nodes);
+  }
+
+  @Test
+  void never_needs_more_clients_than_the_run_had() {
+    ExecutedOperations executed = new ExecutedOperations(failed(WHOLE, "recorded"));
+    List<ExecutedOperations.Executed> allAtOneNode =
+        executed.all().stream()
+            .map(one ->
+                new ExecutedOperations.Executed(one.operation(), one.client(), 2, false, false))
+            .toList();
+
+    assertEquals(WHOLE.clients(), executed.scheduleOf(allAtOneNode).clients());
+  }
+
+  @Test
+  void sends_an_operation_to_the_same_node_after_another_one_was_removed() {
+    List<Op> reads =
+        Stream.of("n1", "n2", "n3")
+            .map(node -> NodeSwitches.at(node, OpScript.invocation(WHOLE.ops().get(1))).op(0, 0, 0))
+            .toList();
+
+    RunSchedule fewer = new NodeRemoval(WHOLE.nodeNames(), List.of("n1")).of(WHOLE.withOps(reads));
+
+    assertEquals(
+        List.of("any", "n1", "n2"),
+        fewer.ops().stream()
+            .map(op -> op.extra().getOrDefault(Client.CONTINUE_AT, "any"))
+            .toList());
   }
 
   @Test
