@@ -48,10 +48,8 @@ final class ContradictionSection {
     if (timeline.faultPeriods().isEmpty()) {
       return;
     }
-    List<String> around = timeline.faultsAround(found);
-    markup.leaf(
-        "p",
-        around.isEmpty() ? "No fault was active." : "Active faults: " + String.join("; ", around));
+    String around = timeline.faultsAround(found);
+    markup.leaf("p", Character.toUpperCase(around.charAt(0)) + around.substring(1));
   }
 
   private static void table(

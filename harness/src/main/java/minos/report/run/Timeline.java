@@ -1,5 +1,6 @@
 package minos.report.run;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -55,15 +56,34 @@ public record Timeline(
     return spans.isEmpty() ? null : spans.getFirst().invoked().key();
   }
 
-  /** Describes the faults that were active during a contradiction. */
-  public List<String> faultsAround(Contradiction found) {
-    return faultPeriods.stream()
-        .filter(fault -> fault.overlaps(found.from(), found.seenNanos()))
-        .map(fault ->
-            "%s (%s to %s)"
-                .formatted(
-                    fault.label(), RunReport.seconds(fault.from()), RunReport.seconds(fault.to())))
-        .toList();
+  /**
+   * Names the faults that were active when the operation that fits no order ran, and apart from
+   * them those that had come and gone since the contradiction began.
+   */
+  public String faultsAround(Contradiction found) {
+    long refused =
+        found.core().stream()
+            .filter(span -> span.index() == found.refused().orElse(-1))
+            .mapToLong(OperationSpan::from)
+            .findFirst()
+            .orElse(found.from());
+    List<String> active = new ArrayList<>();
+    List<String> healed = new ArrayList<>();
+    for (FaultPeriod fault : faultPeriods) {
+      if (fault.overlaps(found.from(), found.seenNanos())) {
+        (fault.to() < refused ? healed : active).add(withTimes(fault));
+      }
+    }
+    return (active.isEmpty()
+            ? "no fault was active"
+            : "active faults: " + String.join("; ", active))
+        + (healed.isEmpty() ? "" : "; healed before: " + String.join("; ", healed));
+  }
+
+  /** Such as {@code kill-one n2 (1.000 s to 2.500 s)}. */
+  public static String withTimes(FaultPeriod fault) {
+    return "%s (%s to %s)"
+        .formatted(fault.label(), RunReport.seconds(fault.from()), RunReport.seconds(fault.to()));
   }
 
   /** A checker's sentence with the times of operations instead of their indices. */

@@ -46,15 +46,6 @@ final class ContradictionText {
     return lines;
   }
 
-  /** Lists the faults that were active during the contradiction. */
-  static List<String> faults(List<String> faults, int columns) {
-    String around =
-        faults.isEmpty()
-            ? "no fault was active"
-            : "active faults: " + Paint.harmless(String.join("; ", faults));
-    return WordWrap.of(around, columns);
-  }
-
   private static List<String> table(Contradiction found, List<OperationSpan> shown, Paint paint) {
     List<String> lines = new ArrayList<>();
     lines.add(

@@ -37,7 +37,7 @@ public final class TerminalReport {
           int width = columns - INDENT.length();
           Stream.concat(
                   ContradictionText.brief(found, whereToFindAll(run), paint, width).stream(),
-                  ContradictionText.faults(run.timeline().faultsAround(found), width).stream())
+                  faults(run, found, width).stream())
               .forEach(line -> lines.add(INDENT + line));
           lines.add("");
         });
@@ -95,7 +95,7 @@ public final class TerminalReport {
     run.verdict().reasons().forEach(reason -> lines.add(run.timed(Paint.harmless(reason))));
     lines.add("");
     lines.addAll(ContradictionText.full(found, Paint.NONE));
-    lines.addAll(ContradictionText.faults(run.timeline().faultsAround(found), UNBROKEN));
+    lines.addAll(faults(run, found, UNBROKEN));
     lines.add("");
     lines.addAll(ContradictionText.explained(found, run::timed, UNBROKEN));
     lines.addAll(List.of("", "repeat: " + run.info().repeatCommand(run.folder())));
@@ -110,5 +110,9 @@ public final class TerminalReport {
       lines.addAll(WordWrap.hanging(first, value, columns));
     }
     return lines;
+  }
+
+  private static List<String> faults(RunReport run, Contradiction found, int columns) {
+    return WordWrap.of(Paint.harmless(run.timeline().faultsAround(found)), columns);
   }
 }

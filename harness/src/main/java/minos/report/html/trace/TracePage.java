@@ -8,6 +8,7 @@ import minos.report.html.markup.MarkupWriter;
 import minos.report.html.markup.PageScript;
 import minos.report.html.markup.StyleSheet;
 import minos.report.run.RunReport;
+import minos.report.run.Timeline;
 import minos.results.logs.NodeLogMerger;
 import minos.trace.RunTrace;
 
@@ -83,12 +84,7 @@ public final class TracePage {
         trace.faults().stream()
             .map(fault -> FaultPeriod.of(fault, trace.end()))
             .filter(fault -> fault.overlaps(part.period().from(), part.period().to()))
-            .map(fault ->
-                "%s (%s to %s)"
-                    .formatted(
-                        fault.label(),
-                        RunReport.seconds(fault.from()),
-                        RunReport.seconds(fault.to())))
+            .map(Timeline::withTimes)
             .toList();
     if (!active.isEmpty()) {
       markup.leaf("p", "Active faults: " + String.join("; ", active));
