@@ -3,6 +3,7 @@ package minos.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -29,7 +30,6 @@ class CheckDefaultsTest {
     return line.getCommandSpec().options().stream()
         .collect(
             Collectors.toMap(
-                option -> option.longestName(),
-                option -> String.valueOf((Object) option.getValue())));
+                option -> option.longestName(), option -> Objects.toString(option.getValue())));
   }
 }
