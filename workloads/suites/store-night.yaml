@@ -21,6 +21,8 @@ matrix:
       - clock-jump,clock-fast
       - power-loss
       - disk-full
+      - disk-flip-log,disk-truncate-log
+      - disk-flip-snapshot,disk-truncate-snapshot
     seed: 1..100
   - workload: [register, cas-register, key-value, set, counter, queue, lock, list-append]
     nodes: [3, 5]

@@ -17,3 +17,4 @@ leads:
   ok: {has: '"member_id":"(\d+)".*"leader":"\1"'}
   value: /raftTerm
 client: {etcd: "http://{address}:{client}"}
+files: {log: "{data}/etcd/member/wal/*.wal", snapshot: "{data}/etcd/member/snap/*"}

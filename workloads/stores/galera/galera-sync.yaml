@@ -1,4 +1,6 @@
 # MariaDB Galera Cluster, whose reads wait until the member has all earlier writes of the others.
+# If a member is killed, and restarted before the others have given up on it, all three sometimes lose their primary component for
+# good. Minos reports that as DID NOT RECOVER.
 name: Galera with wsrep_sync_wait
 build: .
 command: sh server.sh {number} {address} {data} {client} {group} {transfer} {members} --wsrep-sync-wait=15

@@ -11,3 +11,4 @@ start: {within: 60s}
 takeover: 10s
 client: python3 client.py {address} {client}
 operations: [read, write, cas]
+files: {log: "{data}/jetstream/**/msgs/*.blk"}

@@ -52,6 +52,12 @@ public enum Capability {
   CLOCK_RATE,
   /** Files are corrupted while their process is down. */
   DISK_ROT,
+  /** Minos knows which files of a node hold its log. */
+  LOG_FILES,
+
+  /** Minos knows which files of a node hold its snapshots. */
+  SNAPSHOT_FILES,
+
   /** A disk is slow. */
   DISK_SLOW,
   /** A disk is full or fails. */
@@ -83,6 +89,7 @@ public enum Capability {
       case PACKETS_LOSS, PACKETS_DELAY, PACKETS_DUPLICATE -> false;
       case PACKETS_NETEM, PACKETS_HALF_OPEN, PACKETS_RATE -> false;
       case KILL, PAUSE, STOP, CPU, MEMORY -> false;
+      case LOG_FILES, SNAPSHOT_FILES -> false; // only a system with DISK_ROT can lack one
     };
   }
 

@@ -40,6 +40,11 @@ public interface Saboteur {
     return false;
   }
 
+  /** Whether the server itself answers, so that an answer shows that it has started. */
+  default boolean isInsideServer() {
+    return true;
+  }
+
   default Report report() throws FaultNotInjected {
     return obey("report");
   }

@@ -1,13 +1,19 @@
 package minos.cluster;
 
 import java.util.List;
+import java.util.Locale;
 
 /** The files of a node that is down, which faults can corrupt. */
 public interface StoredFiles {
   /** The purpose of a file. */
   enum Kind {
     LOG,
-    SNAPSHOT
+    SNAPSHOT;
+
+    /** The name in the form that users write. */
+    public String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
   }
 
   /** Names of the existing files of that kind, in order. */

@@ -19,6 +19,13 @@ import minos.cluster.capability.WorldSupport;
  * @param custom names of the faults that its system defines itself
  */
 public record FaultSupport(int nodes, Map<Capability, String> lacks, Collection<String> custom) {
+  private static final Map<FaultType, Capability> FILES =
+      Map.of(
+          BuiltInFaultType.DISK_FLIP_LOG, Capability.LOG_FILES,
+          BuiltInFaultType.DISK_TRUNCATE_LOG, Capability.LOG_FILES,
+          BuiltInFaultType.DISK_FLIP_SNAPSHOT, Capability.SNAPSHOT_FILES,
+          BuiltInFaultType.DISK_TRUNCATE_SNAPSHOT, Capability.SNAPSHOT_FILES);
+
   public FaultSupport(int nodes, Map<Capability, String> lacks) {
     this(nodes, lacks, List.of());
   }
@@ -46,11 +53,12 @@ public record FaultSupport(int nodes, Map<Capability, String> lacks, Collection<
   }
 
   boolean supports(Fault fault) {
-    return fault.affects(nodes) && !lacks.containsKey(fault.needs());
+    return fault.affects(nodes) && whyUnsupported(fault).isEmpty();
   }
 
   /** Why the system does not support this fault; empty if it does. */
   Optional<String> whyUnsupported(Fault fault) {
-    return Optional.ofNullable(lacks.get(fault.needs()));
+    return Optional.ofNullable(lacks.get(fault.needs()))
+        .or(() -> Optional.ofNullable(FILES.get(fault.type())).map(lacks::get));
   }
 }

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
+import minos.cluster.StoredFiles;
 import minos.time.Polling;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,8 @@ final class ProcessNode implements Node {
 
   private @Nullable RunningProgram life;
   private volatile Map<String, Long> sizesAtStart = Map.of();
-  private boolean mayEnd = true;
+  private boolean shouldRun;
+  private boolean mayEnd;
   private int crashes;
   private volatile boolean lost;
 
@@ -79,7 +81,7 @@ final class ProcessNode implements Node {
       sizesAtStart = writings.sizes(name);
       RunningProgram begun = launcher.launch(name, violations);
       life = begun;
-      mayEnd = false;
+      shouldRun = true;
       return begun;
     } catch (IOException e) {
       throw new FaultNotInjected(name + " cannot be started: " + e.getMessage(), e);
@@ -125,7 +127,7 @@ final class ProcessNode implements Node {
   }
 
   private synchronized void end() throws FaultNotInjected {
-    mayEnd = true;
+    shouldRun = false;
     if (life != null) {
       life.program().kill();
       life.end();
@@ -143,7 +145,7 @@ final class ProcessNode implements Node {
   public void stop() throws FaultNotInjected {
     RunningProgram stopping;
     synchronized (this) {
-      mayEnd = true;
+      shouldRun = false;
       stopping = life;
     }
     if (stopping != null) {
@@ -198,6 +200,11 @@ final class ProcessNode implements Node {
   }
 
   @Override
+  public StoredFiles files() throws FaultNotInjected {
+    return launcher.files(name);
+  }
+
+  @Override
   public synchronized String program() {
     return life == null ? "" : life.program().commandLine();
   }
@@ -249,7 +256,7 @@ final class ProcessNode implements Node {
   }
 
   private boolean isDead() {
-    return !mayEnd && state() == State.GONE;
+    return shouldRun && !mayEnd && state() == State.GONE;
   }
 
   /**

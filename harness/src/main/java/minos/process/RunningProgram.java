@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import minos.cluster.FaultNotInjected;
+import minos.cluster.StoredFiles;
 
 /** The program of a node, from its start to its end. */
 public interface RunningProgram {
@@ -40,6 +41,11 @@ public interface RunningProgram {
      * @param violations receives violations of its protocol
      */
     RunningProgram launch(String node, ProtocolViolations violations) throws IOException;
+
+    /** See {@link minos.cluster.Node#files()}. */
+    default StoredFiles files(String node) throws FaultNotInjected {
+      throw new FaultNotInjected(node + " has no data folder");
+    }
 
     /** The time limit for a program to become ready. */
     default Duration startLimit() {

@@ -18,6 +18,7 @@ import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Secrets;
 import minos.cluster.ServerLogFormat;
+import minos.cluster.StoredFiles;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
@@ -258,6 +259,19 @@ public final class DescribedStoreSystem implements SystemUnderTest {
       if (!store.get().versions().areSeveral()) {
         lacks.put(Capability.UPGRADE, store.get().source().file() + " defines no 'versions'");
       }
+      Map.of(
+              StoredFiles.Kind.LOG,
+              Capability.LOG_FILES,
+              StoredFiles.Kind.SNAPSHOT,
+              Capability.SNAPSHOT_FILES)
+          .forEach((kind, files) -> {
+            if (!store.get().server().files().stored().containsKey(kind)) {
+              lacks.put(
+                  files,
+                  "%s names no '%s' in 'files'"
+                      .formatted(store.get().source().file(), kind.label()));
+            }
+          });
     }
     return lacks;
   }

@@ -52,7 +52,7 @@ public final class ContainerNode extends HostNode {
 
   @Override
   public StoredFiles files() throws FaultNotInjected {
-    if (state() != State.GONE) {
+    if (state() == State.RUNNING) {
       throw new FaultNotInjected(name() + " is running, so its files cannot be changed");
     }
     return HostDataFolders.files(engine, this);

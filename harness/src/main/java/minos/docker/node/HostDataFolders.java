@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.BiPredicate;
@@ -51,16 +52,19 @@ public final class HostDataFolders {
     return Path.of(mount.getDestination() == null ? "" : mount.getDestination().getPath());
   }
 
-  /** The files of a node. Logs and snapshots are in its first folder, but a wipe empties all. */
+  /** The files of a node: those of its first folder by relative names, others by full paths. */
   static StoredFiles files(Engine engine, ContainerNode node) throws FaultNotInjected {
-    BiPredicate<StoredFiles.Kind, String> layout = node.spec().layout()::is;
     try {
-      List<StoredFiles> folders = new ArrayList<>();
-      for (Path folder : of(engine, node).values()) {
-        folders.add(
+      SequencedMap<String, StoredFiles> folders = new LinkedHashMap<>();
+      for (Map.Entry<String, Path> folder : of(engine, node).entrySet()) {
+        String prefix = folders.isEmpty() ? "" : folder.getKey() + "/";
+        BiPredicate<StoredFiles.Kind, String> layout =
+            (kind, name) -> node.spec().layout().is(kind, prefix + name);
+        folders.put(
+            prefix,
             node.ownDisk().isPresent()
-                ? new LoopDiskFiles(new LoopDisk(folder), layout)
-                : new VolumeFiles(folder, layout));
+                ? new LoopDiskFiles(new LoopDisk(folder.getValue()), layout)
+                : new VolumeFiles(folder.getValue(), layout));
       }
       return new AllFolders(folders);
     } catch (RuntimeException e) {
@@ -68,31 +72,51 @@ public final class HostDataFolders {
     }
   }
 
-  private record AllFolders(List<StoredFiles> folders) implements StoredFiles {
+  /**
+   * @param folders by the prefix of the names of their files
+   */
+  private record AllFolders(SequencedMap<String, StoredFiles> folders) implements StoredFiles {
     @Override
     public List<String> list(Kind kind) throws FaultNotInjected {
-      return folders.getFirst().list(kind);
+      List<String> names = new ArrayList<>();
+      for (Map.Entry<String, StoredFiles> folder : folders.entrySet()) {
+        folder.getValue().list(kind).forEach(name -> names.add(folder.getKey() + name));
+      }
+      return names;
+    }
+
+    private record Located(StoredFiles folder, String name) {}
+
+    private Located locate(String name) {
+      return folders.entrySet().stream()
+          .filter(folder -> name.startsWith(folder.getKey()))
+          .max(Comparator.comparingInt(folder -> folder.getKey().length()))
+          .map(folder -> new Located(folder.getValue(), name.substring(folder.getKey().length())))
+          .orElseThrow();
     }
 
     @Override
     public byte[] read(String name) throws FaultNotInjected {
-      return folders.getFirst().read(name);
+      Located file = locate(name);
+      return file.folder().read(file.name());
     }
 
     @Override
     public void write(String name, long position, byte[] bytes) throws FaultNotInjected {
-      folders.getFirst().write(name, position, bytes);
+      Located file = locate(name);
+      file.folder().write(file.name(), position, bytes);
     }
 
     @Override
     public void truncate(String name, long size) throws FaultNotInjected {
-      folders.getFirst().truncate(name, size);
+      Located file = locate(name);
+      file.folder().truncate(file.name(), size);
     }
 
     @Override
     public int wipe() throws FaultNotInjected {
       int removed = 0;
-      for (StoredFiles folder : folders) {
+      for (StoredFiles folder : folders.values()) {
         removed += folder.wipe();
       }
       return removed;

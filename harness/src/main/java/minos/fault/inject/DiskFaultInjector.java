@@ -98,7 +98,10 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
 
   @Override
   public List<String> heal(Node node, Set<String> still) throws FaultNotInjected {
-    rotten.restoreWhereItStaysDown(node);
+    Optional<String> repaired = rotten.heal(node);
+    if (repaired.isPresent()) {
+      return List.of(node.name() + ": " + repaired.get());
+    }
     if (node.state() == State.GONE) {
       if (node.saboteur().hearsWhileGone()) {
         Report ignored = node.saboteur().desist(); // it might end again at once

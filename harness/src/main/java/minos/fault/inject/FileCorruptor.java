@@ -3,15 +3,18 @@ package minos.fault.inject;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import minos.cluster.Cluster;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
+import minos.cluster.Saboteur;
 import minos.cluster.StoredFiles;
 import minos.fault.FileCorruption;
 import minos.fault.NodeChange;
@@ -34,8 +37,14 @@ final class FileCorruptor {
    */
   private static final Duration FILE_LIMIT = Duration.ofSeconds(10);
 
+  /** How long a server that cannot be asked is given to refuse its files. */
+  private static final Duration REFUSAL_LIMIT = Duration.ofSeconds(2);
+
   private final Cluster cluster;
   private final Map<String, Original> originals = new HashMap<>();
+
+  /** The nodes to heal, also those that turned out to have no file to corrupt. */
+  private final Set<String> touched = new HashSet<>();
 
   FileCorruptor(Cluster cluster) {
     this.cluster = cluster;
@@ -47,19 +56,54 @@ final class FileCorruptor {
    * @param left the whole corrupted file
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Original(String file, long position, byte[] bytes, byte[] left) {
-    /** Whether the corrupted file is still there, unchanged. */
+  private record Original(String file, int position, byte[] bytes, byte[] left) {
+    boolean isFlippedBit() {
+      return position < left.length;
+    }
+
+    /** Whether the file is as it was left; around a flipped bit, that its sector is. */
     boolean isUntouched(StoredFiles files) throws FaultNotInjected {
-      for (StoredFiles.Kind kind : StoredFiles.Kind.values()) {
-        if (files.list(kind).contains(file)) {
-          return Arrays.equals(files.read(file), left);
-        }
+      if (!isListed(files, file)) {
+        return false;
       }
-      return false;
+      byte[] now = files.read(file);
+      int from = Math.max(0, position - SECTOR_BYTES / 2);
+      int to = Math.min(left.length, from + SECTOR_BYTES);
+      return isFlippedBit()
+          ? to <= now.length && Arrays.equals(now, from, to, left, from, to)
+          : Arrays.equals(now, left);
+    }
+
+    /** Returns false if the server has changed the file, so that old bytes would be new damage. */
+    boolean restore(StoredFiles files) throws FaultNotInjected {
+      boolean isUntouched = isUntouched(files);
+      if (isUntouched) {
+        files.write(file, position, bytes);
+      }
+      return isUntouched;
     }
   }
 
+  private static boolean isListed(StoredFiles files, String name) throws FaultNotInjected {
+    for (StoredFiles.Kind kind : StoredFiles.Kind.values()) {
+      if (files.list(kind).contains(name)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** A fault script may name any file, so only logs and snapshots are accepted. */
+  private static byte[] read(Node node, StoredFiles files, String name) throws FaultNotInjected {
+    require(isListed(files, name), node, name + " is none of its logs and snapshots");
+    return files.read(name);
+  }
+
   SingleNodeFaultInjector.Injected inject(Node node, NodeChange how) throws FaultNotInjected {
+    touched.add(node.name());
+    if (node.state() == Node.State.LOST) {
+      throw new FaultNotApplicableException(node.name() + " is down for good");
+    }
     if (how instanceof NodeChange.Corruption drawn) {
       awaitFile(node, drawn.kind());
     }
@@ -106,8 +150,9 @@ final class FileCorruptor {
   }
 
   private static FaultNotApplicableException nothing(Node node, FileCorruption rot) {
-    String file = rot.file().name().toLowerCase(Locale.ROOT);
-    return new FaultNotApplicableException(node.name() + " has no " + file + " to corrupt");
+
+    return new FaultNotApplicableException(
+        node.name() + " has no " + rot.file().label() + " to corrupt");
   }
 
   /**
@@ -118,12 +163,17 @@ final class FileCorruptor {
     try {
       node.start();
     } catch (FaultNotInjected e) {
-      if (NodeReadinessWait.isGone(node)) {
-        return false;
+      if (NodeReadinessWait.canBeAsked(node) && !NodeReadinessWait.isGone(node)) {
+        throw e;
       }
-      throw e;
+      if (!NodeReadinessWait.isGone(node)) {
+        node.kill(); // it refuses by never becoming ready
+      }
+      return false;
     }
-    return NodeReadinessWait.awaitResponse(cluster, node);
+    return NodeReadinessWait.canBeAsked(node)
+        ? NodeReadinessWait.awaitResponse(cluster, node)
+        : !cluster.await(REFUSAL_LIMIT, () -> NodeReadinessWait.isGone(node));
   }
 
   /**
@@ -168,7 +218,7 @@ final class FileCorruptor {
   }
 
   private String cut(Node node, StoredFiles files, String name, int size) throws FaultNotInjected {
-    byte[] before = files.read(name);
+    byte[] before = read(node, files, name);
     require(size < before.length, node, name + " is too short to be cut to " + size + " bytes");
     originals.put(
         node.name(),
@@ -185,7 +235,7 @@ final class FileCorruptor {
 
   private String flip(Node node, StoredFiles files, String name, int offset, int mask)
       throws FaultNotInjected {
-    byte[] before = files.read(name);
+    byte[] before = read(node, files, name);
     require(offset < before.length, node, name + " has no byte at " + offset);
     byte was = before[offset];
     byte wanted = (byte) (was ^ mask);
@@ -209,13 +259,51 @@ final class FileCorruptor {
   }
 
   /**
-   * Restores the original bytes, unless the node was restarted and has already handled the
-   * corrupted file.
+   * Restores the original bytes, unless the server has handled the corrupted file itself.
+   *
+   * @return how the node was healed; empty if its {@link Saboteur} has to tell that
    */
-  void restoreWhereItStaysDown(Node node) throws FaultNotInjected {
+  Optional<String> heal(Node node) throws FaultNotInjected {
     Original original = originals.remove(node.name());
-    if (original != null && NodeReadinessWait.isGone(node) && original.isUntouched(node.files())) {
-      node.files().write(original.file(), original.position(), original.bytes());
+    boolean isGone = NodeReadinessWait.isGone(node);
+    boolean isRestored = original != null && isGone && original.restore(node.files());
+    if (NodeReadinessWait.canBeAsked(node) || !touched.remove(node.name())) {
+      return Optional.empty();
+    }
+    if (node.state() == Node.State.LOST) {
+      return Optional.of("the node is down for good");
+    }
+    if (original == null || isRestored) {
+      node.start();
+      node.mayEnd(false);
+      return Optional.of(
+          isRestored ? "the file was restored, and the node started" : "no file was damaged");
+    }
+    // A server that has taken in damaged data is right to stop whenever it notices that.
+    if (!isGone) {
+      return Optional.of(
+          original.isFlippedBit() && restoreWhileRunning(node, original)
+              ? "the node kept running; the bit was restored"
+              : "the node kept running with what it has made of the file");
+    }
+    if (runs(node)) {
+      return Optional.of("the node has changed the file, and started with it");
+    }
+    String lastWords = node.lastWords();
+    node.killForGood();
+    return Optional.of("the node has changed the file, refuses it, and stays down: " + lastWords);
+  }
+
+  /** Pauses the server, so that it cannot write the sector between comparing and restoring. */
+  private static boolean restoreWhileRunning(Node node, Original original) throws FaultNotInjected {
+    if (node.state() != Node.State.RUNNING) {
+      return original.restore(node.files());
+    }
+    node.pause();
+    try {
+      return original.restore(node.files());
+    } finally {
+      node.resume();
     }
   }
 }

@@ -37,6 +37,15 @@ final class NodeReadinessWait {
     return answered[0];
   }
 
+  /** Whether the server was built for tests, and can be asked whether it has started. */
+  static boolean canBeAsked(Node node) {
+    try {
+      return node.saboteur().isInsideServer();
+    } catch (FaultNotInjected e) {
+      return false;
+    }
+  }
+
   private static boolean answers(Node node) {
     try {
       return !isGone(node) && node.saboteur().report().failed() >= 0;

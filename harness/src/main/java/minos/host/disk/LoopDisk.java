@@ -2,7 +2,6 @@ package minos.host.disk;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -181,16 +180,15 @@ public record LoopDisk(Path folder) {
     }
   }
 
-  /**
-   * Fails if the file system is not mounted, because then the disk of the Docker host itself would
-   * be filled.
-   */
   private void requireMounted() throws FaultNotInjected {
+    if (!isMounted()) {
+      throw new FaultNotInjected("no disk is mounted at " + folder + " because its node is down");
+    }
+  }
+
+  boolean isMounted() throws FaultNotInjected {
     try {
-      FileStore store = Files.getFileStore(folder);
-      if (!store.name().startsWith("/dev/loop")) {
-        throw new FaultNotInjected("no disk is mounted at " + folder + " because its node is down");
-      }
+      return Files.getFileStore(folder).name().startsWith("/dev/loop");
     } catch (IOException e) {
       throw new FaultNotInjected(folder + ": " + e.getMessage(), e);
     }

@@ -6,8 +6,8 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.StoredFiles;
 
 /**
- * Accesses the files on the {@link LoopDisk} of a node that is down; mounts the disk for each
- * access.
+ * Accesses the files on the {@link LoopDisk} of a node; while the node is down, mounts the disk for
+ * each access.
  */
 public record LoopDiskFiles(LoopDisk disk, BiPredicate<StoredFiles.Kind, String> layout)
     implements StoredFiles {
@@ -16,7 +16,9 @@ public record LoopDiskFiles(LoopDisk disk, BiPredicate<StoredFiles.Kind, String>
   }
 
   private <T> T mounted(Work<T> work) throws FaultNotInjected {
-    return disk.whileDown(folder -> work.on(new VolumeFiles(folder, layout)));
+    return disk.isMounted()
+        ? work.on(new VolumeFiles(disk.folder(), layout))
+        : disk.whileDown(folder -> work.on(new VolumeFiles(folder, layout)));
   }
 
   @Override

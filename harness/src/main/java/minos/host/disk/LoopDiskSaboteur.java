@@ -79,6 +79,11 @@ public final class LoopDiskSaboteur implements Saboteur {
         "real", "", slow.isEmpty() ? 0 : slow.getFirst().millis(), full, slowed, failed);
   }
 
+  @Override
+  public boolean isInsideServer() {
+    return false;
+  }
+
   public synchronized void beginCounting() {
     counters.forEach(DiskWriteCounter::begin);
   }

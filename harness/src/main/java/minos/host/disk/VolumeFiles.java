@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -13,13 +14,15 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.StoredFiles;
 import minos.local.Folders;
 
-/** The files in the volume of a node that is down; works only on the Docker host. */
+/** The files in the data folder of a node, on the machine that has them. */
 public final class VolumeFiles implements StoredFiles {
+  private static final long BYTES_MAX = 256L << 20;
+
   private final Path folder;
   private final BiPredicate<StoredFiles.Kind, String> layout;
 
   /**
-   * @param folder of the volume
+   * @param layout tells the kind of a file by its name in the folder
    */
   public VolumeFiles(Path folder, BiPredicate<StoredFiles.Kind, String> layout)
       throws FaultNotInjected {
@@ -50,12 +53,13 @@ public final class VolumeFiles implements StoredFiles {
     return names().stream().filter(wanted).toList();
   }
 
+  /** Without links, which may point to any file of this machine. */
   private List<String> names() throws FaultNotInjected {
     return with(
         ".",
         ignored -> {
           try (Stream<Path> all = Files.walk(folder)) {
-            return all.filter(Files::isRegularFile)
+            return all.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
                 .map(file -> folder.relativize(file).toString())
                 .sorted()
                 .toList();
@@ -65,6 +69,9 @@ public final class VolumeFiles implements StoredFiles {
 
   @Override
   public byte[] read(String name) throws FaultNotInjected {
+    if (with(name, Files::size) > BYTES_MAX) {
+      throw new FaultNotInjected("file " + name + " has more than 256 MB; leave it out of 'files'");
+    }
     return with(name, Files::readAllBytes);
   }
 

@@ -14,12 +14,15 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import minos.cluster.ClusterFailed;
+import minos.cluster.FaultNotInjected;
 import minos.cluster.Network;
 import minos.cluster.Node;
+import minos.cluster.StoredFiles;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.host.cluster.ServerLocation;
 import minos.host.cluster.ServerPort;
 import minos.host.cluster.Servers;
+import minos.host.disk.VolumeFiles;
 import minos.local.MachineLoad;
 import minos.process.ClusterPrograms;
 import minos.process.ProgramOutput;
@@ -86,6 +89,12 @@ public final class RelayedServers implements Servers {
       ServerLocation site = Objects.requireNonNull(sites.get(node));
       return new ServerProgram(
           site, plan.command().apply(site, locations()), startLimit, time, output);
+    }
+
+    @Override
+    public StoredFiles files(String node) throws FaultNotInjected {
+      ServerLocation site = Objects.requireNonNull(sites.get(node));
+      return new VolumeFiles(site.data(), plan.layout().apply(site));
     }
 
     @Override

@@ -19,8 +19,6 @@ import minos.store.request.TextTemplate;
  * Describes how to start the servers of a store.
  *
  * @param member how the command line names another server
- * @param logs files that a server writes, collected after each run
- * @param data folders in a container that disk faults strike; empty for all volumes
  * @param startLimit how long a server may take to start
  * @param restarts whether to restart a server that exits by itself
  */
@@ -28,8 +26,7 @@ public record ServerDescription(
     Program program,
     List<ServerPort> ports,
     Optional<TextTemplate> member,
-    List<TextTemplate> logs,
-    List<String> data,
+    ServerFiles files,
     Duration startLimit,
     boolean restarts) {
 
@@ -135,7 +132,7 @@ public record ServerDescription(
 
   /** The log files of a server; relative paths refer to the folder of the description. */
   public List<FileGlob> logs(ServerLocation server) {
-    return logs.stream()
+    return files.logs().stream()
         .map(path -> program.folder.resolve(path.fill(Placeholders.values(server))).toString())
         .map(FileGlob::new)
         .toList();

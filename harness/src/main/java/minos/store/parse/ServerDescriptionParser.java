@@ -3,13 +3,18 @@ package minos.store.parse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
+import minos.cluster.StoredFiles;
+import minos.host.cluster.FileGlob;
 import minos.host.cluster.ServerPort;
 import minos.store.description.ServerDescription;
+import minos.store.description.ServerFiles;
 import minos.store.request.Placeholders;
 import minos.store.request.TextTemplate;
 import minos.time.Durations;
@@ -28,6 +33,7 @@ final class ServerDescriptionParser {
           "environment",
           "logs",
           "data",
+          "files",
           "start",
           "restart");
 
@@ -67,8 +73,7 @@ final class ServerDescriptionParser {
             environment(known)),
         ports,
         member,
-        logs(),
-        data(),
+        new ServerFiles(logs(), data(), storedFiles()),
         startLimit(),
         isAlways(root, "restart", "never"));
   }
@@ -120,6 +125,38 @@ final class ServerDescriptionParser {
       Placeholders.requireKnown(root, "logs", path, places.ofServer());
     }
     return logs;
+  }
+
+  private Map<StoredFiles.Kind, List<TextTemplate>> storedFiles() throws MalformedYamlException {
+    Map<StoredFiles.Kind, List<TextTemplate>> stored = new EnumMap<>(StoredFiles.Kind.class);
+    for (YamlFields part : root.parts("files")) {
+      part.requireKnownKeys(
+          Stream.of(StoredFiles.Kind.values()).map(StoredFiles.Kind::label).toList());
+      for (StoredFiles.Kind kind : StoredFiles.Kind.values()) {
+        for (String pattern : part.texts(kind.label())) {
+          stored
+              .computeIfAbsent(kind, any -> new ArrayList<>())
+              .add(pattern(part, kind.label(), pattern));
+        }
+      }
+    }
+    return stored;
+  }
+
+  private TextTemplate pattern(YamlFields part, String key, String text)
+      throws MalformedYamlException {
+    TextTemplate pattern = new TextTemplate(text);
+    Placeholders.requireKnown(part, key, pattern, places.ofServer());
+    if (!text.startsWith("{data}/") && !text.startsWith("/")) {
+      throw part.error(
+          key, "has '" + text + "'; name files of the data folder, such as {data}/wal/*");
+    }
+    try {
+      boolean unused = new FileGlob(text).matches(Path.of("/"));
+    } catch (IllegalArgumentException e) {
+      throw part.error(key, "has '" + text + "', which is no pattern such as {data}/wal/*");
+    }
+    return pattern;
   }
 
   private List<String> data() throws MalformedYamlException {

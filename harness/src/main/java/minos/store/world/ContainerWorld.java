@@ -39,8 +39,6 @@ public final class ContainerWorld implements StoreWorld {
           "only the reference store can crash at points of its protocol",
           Capability.TORN_WRITES,
           "the disk of a node loses all writes not yet fsynced, never only a part of them",
-          Capability.DISK_ROT,
-          "Minos does not know which files of the store are logs or snapshots",
           Capability.MEMBER_ROLES,
           "in a store of your own, Minos can add and remove members, but not change their roles");
 

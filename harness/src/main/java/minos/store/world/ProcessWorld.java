@@ -47,6 +47,7 @@ public final class ProcessWorld implements StoreWorld {
   public Map<Capability, String> lacks(Optional<StoreDescription> store) {
     Map<Capability, String> lacks = ProgramSystemUnderTest.lacksOfPrograms("exec");
     lacks.remove(Capability.KILL_FOR_GOOD);
+    lacks.remove(Capability.DISK_ROT);
     lacks.put(Capability.PACKETS_DUPLICATE, "TCP discards duplicates");
     lacks.put(
         Capability.PARTITION_CLIENT, "clients connect to the servers directly, not through Minos");
@@ -78,6 +79,7 @@ public final class ProcessWorld implements StoreWorld {
                     .server()
                     .command(server, all),
             first::logs,
+            first.files()::layout,
             first.startLimit(),
             first.restarts());
     RelayedServers servers = RelayedServers.start(setup, time, plan);

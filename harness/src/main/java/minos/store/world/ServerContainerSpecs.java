@@ -86,7 +86,9 @@ record ServerContainerSpecs(StoreDescription store, Setup setup) {
                 environment,
                 List.copyOf(server.ports().values()),
                 server.data().toString(),
-                version.server().logs(server).stream().map(FileGlob::text).toList())
+                version.server().logs(server).stream().map(FileGlob::text).toList(),
+                version.server().files().layout(server)::test,
+                0)
             .with(
                 (setup.needsAny(Capability.CLOCK_WALL, Capability.CLOCK_RATE)
                         ? settings.withClocks()
@@ -122,8 +124,8 @@ record ServerContainerSpecs(StoreDescription store, Setup setup) {
         service(node)
             .map(service -> new ComposeContainer(service, image).volumes())
             .orElse(image.volumes());
-    if (!store.server().data().isEmpty()) {
-      return store.server().data();
+    if (!store.server().files().data().isEmpty()) {
+      return store.server().files().data();
     }
     // An image may name one folder twice, as /data and /data/, which the engine refuses.
     return volumes.isEmpty()
