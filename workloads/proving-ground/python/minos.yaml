@@ -1,0 +1,26 @@
+# The servers inherit BUG from the environment of Minos.
+name: proving-ground-python
+command: >-
+  python3 store.py --id {id} --data {data}
+  --client {address}:{client} --peer {address}:{peer} {others...}
+ports: [client, peer]
+member: "{address}:{peer.link}"
+
+read:
+  http: GET http://{address}:{client}/keys/{key}
+  absent: 404
+  fail: 421
+write:
+  http: PUT http://{address}:{client}/keys/{key}
+  body: "{value}"
+  fail: 421
+cas:
+  http: PUT http://{address}:{client}/keys/{key}?was={old}
+  body: "{new}"
+  fail: [409, 421]
+leads:
+  http: GET http://{address}:{client}/status
+  ok: {status: 200, has: '"role": ?"leader"'}
+  value: /term
+events:
+  line: ['became (?<role>\w+) in term (?<term>\d+)']
