@@ -1,0 +1,26 @@
+# Build the store first, with `go build`. The servers inherit BUG from the environment of Minos.
+name: proving-ground-go
+command: >-
+  ./store --id {id} --data {data}
+  --client {address}:{client} --peer {address}:{peer} {others...}
+ports: [client, peer]
+member: "{id}={address}:{peer.link}"
+
+read:
+  http: GET http://{address}:{client}/keys/{key}
+  absent: 404
+  fail: 421
+write:
+  http: PUT http://{address}:{client}/keys/{key}
+  body: "{value}"
+  fail: 421
+cas:
+  http: PUT http://{address}:{client}/keys/{key}?was={old}
+  body: "{new}"
+  fail: [409, 421]
+leads:
+  http: GET http://{address}:{client}/status
+  ok: {status: 200, has: '"role": ?"leader"'}
+  value: /term
+events:
+  line: ['became (?<role>\w+) in term (?<term>\d+)']
