@@ -167,6 +167,11 @@ public class HostNode implements Node {
     return process.lastWords();
   }
 
+  /** The ids of its processes; empty if it is down, or does not run on this machine. */
+  public List<Long> localProcesses() throws FaultNotInjected {
+    return List.of();
+  }
+
   /** The exit code and the last error of the process. */
   public String howItEnded() {
     return "%s %s; last output: %s".formatted(name(), process.fate(), lastWords());

@@ -13,6 +13,7 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.SystemUnderTest.Setup;
+import minos.host.clock.VdsoClock;
 import minos.host.cluster.ClusterReadiness;
 import minos.local.Folders;
 import minos.local.MachineLoad;
@@ -134,6 +135,13 @@ public final class ClusterPrograms implements AutoCloseable {
 
   public List<Node> nodes() {
     return List.copyOf(nodes);
+  }
+
+  /** See {@link VdsoClock#selfTest()}. */
+  public void testClocks() throws FaultNotInjected {
+    for (ProcessNode node : nodes) {
+      node.clock().selfTest();
+    }
   }
 
   /** Process ids by node. */

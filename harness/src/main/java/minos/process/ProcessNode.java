@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.StoredFiles;
+import minos.host.clock.VdsoClock;
 import minos.time.Polling;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,8 @@ final class ProcessNode implements Node {
   /** The protocol violations of all programs that this node has run. */
   private final ProtocolViolations violations = new ProtocolViolations();
 
+  private final VdsoClock clock;
+
   private @Nullable RunningProgram life;
   private volatile Map<String, Long> sizesAtStart = Map.of();
   private boolean shouldRun;
@@ -44,6 +47,7 @@ final class ProcessNode implements Node {
     this.name = name;
     this.launcher = launcher;
     this.writings = writings;
+    this.clock = new VdsoClock(name, this::processes);
   }
 
   @Override
@@ -197,6 +201,11 @@ final class ProcessNode implements Node {
   @Override
   public synchronized void mayEnd(boolean may) {
     mayEnd = may;
+  }
+
+  @Override
+  public VdsoClock clock() {
+    return clock;
   }
 
   @Override

@@ -72,9 +72,7 @@ public final class Etcd implements SystemUnderTest {
   @Override
   public Map<Capability, String> lacks(World world) {
     Map<Capability, String> lacks = Described.SYSTEM.lacks(world);
-    String unreached = "libfaketime has no effect on Go programs";
-    lacks.put(Capability.CLOCK_WALL, unreached);
-    lacks.put(Capability.CLOCK_RATE, unreached);
+    lacks.put(Capability.CLOCK_RATE, "libfaketime has no effect on Go programs");
     return lacks;
   }
 

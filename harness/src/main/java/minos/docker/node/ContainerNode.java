@@ -3,6 +3,8 @@ package minos.docker.node;
 import com.github.dockerjava.api.exception.DockerException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Resources;
 import minos.cluster.StoredFiles;
@@ -61,6 +63,15 @@ public final class ContainerNode extends HostNode {
   @Override
   public boolean hasFile(StoredFiles.Kind kind) throws FaultNotInjected {
     return !HostDataFolders.files(engine, this).list(kind).isEmpty();
+  }
+
+  @Override
+  public List<Long> localProcesses() throws FaultNotInjected {
+    long pid = processes.pid();
+    return ProcessHandle.of(pid).filter(any -> NodeShell.isHere(id(), pid)).stream()
+        .flatMap(first -> Stream.concat(Stream.of(first), first.descendants()))
+        .map(ProcessHandle::pid)
+        .toList();
   }
 
   /** The files of its container, as the Docker host sees them. */

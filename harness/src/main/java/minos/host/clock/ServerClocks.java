@@ -70,7 +70,7 @@ public final class ServerClocks implements NodeClock {
   private final HostNode node;
   private final ClockProbe probe;
   private boolean rated;
-  private Optional<Strobe> strobe = Optional.empty();
+  private Optional<PeriodicShift> strobe = Optional.empty();
 
   public ServerClocks(HostNode node, ClockProbe probe) {
     this.node = node;
@@ -106,7 +106,8 @@ public final class ServerClocks implements NodeClock {
       case ClockSetting.Strobe wanted -> {
         jump(wanted.millis());
         Evidence seen = verified(wanted.millis(), 1);
-        strobe = Optional.of(new Strobe(wanted));
+        strobe =
+            Optional.of(new PeriodicShift(wanted.periodMillis(), 0, wanted.millis(), this::show));
         yield Evidence.of(
             "%s, and back to the right time, every %d ms"
                 .formatted(seen.observations().getFirst(), wanted.periodMillis()));
@@ -227,39 +228,7 @@ public final class ServerClocks implements NodeClock {
   }
 
   private void stopStrobe() {
-    strobe.ifPresent(Strobe::end);
+    strobe.ifPresent(PeriodicShift::end);
     strobe = Optional.empty();
-  }
-
-  /** Moves the clock back and forth until it is ended. */
-  private final class Strobe {
-    private final Thread thread;
-    private volatile boolean over;
-
-    Strobe(ClockSetting.Strobe setting) {
-      this.thread = Thread.ofVirtual().name("strobe").start(() -> turn(setting));
-    }
-
-    private void turn(ClockSetting.Strobe setting) {
-      Duration period = Duration.ofMillis(setting.periodMillis());
-      boolean off = true;
-      try {
-        while (!Polling.until(period, () -> over)) {
-          off = !off;
-          show(off ? setting.millis() : 0);
-        }
-      } catch (FaultNotInjected e) {
-        // The node is down; its clock is checked again at the end of the fault.
-      }
-    }
-
-    void end() {
-      over = true;
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
-    }
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Clock faults with libfaketime, and their evidence. Read {@link minos.host.clock.ServerClocks}
- * first.
+ * Clock faults with libfaketime or through the vDSO, and their evidence. Read {@link
+ * minos.host.clock.ServerClocks} first.
  */
 @NullMarked
 package minos.host.clock;

@@ -1,11 +1,13 @@
 package minos.host.cluster;
 
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Network;
@@ -17,6 +19,7 @@ import minos.host.HostNode;
 import minos.host.ParallelTasks;
 import minos.host.clock.ClockProbe;
 import minos.host.clock.ServerClocks;
+import minos.host.clock.VdsoClock;
 import minos.host.disk.LoopDiskSaboteur;
 import minos.host.net.HostNetwork;
 import minos.local.CommandResult;
@@ -117,6 +120,33 @@ public abstract class HostServers<N extends HostNode> implements Servers {
   }
 
   @Override
+  public Map<Capability, String> prepareClocks() {
+    Map<Capability, String> lacks = new EnumMap<>(Capability.class);
+    try {
+      proveClocks();
+    } catch (FaultNotInjected withoutLibrary) {
+      lacks.put(Capability.CLOCK_RATE, String.valueOf(withoutLibrary.getMessage()));
+      try {
+        ParallelTasks.each(nodes, FaultNotInjected.class, HostServers::useVdsoClock);
+      } catch (FaultNotInjected e) {
+        lacks.put(Capability.CLOCK_WALL, String.valueOf(e.getMessage()));
+      }
+    }
+    return lacks;
+  }
+
+  private static VdsoClock useVdsoClock(HostNode node) throws FaultNotInjected {
+    if (node.localProcesses().isEmpty()) {
+      throw new FaultNotInjected(
+          node.name() + " cannot load libfaketime, and runs on another machine");
+    }
+    VdsoClock clock = new VdsoClock(node.name(), node::localProcesses);
+    clock.selfTest();
+    node.use(clock);
+    return clock;
+  }
+
+  /** Verifies that libfaketime sets the clocks of all nodes, and that their timers are accurate. */
   public void proveClocks() throws FaultNotInjected {
     for (HostNode node : nodes) {
       NodeClock unused = node.clock(); // fails for a node without settable clocks

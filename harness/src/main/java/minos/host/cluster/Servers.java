@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
-import minos.cluster.FaultNotInjected;
 import minos.cluster.Network;
 import minos.cluster.Node;
 import minos.cluster.capability.ServerHealth;
@@ -55,8 +55,12 @@ public interface Servers extends ServerHealth, AutoCloseable {
    */
   default void ready(boolean restarts) {}
 
-  /** Verifies that the clocks of all nodes can be set, and that their timers are accurate. */
-  default void proveClocks() throws FaultNotInjected {}
+  /**
+   * Tests the clocks of all nodes and their timers, while clients send requests.
+   *
+   * @return the clock faults that turn out to be unavailable, with the reasons
+   */
+  Map<Capability, String> prepareClocks();
 
   /** Addresses, versions and settings, for run.json. */
   Map<String, String> description();

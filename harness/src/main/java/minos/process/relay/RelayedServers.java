@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Network;
@@ -189,6 +190,16 @@ public final class RelayedServers implements Servers {
   @Override
   public List<Node> nodes() {
     return programs.nodes();
+  }
+
+  @Override
+  public Map<Capability, String> prepareClocks() {
+    try {
+      programs.testClocks();
+      return Map.of();
+    } catch (FaultNotInjected e) {
+      return Map.of(Capability.CLOCK_WALL, String.valueOf(e.getMessage()));
+    }
   }
 
   @Override

@@ -12,7 +12,6 @@ import minos.cluster.Capability;
 import minos.cluster.Client;
 import minos.cluster.Cluster;
 import minos.cluster.CustomFaults;
-import minos.cluster.FaultNotInjected;
 import minos.cluster.Members;
 import minos.cluster.NodeVersions;
 import minos.cluster.ServerLogFormat;
@@ -138,11 +137,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     AtomicBoolean proven = new AtomicBoolean();
     Thread ignored = Thread.startVirtualThread(() -> sendRequestsUntil(proven));
     try {
-      servers.proveClocks();
-      return Map.of();
-    } catch (FaultNotInjected e) {
-      String why = String.valueOf(e.getMessage());
-      return Map.of(Capability.CLOCK_WALL, why, Capability.CLOCK_RATE, why);
+      return servers.prepareClocks();
     } finally {
       proven.set(true);
     }

@@ -17,7 +17,9 @@ import minos.docker.Containers;
 import minos.docker.Engine;
 import minos.docker.EngineFaultLimits;
 import minos.docker.Kernel;
+import minos.docker.engine.VolumeAccessCheck;
 import minos.docker.image.ToolsImage;
+import minos.host.clock.VdsoClock;
 import minos.store.description.StoreDescription;
 import minos.time.Time;
 import org.slf4j.Logger;
@@ -63,11 +65,13 @@ public final class ContainerWorld implements StoreWorld {
                 Capability.WIPE,
                 it.source().file()
                     + " does not define in 'members' how a server that lost its disk rejoins"));
+    Optional<String> withoutLibrary = store.flatMap(ServerContainerSpecs::clockObstacle);
+    EngineFaultLimits.add(lacks, withoutLibrary, Capability.CLOCK_RATE);
     EngineFaultLimits.add(
         lacks,
-        store.flatMap(ServerContainerSpecs::clockObstacle),
-        Capability.CLOCK_WALL,
-        Capability.CLOCK_RATE);
+        withoutLibrary.flatMap(why ->
+            VolumeAccessCheck.obstacle().or(VdsoClock::obstacle).map(more -> why + "; " + more)),
+        Capability.CLOCK_WALL);
     EngineFaultLimits.add(
         lacks,
         Containers.diskObstacle(),

@@ -10,6 +10,7 @@ import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
+import minos.host.clock.VdsoClock;
 import minos.process.OrphanProcessKiller;
 import minos.process.ProgramSystemUnderTest;
 import minos.process.relay.RelayedServers;
@@ -48,6 +49,9 @@ public final class ProcessWorld implements StoreWorld {
     Map<Capability, String> lacks = ProgramSystemUnderTest.lacksOfPrograms("exec");
     lacks.remove(Capability.KILL_FOR_GOOD);
     lacks.remove(Capability.DISK_ROT);
+    lacks.remove(Capability.CLOCK_WALL);
+    VdsoClock.obstacle().ifPresent(why -> lacks.put(Capability.CLOCK_WALL, why));
+    lacks.put(Capability.CLOCK_RATE, "the rate of a clock can be changed only in containers");
     lacks.put(Capability.PACKETS_DUPLICATE, "TCP discards duplicates");
     lacks.put(
         Capability.PARTITION_CLIENT, "clients connect to the servers directly, not through Minos");

@@ -1,0 +1,113 @@
+package minos.host.clock;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Machine code for x86-64 that replaces the three functions of the vDSO that read the wall clock.
+ * It asks the kernel, adds an offset, and notes the result, which proves that it was called.
+ */
+final class ClockShiftCode {
+  /** The room for the offset, the mark and the code, in this order. */
+  static final int BYTES = 256;
+
+  /** "minosclk": tells a process that has the code, such as the child of a fork. */
+  static final long MARK = 0x6b6c63736f6e696dL;
+
+  private final ByteBuffer code = ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN);
+  private final Map<String, Long> functions = new LinkedHashMap<>();
+  private final long start;
+  private final long shiftedTime;
+
+  /**
+   * @param start address at which the code will be
+   * @param reading address of 8 writable bytes, for the latest reading in nanoseconds
+   */
+  ClockShiftCode(long start, long reading) {
+    this.start = start;
+    code.putLong(0).putLong(MARK);
+    this.shiftedTime = here();
+    addShiftedTime(reading);
+    addClockGettime();
+    addGettimeofday();
+    addTime();
+  }
+
+  byte[] bytes() {
+    return code.array();
+  }
+
+  /** The addresses of the replacements, by the names of the functions. */
+  Map<String, Long> functions() {
+    return functions;
+  }
+
+  /** The first 8 bytes of a function, changed so that they jump to its replacement. */
+  static byte[] jump(byte[] first, long function, long replacement) {
+    return ByteBuffer.wrap(first.clone())
+        .order(ByteOrder.LITTLE_ENDIAN)
+        .put((byte) 0xe9)
+        .putInt(Math.toIntExact(replacement - (function + 5)))
+        .array();
+  }
+
+  /** Returns seconds in rax and nanoseconds in rdx; keeps r8. */
+  private void addShiftedTime(long reading) {
+    add("488d7424f0"); // lea rsi, [rsp-16]
+    add("31ff"); // xor edi, edi: CLOCK_REALTIME
+    add("b8e4000000 0f05"); // system call clock_gettime
+    add("48690600ca9a3b"); // imul rax, [rsi], 10^9
+    add("48034608"); // add rax, [rsi+8]
+    add("48b9").putLong(start); // mov rcx, address of the offset
+    add("480301"); // add rax, [rcx]
+    add("48a3").putLong(reading); // mov [reading], rax
+    add("31d2 b900ca9a3b 48f7f1"); // divide by 10^9
+    add("c3"); // ret
+  }
+
+  private void addClockGettime() {
+    functions.put("__vdso_clock_gettime", here());
+    add("85ff 740d"); // if the clock is CLOCK_REALTIME,
+    add("83ff05 7408"); // or CLOCK_REALTIME_COARSE, skip the next line
+    add("b8e4000000 0f05 c3"); // return the system call clock_gettime
+    add("4989f0"); // mov r8, rsi
+    callShiftedTime();
+    add("498900 49895008"); // mov [r8], rax; mov [r8+8], rdx
+    add("31c0 c3"); // return 0
+  }
+
+  private void addGettimeofday() {
+    functions.put("__vdso_gettimeofday", here());
+    add("4989f8"); // mov r8, rdi
+    add("b860000000 0f05"); // system call gettimeofday, for the time zone
+    add("4d85c0 7501 c3"); // return if r8 is null
+    callShiftedTime();
+    add("498900"); // mov [r8], rax
+    add("89d0 31d2 b9e8030000 f7f1"); // divide edx by 1000
+    add("49894008"); // mov [r8+8], rax
+    add("31c0 c3"); // return 0
+  }
+
+  private void addTime() {
+    functions.put("__vdso_time", here());
+    add("4989f8"); // mov r8, rdi
+    callShiftedTime();
+    add("4d85c0 7403 498900"); // mov [r8], rax, unless r8 is null
+    add("c3"); // ret
+  }
+
+  private void callShiftedTime() {
+    add("e8").putInt(Math.toIntExact(shiftedTime - (here() + Integer.BYTES)));
+  }
+
+  private long here() {
+    return start + code.position();
+  }
+
+  private ByteBuffer add(String hex) {
+    return code.put(HexFormat.of().parseHex(hex.replace(" ", "")));
+  }
+}

@@ -1,0 +1,41 @@
+package minos.host.clock;
+
+import java.time.Duration;
+import minos.cluster.FaultNotInjected;
+import minos.time.Polling;
+
+/** Sets a clock to two offsets in turn, until it is ended. */
+final class PeriodicShift {
+  private final Thread thread;
+  private volatile boolean isOver;
+
+  /** Sets the offset of a wall clock. */
+  interface Shift {
+    void by(long millis) throws FaultNotInjected;
+  }
+
+  PeriodicShift(long periodMillis, long firstMillis, long secondMillis, Shift shift) {
+    Duration period = Duration.ofMillis(periodMillis);
+    this.thread =
+        Thread.ofVirtual().name("clock").start(() -> run(period, firstMillis, secondMillis, shift));
+  }
+
+  private void run(Duration period, long firstMillis, long secondMillis, Shift shift) {
+    try {
+      for (boolean isFirst = true; !Polling.until(period, () -> isOver); isFirst = !isFirst) {
+        shift.by(isFirst ? firstMillis : secondMillis);
+      }
+    } catch (FaultNotInjected e) {
+      // The node is down; its clock is checked again at the end of the fault.
+    }
+  }
+
+  void end() {
+    isOver = true;
+    try {
+      thread.join();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

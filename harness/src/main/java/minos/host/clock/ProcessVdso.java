@@ -1,0 +1,161 @@
+package minos.host.clock;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The vDSO of a process of this machine: the library that the kernel maps into each process, and
+ * through which programs in any language read the time. Writing to it changes only that process's
+ * copy.
+ */
+final class ProcessVdso implements AutoCloseable {
+  private static final int ELF_MAGIC = 0x464c457f;
+  private static final int ELF_X86_64 = 62;
+  private static final int SECTION_BYTES = 64;
+  private static final int SECTION_OF_SYMBOLS = 11;
+  private static final int SYMBOL_BYTES = 24;
+
+  private final RandomAccessFile memory;
+  private final Mapping vdso;
+
+  /** The code goes into the unused end of the vDSO. */
+  private final long code;
+
+  /** The kernel leaves the top 8 bytes of the stack unused; the vDSO is not writable. */
+  private final long reading;
+
+  private record Mapping(long start, long end) {}
+
+  /**
+   * @throws IOException if the process has ended, or belongs to another user
+   */
+  ProcessVdso(long pid) throws IOException {
+    Path folder = Path.of("/proc", Long.toString(pid));
+    List<String> maps = Files.readAllLines(folder.resolve("maps"), StandardCharsets.ISO_8859_1);
+    this.vdso = mapping(maps, "[vdso]");
+    this.code = vdso.end() - ClockShiftCode.BYTES;
+    this.reading = mapping(maps, "[stack]").end() - Long.BYTES;
+    this.memory = new RandomAccessFile(folder.resolve("mem").toFile(), "rw");
+  }
+
+  private static Mapping mapping(List<String> maps, String name) throws IOException {
+    for (String line : maps) {
+      if (line.endsWith(" " + name)) {
+        String[] range = line.split("[- ]", 3);
+        return new Mapping(Long.parseLong(range[0], 16), Long.parseLong(range[1], 16));
+      }
+    }
+    throw new IOException("the process has no " + name);
+  }
+
+  boolean isPatched() throws IOException {
+    return read(code + Long.BYTES, Long.BYTES).getLong() == ClockShiftCode.MARK;
+  }
+
+  /** Makes the wall clock of the process run this much ahead. */
+  void shift(long nanos) throws IOException {
+    if (!isPatched()) {
+      patch();
+    }
+    write(code, nanos);
+  }
+
+  /** The latest time that the process has read since the last call, in nanoseconds; 0 if none. */
+  long takeReading() throws IOException {
+    if (!isPatched()) {
+      return 0;
+    }
+    long nanos = read(reading, Long.BYTES).getLong();
+    write(reading, 0);
+    return nanos;
+  }
+
+  /** Verifies that there is room for the code, and that the kernel allows writing there. */
+  void requirePatchable() throws IOException {
+    byte[] unused = new byte[ClockShiftCode.BYTES];
+    ByteBuffer header = read(vdso.start(), SECTION_BYTES);
+    if (header.getInt(0) != ELF_MAGIC || header.getShort(18) != ELF_X86_64) {
+      throw new IOException("it is no program for x86-64");
+    }
+    if (!Arrays.equals(bytes(code, unused.length), unused)) {
+      throw new IOException("the vDSO of this kernel has no room for more code");
+    }
+    write(code, unused);
+  }
+
+  /**
+   * The process goes on meanwhile, since stopping it would get in the way of a pause fault. So the
+   * code is complete before anything jumps to it, and each jump is one aligned write of 8 bytes.
+   */
+  private void patch() throws IOException {
+    requirePatchable();
+    Map<String, Long> symbols = symbols();
+    ClockShiftCode shift = new ClockShiftCode(code, reading);
+    write(code, shift.bytes());
+    for (Map.Entry<String, Long> replacement : shift.functions().entrySet()) {
+      Long function = symbols.get(replacement.getKey());
+      if (function != null) {
+        byte[] first = bytes(function, Long.BYTES);
+        write(function, ClockShiftCode.jump(first, function, replacement.getValue()));
+      }
+    }
+  }
+
+  /** The addresses of its functions by name; the numbers are positions of fields in ELF. */
+  private Map<String, Long> symbols() throws IOException {
+    byte[] image = bytes(vdso.start(), Math.toIntExact(vdso.end() - vdso.start()));
+    ByteBuffer elf = ByteBuffer.wrap(image).order(ByteOrder.LITTLE_ENDIAN);
+    String text = new String(image, StandardCharsets.ISO_8859_1);
+    int sections = elf.getInt(40);
+    Map<String, Long> symbols = new HashMap<>();
+    for (int number = 0; number < elf.getShort(60); number++) {
+      int section = sections + number * SECTION_BYTES;
+      if (elf.getInt(section + 4) == SECTION_OF_SYMBOLS) {
+        int names = elf.getInt(sections + elf.getInt(section + 40) * SECTION_BYTES + 24);
+        int first = elf.getInt(section + 24);
+        for (int at = first; at < first + elf.getInt(section + 32); at += SYMBOL_BYTES) {
+          int name = names + elf.getInt(at);
+          symbols.put(
+              text.substring(name, text.indexOf(0, name)), vdso.start() + elf.getLong(at + 8));
+        }
+      }
+    }
+    return symbols;
+  }
+
+  private ByteBuffer read(long address, int length) throws IOException {
+    return ByteBuffer.wrap(bytes(address, length)).order(ByteOrder.LITTLE_ENDIAN);
+  }
+
+  private byte[] bytes(long address, int length) throws IOException {
+    byte[] bytes = new byte[length];
+    memory.seek(address);
+    memory.readFully(bytes);
+    return bytes;
+  }
+
+  private void write(long address, long number) throws IOException {
+    write(
+        address,
+        ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN).putLong(number).array());
+  }
+
+  private void write(long address, byte[] bytes) throws IOException {
+    memory.seek(address);
+    memory.write(bytes);
+  }
+
+  @Override
+  public void close() throws IOException {
+    memory.close();
+  }
+}

@@ -1,0 +1,185 @@
+package minos.host.clock;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import minos.cluster.ClockSetting;
+import minos.cluster.Evidence;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.NodeClock;
+import minos.time.Polling;
+import minos.time.WallClock;
+
+/**
+ * Shifts the wall clock of a server on this machine through its {@link ProcessVdso}. That also
+ * reaches programs that cannot load libfaketime, such as those in Go; it cannot change the rate.
+ */
+public final class VdsoClock implements NodeClock {
+  private static final Duration READ_LIMIT = Duration.ofSeconds(5);
+  private static final Duration SAMPLING = Duration.ofMillis(300);
+  private static final long TOLERANCE_MILLIS = 100;
+  private static final long MILLISECOND = 1_000_000;
+
+  /** A process that starts during a fault has the true time for at most this long. */
+  private static final long RENEWAL_MILLIS = 100;
+
+  private static final String FUTEX = "202";
+  private static final int FUTEX_CLOCK_REALTIME = 256;
+
+  private final String node;
+  private final Processes processes;
+  private Optional<PeriodicShift> periodic = Optional.empty();
+  private volatile String lastError = "";
+
+  /** Finds the processes of a server. */
+  public interface Processes {
+    /** Their ids on this machine; empty if the server is down, or runs on another machine. */
+    List<Long> ids() throws FaultNotInjected;
+  }
+
+  public VdsoClock(String node, Processes processes) {
+    this.node = node;
+    this.processes = processes;
+  }
+
+  /** Why no clock can be shifted on this machine, in one line; empty if one can. */
+  public static Optional<String> obstacle() {
+    try (ProcessVdso own = new ProcessVdso(ProcessHandle.current().pid())) {
+      own.requirePatchable();
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of(
+          "it needs Linux on x86-64, and a kernel that allows writes to /proc/PID/mem ("
+              + e.getMessage()
+              + ")");
+    }
+  }
+
+  /** Verifies that the server reads its clock here, and that a shift does not break its timers. */
+  public void selfTest() throws FaultNotInjected {
+    shift(0);
+    long unused = offsetMillis();
+    if (Polling.until(SAMPLING, () -> processes.ids().stream().anyMatch(VdsoClock::hasDeadline))) {
+      throw new FaultNotInjected(
+          node
+              + ": a shifted wall clock would break the timers of its server, which the kernel ends"
+              + " by the true one; containers with glibc have no such limit");
+    }
+  }
+
+  /** Whether a thread waits until a time of the wall clock, as pthread_cond_timedwait does. */
+  private static boolean hasDeadline(long pid) {
+    try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
+      for (Path thread : threads.toList()) {
+        String[] call = Files.readString(thread.resolve("syscall")).split(" ", -1);
+        if (call[0].equals(FUTEX)
+            && (Long.parseUnsignedLong(call[2].substring(2), 16) & FUTEX_CLOCK_REALTIME) != 0
+            && !call[4].equals("0x0")) {
+          return true;
+        }
+      }
+      return false;
+    } catch (IOException | UncheckedIOException e) {
+      return false; // it has ended
+    }
+  }
+
+  @Override
+  public synchronized Evidence set(ClockSetting setting) throws FaultNotInjected {
+    periodic.ifPresent(PeriodicShift::end);
+    periodic = Optional.empty();
+    return switch (setting) {
+      case ClockSetting.Right() ->
+          Evidence.of("%s: wall clock set right; processes: %d".formatted(node, shift(0)));
+      case ClockSetting.Jump(long millis) -> {
+        String seen = verified(millis);
+        periodic = Optional.of(new PeriodicShift(RENEWAL_MILLIS, millis, millis, this::shift));
+        yield Evidence.of(seen);
+      }
+      case ClockSetting.Strobe(long millis, long period) -> {
+        String seen = verified(millis);
+        periodic = Optional.of(new PeriodicShift(period, 0, millis, this::shift));
+        yield Evidence.of("%s, and back to the right time, every %d ms".formatted(seen, period));
+      }
+      case ClockSetting.Rate any ->
+          throw new FaultNotInjected(node + ": the rate of its clocks cannot be changed");
+    };
+  }
+
+  private String verified(long millis) throws FaultNotInjected {
+    shift(millis);
+    long from = now();
+    long read = nextReading();
+    long to = now();
+    if (read - millis < from - TOLERANCE_MILLIS || read - millis > to + TOLERANCE_MILLIS) {
+      throw new FaultNotInjected(
+          "%s has a clock offset of %+d ms, not %+d ms".formatted(node, read - to, millis));
+    }
+    return "%s: wall clock %+d ms; the server read %s between %s and %s"
+        .formatted(
+            node,
+            millis,
+            Instant.ofEpochMilli(read),
+            Instant.ofEpochMilli(from),
+            Instant.ofEpochMilli(to));
+  }
+
+  @Override
+  public long offsetMillis() throws FaultNotInjected {
+    return nextReading() - now();
+  }
+
+  /** Waits until the server reads its wall clock, and returns what it got, in milliseconds. */
+  private long nextReading() throws FaultNotInjected {
+    long ignored = takeReading();
+    AtomicLong nanos = new AtomicLong();
+    if (!Polling.until(READ_LIMIT, () -> nanos.addAndGet(takeReading()) != 0)) {
+      throw new FaultNotInjected(
+          "%s: its server did not read the wall clock within %d s%s"
+              .formatted(node, READ_LIMIT.toSeconds(), lastError));
+    }
+    return nanos.get() / MILLISECOND;
+  }
+
+  private long takeReading() throws FaultNotInjected {
+    long latest = 0;
+    for (long pid : processes.ids()) {
+      try (ProcessVdso vdso = new ProcessVdso(pid)) {
+        latest = Math.max(latest, vdso.takeReading());
+      } catch (IOException e) {
+        note(e);
+      }
+    }
+    return latest;
+  }
+
+  /** Returns the number of processes that have this offset now. */
+  private int shift(long millis) throws FaultNotInjected {
+    int shifted = 0;
+    for (long pid : processes.ids()) {
+      try (ProcessVdso vdso = new ProcessVdso(pid)) {
+        vdso.shift(millis * MILLISECOND);
+        shifted++;
+      } catch (IOException e) {
+        note(e);
+      }
+    }
+    return shifted;
+  }
+
+  /** Processes end at any time, so an error counts only if no other process reads the clock. */
+  private void note(IOException error) {
+    lastError = "; last error: " + error.getMessage();
+  }
+
+  private static long now() {
+    return WallClock.system().now().toEpochMilli();
+  }
+}
