@@ -38,8 +38,8 @@ class SourceStyleTest {
   private static final int METHOD_LINES_MAX = 70;
   private static final boolean FIX = Boolean.getBoolean("fix");
 
-/** Formatting all files takes a minute, so it is part of lint. */
-private static final boolean FORMATS = FIX || Boolean.getBoolean("lint");
+  /** Formatting all files takes a minute, so it is part of lint. */
+  private static final boolean FORMATS = FIX || Boolean.getBoolean("lint");
 
   /** Where the header of a method may begin: indented by two or four, with a parenthesis. */
   private static final Pattern HEADER_START =

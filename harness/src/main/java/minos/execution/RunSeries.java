@@ -1,7 +1,6 @@
 package minos.execution;
-import java.util.List;
 
-import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,8 +15,6 @@ public final class RunSeries {
   private final Set<RunExecution> active = ConcurrentHashMap.newKeySet();
   private volatile boolean stopped;
 
-
-
   /**
    * Performs all tasks, except those that have not begun when {@link #stop} is called; see {@link
    * ParallelRuns#inOrder}.
@@ -29,7 +26,8 @@ public final class RunSeries {
         asked -> stopped ? Optional.empty() : Optional.of(work.perform(asked));
     try {
       ParallelRuns.inOrder(
-          all, together,
+          all,
+          together,
           unlessStopped,
           (asked, result) -> result.orThrow(Exception.class).ifPresent(listener));
     } catch (FileAccessException | ClusterFailed | RuntimeException e) {

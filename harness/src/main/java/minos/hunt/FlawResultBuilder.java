@@ -1,5 +1,4 @@
 package minos.hunt;
-import minos.hunt.FlawResult.Effort;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
+import minos.hunt.FlawResult.Effort;
 import minos.run.Test;
 
 /** Collects the results of all trials of one flaw. */
@@ -30,8 +30,6 @@ final class FlawResultBuilder {
   FlawResultBuilder(String flaw) {
     this.flaw = flaw;
   }
-
-
 
   void add(TrialConditions conditions, Test test, Trial.Outcome outcome) {
     trials++;

@@ -2,10 +2,8 @@ package minos.run;
 
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
@@ -62,13 +60,28 @@ public final class ParallelRuns<J, R> {
   /**
    * Performs all jobs. If the receiver throws, no further one starts, and those that have started
    * end first.
+   *
    * @param together maximum number of runs at a time
    */
-  public static <J, R, E extends Exception> void inOrder(List<J> jobs, int together, Work<J, R> work, Receiver<J, R, E> receiver) throws E {
-ParallelRuns<Integer, R> runs = new ParallelRuns<>(); Map<Integer, Attempt<R>> results = new HashMap<>(); int received = 0; int started = 0;
-try { while (received < jobs.size()) { Attempt<R> due = results.remove(received);
-if (due != null) { receiver.accept(jobs.get(received++), due); } else if (runs.active.size() < together && started < jobs.size()) { J job = jobs.get(started); runs.start(started++, () -> work.perform(job)); } else { runs.await().ifPresent(one -> results.put(one.job(), one.result())); } }
-} finally {
+  public static <J, R, E extends Exception> void inOrder(
+      List<J> jobs, int together, Work<J, R> work, Receiver<J, R, E> receiver) throws E {
+    ParallelRuns<Integer, R> runs = new ParallelRuns<>();
+    Map<Integer, Attempt<R>> results = new HashMap<>();
+    int received = 0;
+    int started = 0;
+    try {
+      while (received < jobs.size()) {
+        Attempt<R> due = results.remove(received);
+        if (due != null) {
+          receiver.accept(jobs.get(received++), due);
+        } else if (runs.active.size() < together && started < jobs.size()) {
+          J job = jobs.get(started);
+          runs.start(started++, () -> work.perform(job));
+        } else {
+          runs.await().ifPresent(one -> results.put(one.job(), one.result()));
+        }
+      }
+    } finally {
       while (!runs.active.isEmpty() && !Thread.currentThread().isInterrupted()) {
         Optional<Ended<Integer, R>> unused = runs.await();
       }

@@ -1,6 +1,5 @@
 package minos.time;
 
-import java.lang.management.ManagementFactory;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -22,8 +21,6 @@ public final class RealTime implements Time {
 
   /** Guarded by the lock: whether the loop must be woken for a new first task. */
   private boolean asleep;
-
-
 
   @Override
   public long nanos() {

@@ -18,7 +18,7 @@ class CheckDefaultsTest {
   @Test
   void have_their_defaults_before_they_are_parsed() {
     CommandLine all = TestCommandLine.withoutDocker().commands();
-    CommandLine line = all.getSubcommands().get("check");
+    CommandLine line = Objects.requireNonNull(all.getSubcommands().get("check"));
     Map<String, String> before = values(line);
 
     CommandLine.ParseResult unused = all.parseArgs("check", "history.jsonl");

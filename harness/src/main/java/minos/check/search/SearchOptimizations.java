@@ -1,8 +1,5 @@
 package minos.check.search;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
-
 /**
  * Optimizations of the search that do not change its result. Tests switch each of them off.
  *
@@ -27,8 +24,4 @@ public record SearchOptimizations(
       new SearchOptimizations(true, true, true, true, true, true, true);
   public static final SearchOptimizations NONE =
       new SearchOptimizations(false, false, false, false, false, false, false);
-
-
-
-
 }

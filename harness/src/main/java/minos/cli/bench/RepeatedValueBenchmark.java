@@ -1,5 +1,4 @@
 package minos.cli.bench;
-import minos.time.CpuTime;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,7 +13,7 @@ import minos.check.hard.HistoryShape.Kind;
 import minos.check.linear.Linearizability;
 import minos.cli.Console;
 import minos.history.Columns;
-import minos.time.RealTime;
+import minos.time.CpuTime;
 
 /**
  * Checks many histories of one register with few values, which are written again and again. Nearly
@@ -73,8 +72,7 @@ final class RepeatedValueBenchmark {
     Columns history = history(shape);
     Linearizability checker = Linearizability.ofRecorded(shape.kind().model()).brief();
     long begin = CpuTime.nanos();
-    Validity validity =
-        checker.check(history, new Budget(CAP, CpuTime::nanos)).validity();
+    Validity validity = checker.check(history, new Budget(CAP, CpuTime::nanos)).validity();
     millis.add((CpuTime.nanos() - begin) / NANOS_PER_MILLI);
     if (validity == Validity.UNKNOWN) {
       undecided++;

@@ -1,10 +1,9 @@
 package minos.cli.run;
-import java.util.List;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import minos.check.Validity;
 import minos.cli.ci.CaseRunResultFactory;
 import minos.cluster.ClusterFailed;
@@ -71,7 +70,10 @@ public final class RepeatedRuns {
     long seed = first.test().seed();
     // The seed after the highest one is the lowest one.
     List<Test> tests =
-        LongStream.iterate(seed, each -> each + 1).limit(count).mapToObj(first.test()::withSeed).toList();
+        LongStream.iterate(seed, each -> each + 1)
+            .limit(count)
+            .mapToObj(first.test()::withSeed)
+            .toList();
     runs.runAll(tests, threads, this::one, receiver);
   }
 

@@ -1,5 +1,4 @@
 package minos.check.linear;
-import minos.check.search.FewerOptimizations;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +11,7 @@ import java.util.SplittableRandom;
 import minos.RandomHistories;
 import minos.check.Budget;
 import minos.check.calls.CallsByObject;
+import minos.check.search.FewerOptimizations;
 import minos.check.search.LinearizationSearch;
 import minos.check.search.SearchBudget;
 import minos.check.search.SearchOptimizations;
@@ -74,7 +74,8 @@ class SearchOptimizationsTest {
     ways.put("all", SearchOptimizations.ALL);
     ways.put("none", SearchOptimizations.NONE);
     FewerOptimizations.allButOne()
-        .forEach((name, way) -> ways.put("neither a glance nor " + name, FewerOptimizations.withoutQuickSearch(way)));
+        .forEach((name, way) ->
+            ways.put("neither a glance nor " + name, FewerOptimizations.withoutQuickSearch(way)));
     return ways;
   }
 
