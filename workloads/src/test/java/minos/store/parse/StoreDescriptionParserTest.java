@@ -148,7 +148,8 @@ class StoreDescriptionParserTest {
             + " @kvs@0@value",
         "command: ./s/reed: {command: r} | 2: unknown key 'reed'; did you mean 'read'?",
         "command: ./s/dial: {command: r} | 2: unknown key 'dial'; known keys: name, command,"
-            + " arguments, ports, member, environment, logs, data, start, restart, image, build,"
+            + " arguments, ports, member, environment, logs, data, files, start, restart,"
+            + " image, build,"
             + " compose, nodes, ready, leads, takeover, client, operations, members, promises,"
             + " events, faults, versions, downgrade, read, write, cas, delete, add, append,"
             + " enqueue, dequeue, acquire, release, txn",
