@@ -5,6 +5,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,8 +33,8 @@ final class ConnectionOwners {
   private final ReentrantLock reading = new ReentrantLock();
   private final AtomicLong readings = new AtomicLong();
 
-  /** Guarded by the lock: the latest reading of the table that had the last caller. */
-  private List<End> latest = List.of();
+  /** Guarded by the lock. */
+  private final Map<SocketTable, Reading> latest = new EnumMap<>(SocketTable.class);
 
   private SocketTable usual = SocketTable.IPV4;
 
@@ -61,25 +62,39 @@ final class ConnectionOwners {
                 .orElseGet(() -> owners().getOrDefault(end.inode(), SOMEBODY_ELSE)));
   }
 
-  /** Connections that arrive while a table is being read share the next reading. */
+  /**
+   * Connections that arrive while a table is being read share the next reading, also those that are
+   * not in it. Otherwise callers that have given up would make later ones wait until they give up,
+   * too.
+   */
   private Optional<End> socket(Predicate<End> wanted) throws IOException {
     long before = readings.get();
     reading.lock();
     try {
-      // An earlier reading may have an earlier connection between the same ports.
-      Optional<End> found =
-          latest.stream().filter(end -> readings.get() > before).filter(wanted).findFirst();
-      for (int tables = 0; tables < 2 && found.isEmpty(); tables++) {
-        usual = tables == 0 ? usual : usual.other();
-        readings.incrementAndGet();
-        latest = usual.read();
-        found = latest.stream().filter(wanted).findFirst();
+      for (SocketTable table : List.of(usual, usual.other())) {
+        Optional<End> found = readAfter(before, table).stream().filter(wanted).findFirst();
+        if (found.isPresent()) {
+          usual = table;
+          return found;
+        }
       }
-      return found;
+      return Optional.empty();
     } finally {
       reading.unlock();
     }
   }
+
+  /** An earlier reading may have an earlier connection between the same ports. */
+  private List<End> readAfter(long before, SocketTable table) throws IOException {
+    Reading known = latest.get(table);
+    if (known == null || known.number() <= before) {
+      known = new Reading(readings.incrementAndGet(), table.read());
+      latest.put(table, known);
+    }
+    return known.ends();
+  }
+
+  private record Reading(long number, List<End> ends) {}
 
   /** Connections between two nodes that bypass Minos, so that it cannot cut them. */
   List<String> direct() throws IOException {
