@@ -173,7 +173,14 @@ final class FileCorruptor {
     }
     return NodeReadinessWait.canBeAsked(node)
         ? NodeReadinessWait.awaitResponse(cluster, node)
-        : !cluster.await(REFUSAL_LIMIT, () -> NodeReadinessWait.isGone(node));
+        : !NodeReadinessWait.isGone(node);
+  }
+
+  /** Not part of the injection, so that the next fault can follow before the node has caught up. */
+  private boolean refuses(Node node) {
+    return NodeReadinessWait.canBeAsked(node)
+        ? NodeReadinessWait.isGone(node)
+        : cluster.await(REFUSAL_LIMIT, () -> NodeReadinessWait.isGone(node));
   }
 
   /**
@@ -265,7 +272,7 @@ final class FileCorruptor {
    */
   Optional<String> heal(Node node) throws FaultNotInjected {
     Original original = originals.remove(node.name());
-    boolean isGone = NodeReadinessWait.isGone(node);
+    boolean isGone = original != null && refuses(node);
     boolean isRestored = original != null && isGone && original.restore(node.files());
     if (NodeReadinessWait.canBeAsked(node) || !touched.remove(node.name())) {
       return Optional.empty();
@@ -286,7 +293,7 @@ final class FileCorruptor {
               ? "the node kept running; the bit was restored"
               : "the node kept running with what it has made of the file");
     }
-    if (runs(node)) {
+    if (runs(node) && !refuses(node)) {
       return Optional.of("the node has changed the file, and started with it");
     }
     String lastWords = node.lastWords();
