@@ -26,8 +26,8 @@ class SingleNodeFaultInjectorTest {
 
   @Test
   void to_a_file_falls_where_something_was_written() {
-    assertEquals(3, FileCorruptor.written(new byte[] {1, 0, 2, 0, 0}));
-    assertEquals(0, FileCorruptor.written(new byte[4]));
+    assertEquals(3, DamagedFile.written(new byte[] {1, 0, 2, 0, 0}));
+    assertEquals(0, DamagedFile.written(new byte[4]));
   }
 
   @Test

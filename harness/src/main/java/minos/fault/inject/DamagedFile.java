@@ -1,0 +1,168 @@
+package minos.fault.inject;
+
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node;
+import minos.cluster.StoredFiles;
+import minos.fault.FileCorruption;
+import minos.fault.NodeChange;
+import minos.generate.Seed;
+
+/**
+ * A file in which a bit was flipped or whose end was cut off, with what is needed to restore it.
+ *
+ * @param bytes the original ones, from this position on
+ * @param left the whole damaged file
+ * @param evidence what was read back
+ */
+@SuppressWarnings("ArrayRecordComponent") // never compared
+record DamagedFile(String file, int position, byte[] bytes, byte[] left, String evidence) {
+  /**
+   * The number of bytes at the end of a log in which no bit is flipped, because a store cannot
+   * distinguish such damage from a torn last write that it never acknowledged.
+   */
+  private static final int SECTOR_BYTES = 512;
+
+  /**
+   * Chooses a file, and either a bit to flip in its written part or a size that cuts off up to half
+   * of that part; empty if no file has enough.
+   */
+  static Optional<NodeChange> choose(StoredFiles files, FileCorruption rot, Seed seed)
+      throws FaultNotInjected {
+    Map<String, Integer> harmable = harmable(files, rot);
+    if (harmable.isEmpty()) {
+      return Optional.empty();
+    }
+    String name = seed.pick(List.copyOf(harmable.keySet()));
+    int written = Objects.requireNonNull(harmable.get(name));
+    Seed where = seed.child("where");
+    return Optional.of(
+        rot.flips()
+            ? new NodeChange.FlippedBit(name, where.below(written), seed.child("bit").below(8))
+            : new NodeChange.CutFile(name, written - 1 - where.below((written + 1) / 2)));
+  }
+
+  /** Files that can be corrupted, and how many bytes of each. */
+  private static Map<String, Integer> harmable(StoredFiles files, FileCorruption rot)
+      throws FaultNotInjected {
+    Map<String, Integer> harmable = new LinkedHashMap<>();
+    for (String name : files.list(rot.file())) {
+      int bytes = written(files.read(name)) - (rot == FileCorruption.FLIP_LOG ? SECTOR_BYTES : 0);
+      if (bytes > 0) {
+        harmable.put(name, bytes);
+      }
+    }
+    return harmable;
+  }
+
+  /** The length of the file without the zeros at its end, which are only preallocated. */
+  static int written(byte[] bytes) {
+    int end = bytes.length;
+    while (end > 0 && bytes[end - 1] == 0) {
+      end--;
+    }
+    return end;
+  }
+
+  /** Damages a file of a node that is down. */
+  static DamagedFile of(Node node, StoredFiles files, NodeChange exactly) throws FaultNotInjected {
+    if (exactly instanceof NodeChange.FlippedBit(String name, long offset, int bit)) {
+      return flip(node, files, name, Math.clamp(offset, 0, Integer.MAX_VALUE), 1 << bit);
+    }
+    if (exactly instanceof NodeChange.CutFile(String name, long size)) {
+      return cut(node, files, name, Math.clamp(size, 0, Integer.MAX_VALUE));
+    }
+    throw exactly.refusal();
+  }
+
+  private static DamagedFile cut(Node node, StoredFiles files, String name, int size)
+      throws FaultNotInjected {
+    byte[] before = read(node, files, name);
+    require(size < before.length, node, name + " is too short to be cut to " + size + " bytes");
+    files.truncate(name, size);
+    int after = files.read(name).length;
+    require(after == size, node, name + " has " + after + " bytes, not " + size);
+    return new DamagedFile(
+        name,
+        size,
+        Arrays.copyOfRange(before, size, before.length),
+        Arrays.copyOf(before, size),
+        "%s cut from %d to %d bytes".formatted(name, before.length, after));
+  }
+
+  private static DamagedFile flip(Node node, StoredFiles files, String name, int offset, int mask)
+      throws FaultNotInjected {
+    byte[] before = read(node, files, name);
+    require(offset < before.length, node, name + " has no byte at " + offset);
+    byte was = before[offset];
+    byte wanted = (byte) (was ^ mask);
+    byte[] left = before.clone();
+    left[offset] = wanted;
+    files.write(name, offset, new byte[] {wanted});
+    byte now = files.read(name)[offset];
+    require(now == wanted, node, name + " at " + offset + " is still " + hex(now));
+    return new DamagedFile(
+        name,
+        offset,
+        new byte[] {was},
+        left,
+        "%s at %d: %s became %s".formatted(name, offset, hex(was), hex(now)));
+  }
+
+  private static void require(boolean holds, Node node, String otherwise) throws FaultNotInjected {
+    if (!holds) {
+      throw new FaultNotInjected(node.name() + ": " + otherwise);
+    }
+  }
+
+  private static String hex(byte one) {
+    return HexFormat.of().toHexDigits(one);
+  }
+
+  private static boolean isListed(StoredFiles files, String name) throws FaultNotInjected {
+    for (StoredFiles.Kind kind : StoredFiles.Kind.values()) {
+      if (files.list(kind).contains(name)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** A fault script may name any file, so only logs and snapshots are accepted. */
+  private static byte[] read(Node node, StoredFiles files, String name) throws FaultNotInjected {
+    require(isListed(files, name), node, name + " is none of its logs and snapshots");
+    return files.read(name);
+  }
+
+  boolean isFlippedBit() {
+    return position < left.length;
+  }
+
+  /** Whether the file is as it was left; around a flipped bit, that its sector is. */
+  private boolean isUntouched(StoredFiles files) throws FaultNotInjected {
+    if (!isListed(files, file)) {
+      return false;
+    }
+    byte[] now = files.read(file);
+    int from = Math.max(0, position - SECTOR_BYTES / 2);
+    int to = Math.min(left.length, from + SECTOR_BYTES);
+    return isFlippedBit()
+        ? to <= now.length && Arrays.equals(now, from, to, left, from, to)
+        : Arrays.equals(now, left);
+  }
+
+  /** Returns false if the server has changed the file, so that old bytes would be new damage. */
+  boolean restore(StoredFiles files) throws FaultNotInjected {
+    boolean isUntouched = isUntouched(files);
+    if (isUntouched) {
+      files.write(file, position, bytes);
+    }
+    return isUntouched;
+  }
+}
