@@ -5,7 +5,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,9 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import minos.host.cluster.ListeningPorts;
 import minos.process.relay.SocketTable.End;
@@ -30,13 +26,7 @@ final class ConnectionOwners {
   /** The last answer of {@link #programs}, which has to search all processes of the machine. */
   private volatile Map<String, List<Long>> knownProcesses = Map.of();
 
-  private final ReentrantLock reading = new ReentrantLock();
-  private final AtomicLong readings = new AtomicLong();
-
-  /** Guarded by the lock. */
-  private final Map<SocketTable, Reading> latest = new EnumMap<>(SocketTable.class);
-
-  private SocketTable usual = SocketTable.IPV4;
+  private final SocketFinder sockets = new SocketFinder(SocketTable::read);
 
   /**
    * @param programs process ids by node
@@ -56,45 +46,12 @@ final class ConnectionOwners {
    * @return a node, or {@link #SOMEBODY_ELSE}; empty if it was closed too early
    */
   Optional<String> caller(int port, int called) throws IOException {
-    return socket(end -> end.port() == port && end.remotePort() == called)
+    return sockets
+        .find(end -> end.port() == port && end.remotePort() == called)
         .map(end ->
             Optional.ofNullable(owners(knownProcesses).get(end.inode()))
                 .orElseGet(() -> owners().getOrDefault(end.inode(), SOMEBODY_ELSE)));
   }
-
-  /**
-   * Connections that arrive while a table is being read share the next reading, also those that are
-   * not in it. Otherwise callers that have given up would make later ones wait until they give up,
-   * too.
-   */
-  private Optional<End> socket(Predicate<End> wanted) throws IOException {
-    long before = readings.get();
-    reading.lock();
-    try {
-      for (SocketTable table : List.of(usual, usual.other())) {
-        Optional<End> found = readAfter(before, table).stream().filter(wanted).findFirst();
-        if (found.isPresent()) {
-          usual = table;
-          return found;
-        }
-      }
-      return Optional.empty();
-    } finally {
-      reading.unlock();
-    }
-  }
-
-  /** An earlier reading may have an earlier connection between the same ports. */
-  private List<End> readAfter(long before, SocketTable table) throws IOException {
-    Reading known = latest.get(table);
-    if (known == null || known.number() <= before) {
-      known = new Reading(readings.incrementAndGet(), table.read());
-      latest.put(table, known);
-    }
-    return known.ends();
-  }
-
-  private record Reading(long number, List<End> ends) {}
 
   /** Connections between two nodes that bypass Minos, so that it cannot cut them. */
   List<String> direct() throws IOException {
