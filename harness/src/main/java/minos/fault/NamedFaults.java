@@ -25,6 +25,9 @@ import minos.text.ClosestMatch;
  * @param faults at least one; each has an effect on the cluster
  */
 public record NamedFaults(String name, List<Fault> faults) {
+  /** Follows the name of a fault that a system cannot have, and precedes the reason. */
+  public static final String UNAVAILABLE = "is not available here: ";
+
   private static final String NONE = "none";
   private static final String ALL = "all";
   private static final int NODES_MAX = 99;
@@ -182,7 +185,8 @@ public record NamedFaults(String name, List<Fault> faults) {
       throw new IllegalArgumentException(
           "fault "
               + name
-              + " is not available here: "
+              + " "
+              + UNAVAILABLE
               + support
                   .lacks()
                   .getOrDefault(Capability.CUSTOM_FAULTS, "the store defines no faults itself"));
@@ -223,7 +227,7 @@ public record NamedFaults(String name, List<Fault> faults) {
     return meant.stream()
         .flatMap(fault -> support.whyUnsupported(fault).stream())
         .findFirst()
-        .map(reason -> "is not available here: " + reason)
+        .map(reason -> UNAVAILABLE + reason)
         .orElseGet(() -> "has no effect on " + count(support.nodes()) + ": " + advice(meant));
   }
 

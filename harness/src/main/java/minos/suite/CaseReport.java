@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import minos.fault.NamedFaults;
 
 /**
  * The result of a case.
@@ -31,6 +32,12 @@ public record CaseReport(
   public static CaseReport of(
       SuiteCase one, List<CaseRunResult> attempts, List<Quarantine> quarantine, LocalDate today) {
     CaseRunResult last = attempts.getLast();
+    // Only running servers show whether their clocks can be changed.
+    Optional<String> lacking =
+        last.why().stream().filter(why -> why.contains(NamedFaults.UNAVAILABLE)).findFirst();
+    if (one.ifAvailable() && last.ending() == CaseRunResult.Ending.ERROR && lacking.isPresent()) {
+      return unavailable(one, lacking.get());
+    }
     CaseStatus standing = status(one, last);
     Optional<Quarantine> excuse =
         quarantine.stream()
