@@ -56,6 +56,8 @@
     <groovy.version>5.1.3</groovy.version>
     <h2.version>2.3.232</h2.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <httpcore.version>5.3.6</httpcore.version>
+    <jna.version>5.18.1</jna.version>
     <jackson.version>2.22.4</jackson.version>
     <!-- 3.30.17 names a parent that Maven Central does not have. -->
     <jline.version>3.30.16</jline.version>
@@ -134,6 +136,16 @@
         <groupId>org.testcontainers</groupId>
         <artifactId>testcontainers</artifactId>
         <version>${testcontainers.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5</artifactId>
+        <version>${httpcore.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.java.dev.jna</groupId>
+        <artifactId>jna</artifactId>
+        <version>${jna.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>

@@ -12,6 +12,7 @@ import minos.check.Verdict;
 import minos.check.online.LinearizabilityMonitor;
 import minos.check.online.LinearizabilityViolation;
 import minos.history.Op;
+import minos.time.Polling;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +26,9 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
   private static final String NAME = "linearizable";
   private static final int WAITING_MAX = 1 << 17;
   private static final int OPS_BETWEEN_NOTES = 1024;
+
+  /** Waking the thread for each operation would cost more than checking it. */
+  private static final Duration BATCH = Duration.ofMillis(20);
 
   private final LinearizabilityMonitor monitor;
   private final Duration rest;
@@ -97,6 +101,9 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
       for (Optional<Op> op = waiting.take(); op.isPresent(); op = waiting.take()) {
         if (ended.isEmpty()) {
           take(op.get());
+        }
+        if (waiting.isEmpty()) {
+          Polling.pause(BATCH);
         }
       }
     } catch (InterruptedException e) {

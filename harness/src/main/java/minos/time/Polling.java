@@ -53,6 +53,10 @@ public final class Polling {
     return true;
   }
 
+  public static void pause(Duration time) {
+    sleep(time.toMillis());
+  }
+
   private static void sleep(long millis) {
     try {
       Thread.sleep(millis);

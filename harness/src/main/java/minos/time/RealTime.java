@@ -7,10 +7,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The machine's monotonic clock, and an event loop that waits on it. Blocking work goes to virtual
- * threads.
- */
+/** The machine's monotonic clock, and an event loop that waits on it. */
 public final class RealTime implements Time {
   private final long epoch = System.nanoTime();
   private final ReentrantLock lock = new ReentrantLock();
@@ -45,11 +42,10 @@ public final class RealTime implements Time {
 
   @Override
   public <T> void offload(Callable<T> work, Consumer<Attempt<T>> done) {
-    Thread.ofVirtual()
-        .start(() -> {
-          Attempt<T> attempt = Attempt.at(work);
-          after(0, () -> done.accept(attempt));
-        });
+    BlockingWork.start(() -> {
+      Attempt<T> attempt = Attempt.at(work);
+      after(0, () -> done.accept(attempt));
+    });
   }
 
   @Override

@@ -1,6 +1,8 @@
 package minos.process.relay;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,16 +43,41 @@ final class ConnectionOwners {
   }
 
   /**
-   * Finds the node that opened the connection from one port to another.
+   * Finds the node that opened a connection which Minos has accepted.
    *
    * @return a node, or {@link #SOMEBODY_ELSE}; empty if it was closed too early
    */
-  Optional<String> caller(int port, int called) throws IOException {
+  Optional<String> caller(Socket accepted) throws IOException {
+    Optional<String> inode = inodeOfCaller(accepted);
+    Optional<String> known = inode.flatMap(it -> owner(it, knownProcesses));
+    if (known.isPresent() || inode.isEmpty() || inodeOfCaller(accepted).isEmpty()) {
+      return known;
+    }
+    knownProcesses = programs.get();
+    Optional<String> started = owner(inode.get(), knownProcesses);
+    return started.isPresent() ? started : inodeOfCaller(accepted).map(stillOpen -> SOMEBODY_ELSE);
+  }
+
+  private Optional<String> inodeOfCaller(Socket accepted) throws IOException {
+    if (SocketDiagnostics.HERE.isPresent()) {
+      return SocketDiagnostics.HERE
+          .get()
+          .inode(
+              (InetSocketAddress) accepted.getRemoteSocketAddress(),
+              (InetSocketAddress) accepted.getLocalSocketAddress());
+    }
     return sockets
-        .find(end -> end.port() == port && end.remotePort() == called)
-        .map(end ->
-            Optional.ofNullable(owners(knownProcesses).get(end.inode()))
-                .orElseGet(() -> owners().getOrDefault(end.inode(), SOMEBODY_ELSE)));
+        .find(
+            end -> end.port() == accepted.getPort() && end.remotePort() == accepted.getLocalPort())
+        .map(End::inode);
+  }
+
+  private static Optional<String> owner(String inode, Map<String, List<Long>> byNode) {
+    return byNode.entrySet().stream()
+        .filter(
+            node -> node.getValue().stream().anyMatch(process -> sockets(process).contains(inode)))
+        .map(Map.Entry::getKey)
+        .findFirst();
   }
 
   /** Connections between two nodes that bypass Minos, so that it cannot cut them. */
@@ -80,8 +107,8 @@ final class ConnectionOwners {
   ListeningPorts listening() throws IOException {
     Map<String, String> owners = owners();
     SortedMap<Integer, Set<String>> ports = new TreeMap<>();
-    for (End end : SocketTable.readAll()) {
-      if (end.listens() && owners.containsKey(end.inode())) {
+    for (End end : SocketTable.readListening()) {
+      if (owners.containsKey(end.inode())) {
         ports.computeIfAbsent(end.port(), port -> new HashSet<>()).add(end.address());
       }
     }

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -31,6 +32,8 @@ enum SocketTable {
   /** The state of most lines, which are not worth splitting. */
   private static final String TIME_WAIT = " 06 ";
 
+  private static final String LISTEN = "0A";
+
   private final Path file;
 
   SocketTable(String file) {
@@ -39,9 +42,6 @@ enum SocketTable {
 
   /** One end of a connection, as the kernel writes it. */
   record End(String local, String remote, String state, String inode) {
-    boolean listens() {
-      return state.equals("0A");
-    }
 
     int port() {
       return port(local);
@@ -77,13 +77,27 @@ enum SocketTable {
    * The sockets that a process has open. Closed ones stay in the table for a minute, with inode 0.
    */
   List<End> read() throws IOException {
-    List<String> lines = exists() ? Files.readAllLines(file) : List.of();
-    return lines.stream()
-        .skip(1)
-        .filter(line -> !line.contains(TIME_WAIT))
-        .map(line -> BLANKS.split(line.strip()))
-        .filter(words -> words.length > INODE && !words[INODE].equals("0"))
-        .map(words -> new End(tail(words[LOCAL]), tail(words[REMOTE]), words[STATE], words[INODE]))
+    return readWhile(line -> true);
+  }
+
+  private List<End> readWhile(Predicate<String> wanted) throws IOException {
+    try (Stream<String> lines = exists() ? Files.lines(file) : Stream.of()) {
+      return lines
+          .skip(1)
+          .takeWhile(wanted)
+          .filter(line -> !line.contains(TIME_WAIT))
+          .map(line -> BLANKS.split(line.strip()))
+          .filter(words -> words.length > INODE && !words[INODE].equals("0"))
+          .map(
+              words -> new End(tail(words[LOCAL]), tail(words[REMOTE]), words[STATE], words[INODE]))
+          .toList();
+    }
+  }
+
+  /** The kernel prints these first, so the rest need not be read. */
+  static List<End> readListening() throws IOException {
+    Predicate<String> listens = line -> line.contains(" " + LISTEN + " ");
+    return Stream.concat(IPV4.readWhile(listens).stream(), IPV6.readWhile(listens).stream())
         .toList();
   }
 

@@ -1,13 +1,12 @@
 package minos.store.driver;
 
 import java.net.ConnectException;
-import java.net.http.HttpConnectTimeoutException;
 import java.util.List;
 import java.util.function.Consumer;
 import minos.cluster.Client;
 import minos.history.Op;
+import minos.time.Attempt;
 import minos.time.Time;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A client of etcd that sends one request for each operation.
@@ -36,27 +35,20 @@ final class EtcdClient implements Client {
   public void invoke(Op invocation, Consumer<Completion> done) {
     EtcdOperationTranslator call = EtcdOperationTranslator.of(invocation);
     DriverSettings.Server server = servers.get(Client.position(invocation, nodes, first));
-    // Read on the event loop, so that an exception there ends the run instead of being lost.
-    var unused =
-        gateway
-            .send(server, call.path(), call.body())
-            .whenComplete((answer, failure) ->
-                time.after(0, () -> done.accept(completion(call, server.node(), answer, failure))));
+    time.offload(
+        () -> gateway.send(server, call.path(), call.body()),
+        answer -> done.accept(completion(call, server.node(), answer)));
   }
 
   private static Completion completion(
-      EtcdOperationTranslator call,
-      String node,
-      EtcdGateway.@Nullable Answer answer,
-      @Nullable Throwable failure) {
-    if (answer != null) {
-      return call.completion(answer.status(), answer.body(), node);
-    }
-    return switch (EtcdGateway.cause(failure)) {
-      case EtcdGateway.LoginFailure login -> call.unsent(String.valueOf(login.getMessage()), node);
-      case ConnectException refused -> call.unsent(refused.toString(), node);
-      case HttpConnectTimeoutException silent -> call.unsent(silent.toString(), node);
-      case Throwable other -> call.doubtful(other.toString(), node);
+      EtcdOperationTranslator call, String node, Attempt<EtcdGateway.Answer> attempt) {
+    return switch (attempt) {
+      case Attempt.Succeeded<EtcdGateway.Answer>(EtcdGateway.Answer answer) ->
+          call.completion(answer.status(), answer.body(), node);
+      case Attempt.Failed<EtcdGateway.Answer>(ConnectException unsent) ->
+          call.unsent(String.valueOf(unsent.getMessage()), node);
+      case Attempt.Failed<EtcdGateway.Answer>(Exception other) ->
+          call.doubtful(other.toString(), node);
     };
   }
 

@@ -4,34 +4,30 @@ import static minos.json.JsonTrees.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
+import minos.store.http.HttpClientPool;
 
 /**
- * Sends requests to the JSON gateways of etcd, and logs in before if there is a user. Thread-safe.
+ * Sends requests to the JSON gateways of etcd, and logs in before if there is a user. Its methods
+ * block; thread-safe.
  */
 final class EtcdGateway implements AutoCloseable {
-  private static final Duration CONNECT_LIMIT = Duration.ofMillis(500);
   private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
   private static final int OK = 200;
 
   private final String user;
   private final String password;
-  private final HttpClient http =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(CONNECT_LIMIT)
-          .build();
+  private final HttpClientPool http = new HttpClientPool();
 
   /** By the node that gave it. Logins are shared, since each takes etcd a tenth of a second. */
   private final Map<String, CompletableFuture<String>> tokens = new ConcurrentHashMap<>();
@@ -41,13 +37,6 @@ final class EtcdGateway implements AutoCloseable {
    */
   record Answer(int status, JsonNode body) {}
 
-  /** The login failed, so the request was not sent. */
-  static final class LoginFailure extends RuntimeException {
-    LoginFailure(String why) {
-      super("login failed: " + why);
-    }
-  }
-
   /**
    * @param user empty if the store asks for none
    */
@@ -56,48 +45,63 @@ final class EtcdGateway implements AutoCloseable {
     this.password = password;
   }
 
-  CompletableFuture<Answer> send(DriverSettings.Server server, String path, String body) {
+  /**
+   * @throws ConnectException if the request was not sent, as after a login that failed
+   */
+  Answer send(DriverSettings.Server server, String path, String body) throws IOException {
     if (user.isEmpty()) {
       return post(server, path, body, "");
     }
-    CompletableFuture<String> token = tokens.computeIfAbsent(server.node(), node -> logIn(server));
-    return token
-        .thenCompose(it -> post(server, path, body, it))
-        .whenComplete((answer, failure) -> {
-          // Tokens expire, and a restarted server has forgotten them.
-          if (answer == null || answer.status() != OK) {
-            tokens.remove(server.node(), token);
-          }
-        });
-  }
-
-  private CompletableFuture<String> logIn(DriverSettings.Server server) {
-    String login = JSON.createObjectNode().put("name", user).put("password", password).toString();
-    return post(server, "/v3/auth/authenticate", login, "")
-        .handle((answer, failure) -> {
-          if (answer == null) {
-            throw new LoginFailure(cause(failure).toString());
-          }
-          String error = EtcdOperationTranslator.error(answer.status(), answer.body());
-          if (!answer.body().has("token") && !error.contains("authentication is not enabled")) {
-            throw new LoginFailure(error);
-          }
-          return answer.body().path("token").asText();
-        });
-  }
-
-  private CompletableFuture<Answer> post(
-      DriverSettings.Server server, String path, String body, String token) {
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(server.address() + path))
-            .timeout(CALL_LIMIT)
-            .header("Content-Type", "application/json") // Some stores with this protocol need it.
-            .POST(BodyPublishers.ofString(body));
-    if (!token.isEmpty()) {
-      request.header("Authorization", token);
+    CompletableFuture<String> fresh = new CompletableFuture<>();
+    CompletableFuture<String> known = tokens.putIfAbsent(server.node(), fresh);
+    CompletableFuture<String> token = Objects.requireNonNullElse(known, fresh);
+    boolean isAccepted = false;
+    try {
+      if (known == null) {
+        logIn(server, fresh);
+      }
+      Answer answer = post(server, path, body, token.join());
+      isAccepted = answer.status() == OK;
+      return answer;
+    } catch (CompletionException e) {
+      throw (ConnectException)
+          new ConnectException("login failed: " + Objects.requireNonNull(e.getCause()).getMessage())
+              .initCause(e);
+    } finally {
+      // Tokens expire, and a restarted server has forgotten them.
+      if (!isAccepted) {
+        tokens.remove(server.node(), token);
+      }
     }
-    return http.sendAsync(request.build(), BodyHandlers.ofString())
-        .thenApply(response -> new Answer(response.statusCode(), json(response.body())));
+  }
+
+  private void logIn(DriverSettings.Server server, CompletableFuture<String> token) {
+    String login = JSON.createObjectNode().put("name", user).put("password", password).toString();
+    try {
+      Answer answer = post(server, "/v3/auth/authenticate", login, "");
+      String error = EtcdOperationTranslator.error(answer.status(), answer.body());
+      if (!answer.body().has("token") && !error.contains("authentication is not enabled")) {
+        throw new IOException(error);
+      }
+      token.complete(answer.body().path("token").asText());
+    } catch (IOException e) {
+      token.completeExceptionally(e);
+    }
+  }
+
+  private Answer post(DriverSettings.Server server, String path, String body, String token)
+      throws IOException {
+    // Some stores with this protocol need the type.
+    Map<String, String> headers = new HashMap<>(Map.of("Content-Type", "application/json"));
+    if (!token.isEmpty()) {
+      headers.put("Authorization", token);
+    }
+    HttpClientPool.Response response =
+        http.send(
+            new HttpClientPool.Request(
+                "POST", URI.create(server.address() + path), headers, Optional.of(body)),
+            CALL_LIMIT);
+    return new Answer(response.status(), json(response.text()));
   }
 
   private static JsonNode json(String text) {
@@ -108,16 +112,8 @@ final class EtcdGateway implements AutoCloseable {
     }
   }
 
-  /** What made a request fail, without the wrapper of its future. */
-  static Throwable cause(@Nullable Throwable failure) {
-    return Objects.requireNonNull(
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure);
-  }
-
   @Override
   public void close() {
-    http.shutdownNow();
+    http.close();
   }
 }

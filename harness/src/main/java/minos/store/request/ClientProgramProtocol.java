@@ -66,7 +66,9 @@ public final class ClientProgramProtocol {
 
   /** Encodes a value as JSON. */
   public static String text(@Nullable Object value) {
-    return JSON.valueToTree(value).toString();
+    return value == null || value instanceof Long
+        ? String.valueOf(value)
+        : JSON.valueToTree(value).toString();
   }
 
   public static Result result(String line) throws Malformed {

@@ -1,30 +1,17 @@
 package minos.store.request;
 
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.ConnectException;
-import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.net.http.HttpTimeoutException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import minos.store.http.HttpClientPool;
 import minos.time.Polling;
 
 /**
@@ -42,18 +29,14 @@ public final class RequestSender implements AutoCloseable {
    */
   private static final Duration COMMAND_LIMIT = Duration.ofSeconds(5);
 
-  static final int ANSWER_MAX = 1 << 20;
+  static final int ANSWER_MAX = HttpClientPool.BYTES_MAX;
   private static final int HOPS_MAX = 3;
 
   /** The time in which a dying server closes all its sockets, once it has closed one. */
   private static final Duration DYING = Duration.ofMillis(20);
 
   private final CommandRunner commands;
-  private final HttpClient http =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(CONNECT_LIMIT)
-          .build();
+  private final HttpClientPool http = new HttpClientPool();
 
   /**
    * @param folder working directory of commands
@@ -107,7 +90,7 @@ public final class RequestSender implements AutoCloseable {
   }
 
   private static boolean staysUp(URI server) {
-    boolean unused = Polling.until(DYING, () -> false);
+    Polling.pause(DYING);
     int port =
         server.getPort() >= 0 ? server.getPort() : server.getScheme().equals("https") ? 443 : 80;
     try (Socket socket = new Socket()) {
@@ -118,40 +101,28 @@ public final class RequestSender implements AutoCloseable {
     }
   }
 
-  private static boolean isFramed(HttpResponse<?> response) {
-    return response.statusCode() == HttpURLConnection.HTTP_NO_CONTENT
-        || response.headers().firstValue("Content-Length").isPresent()
-        || response.headers().firstValue("Transfer-Encoding").isPresent();
-  }
-
   private RequestResult ask(
       RequestTemplate.Http call, Map<String, String> places, Duration patience) {
     try {
       URI uri = URI.create(call.url().fill(places));
       for (int hops = 0; ; hops++) {
-        HttpResponse<InputStream> response =
-            http.send(request(call, uri, places, patience), BodyHandlers.ofInputStream());
+        HttpClientPool.Response response = http.send(request(call, uri, places), patience);
         Optional<URI> onward = onward(response, uri);
-        String text = text(response.body(), patience);
         if (onward.isEmpty() || hops == HOPS_MAX) {
           return new RequestResult.Answer(
-              response.statusCode(),
-              text,
+              response.status(),
+              response.text(),
               "",
-              isFramed(response) ? Optional.empty() : Optional.of(uri));
+              response.isFramed() ? Optional.empty() : Optional.of(uri));
         }
         uri = onward.get();
       }
-    } catch (ConnectException | HttpConnectTimeoutException e) {
-      return new RequestResult.NotSent(
-          e.getMessage() == null ? "connection refused" : "no connection: " + e.getMessage());
-    } catch (HttpTimeoutException e) {
+    } catch (ConnectException e) {
+      return new RequestResult.NotSent(words(e));
+    } catch (SocketTimeoutException e) {
       return new RequestResult.NoAnswer(silence(patience));
     } catch (IOException | IllegalArgumentException e) {
       return new RequestResult.NoAnswer(words(e));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return new RequestResult.NoAnswer("interrupted");
     }
   }
 
@@ -160,70 +131,29 @@ public final class RequestSender implements AutoCloseable {
         + (limit.toMillisPart() == 0 ? limit.toSeconds() + " s" : limit.toMillis() + " ms");
   }
 
-  /** Describes an error for readers who do not know Java. */
   private static String words(Exception e) {
-    for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-      if (cause instanceof EOFException) {
-        return "connection closed without an answer";
-      }
-    }
     String message = e.getMessage();
     return message == null || message.isBlank() ? e.toString() : message;
   }
 
-  private static HttpRequest request(
-      RequestTemplate.Http call, URI uri, Map<String, String> places, Duration patience) {
-    String body = call.body().map(it -> it.fill(places)).orElse("");
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(uri)
-            .timeout(patience)
-            .method(
-                call.method(),
-                call.body().isPresent() ? BodyPublishers.ofString(body) : BodyPublishers.noBody());
+  private static HttpClientPool.Request request(
+      RequestTemplate.Http call, URI uri, Map<String, String> places) {
+    Optional<String> body = call.body().map(it -> it.fill(places));
     String id = places.getOrDefault(Placeholders.REQUEST_ID, "");
-    call.headersWith(body)
-        .forEach((name, value) ->
-            request.setHeader(name, value.replace("{" + Placeholders.REQUEST_ID + "}", id)));
-    return request.build();
+    Map<String, String> headers = call.headersWith(body.orElse(""));
+    headers.replaceAll((name, value) -> value.replace("{" + Placeholders.REQUEST_ID + "}", id));
+    return new HttpClientPool.Request(call.method(), uri, headers, body);
   }
 
   /**
    * Returns the target of a redirect after which the request may be sent again, because the first
    * server did nothing.
    */
-  private static Optional<URI> onward(HttpResponse<?> response, URI from) {
-    return switch (response.statusCode()) {
-      case 307, 308 -> response.headers().firstValue("Location").map(from::resolve);
+  private static Optional<URI> onward(HttpClientPool.Response response, URI from) {
+    return switch (response.status()) {
+      case 307, 308 -> response.location().map(from::resolve);
       default -> Optional.empty();
     };
-  }
-
-  /**
-   * Reads the body of a response within a time limit, since the limit of the request covers only
-   * the header.
-   */
-  private static String text(InputStream response, Duration patience)
-      throws IOException, InterruptedException {
-    try (response) {
-      CompletableFuture<byte[]> body = new CompletableFuture<>();
-      Thread unused =
-          Thread.startVirtualThread(() -> {
-            try {
-              body.complete(response.readNBytes(ANSWER_MAX + 1));
-            } catch (IOException e) {
-              body.completeExceptionally(e);
-            }
-          });
-      byte[] bytes = body.get(patience.toMillis(), TimeUnit.MILLISECONDS);
-      if (bytes.length > ANSWER_MAX) {
-        throw new IOException("the response has more than %,d bytes".formatted(ANSWER_MAX));
-      }
-      return new String(bytes, StandardCharsets.UTF_8);
-    } catch (TimeoutException e) {
-      throw new IOException("the response ended within its body");
-    } catch (ExecutionException e) {
-      throw new IOException(e.getCause());
-    }
   }
 
   /** Runs a command in the folder of the description. */
@@ -233,6 +163,6 @@ public final class RequestSender implements AutoCloseable {
 
   @Override
   public void close() {
-    http.shutdownNow();
+    http.close();
   }
 }

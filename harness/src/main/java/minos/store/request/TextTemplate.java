@@ -2,10 +2,12 @@ package minos.store.request;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,6 +30,9 @@ public record TextTemplate(String text, boolean isScript) {
       Pattern.compile(
           "\\{((?<!\\$\\{)env\\.[A-Za-z_]\\w*|[a-z][a-z0-9-]*(?:\\.link|\\.\\.\\.)?)(\\|base64)?\\}");
 
+  /** By text; kept, since each request asks for them, and a description has few texts. */
+  private static final Map<String, Set<String>> PLACEHOLDERS = new ConcurrentHashMap<>();
+
   public TextTemplate(String text) {
     this(text, false);
   }
@@ -41,9 +46,13 @@ public record TextTemplate(String text, boolean isScript) {
    * The names of the placeholders for which {@link #fill} needs values, in the order of the text.
    */
   public Set<String> placeholders() {
-    return names()
-        .filter(name -> !isVariable(name))
-        .collect(Collectors.toCollection(LinkedHashSet::new));
+    return PLACEHOLDERS.computeIfAbsent(
+        text,
+        any ->
+            Collections.unmodifiableSet(
+                names()
+                    .filter(name -> !isVariable(name))
+                    .collect(Collectors.<String, Set<String>>toCollection(LinkedHashSet::new))));
   }
 
   /** The variables of the environment that the text names and that are set, with their values. */

@@ -1,0 +1,170 @@
+package minos.store.http;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+import minos.store.http.HttpClientPool.Request;
+import minos.store.http.HttpClientPool.Response;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpEntity;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.HttpHeaders;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.DefaultConnectionReuseStrategy;
+import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
+import org.apache.hc.core5.http.impl.io.HttpRequestExecutor;
+import org.apache.hc.core5.http.impl.io.SocketHolder;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
+import org.apache.hc.core5.http.protocol.HttpCoreContext;
+import org.apache.hc.core5.io.Closer;
+
+/** One connection to a server, for one request at a time. */
+final class HttpServerConnection implements AutoCloseable {
+  private static final int CONNECT_MILLIS = 500;
+  private static final int HANDSHAKE_MILLIS = 2_000;
+  private static final int HEADER_LINE_MAX = 1 << 16;
+  private static final int HEADERS_MAX = 1_000;
+  private static final HttpRequestExecutor EXECUTOR = new HttpRequestExecutor();
+
+  private final Socket plain;
+  private final DeadlineStream in;
+  private final DefaultBHttpClientConnection http;
+
+  private boolean isReusable;
+
+  /**
+   * @param socket the plain one, or TLS over it
+   */
+  private HttpServerConnection(Socket plain, Socket socket) throws IOException {
+    this.plain = plain;
+    this.in = new DeadlineStream(socket);
+    this.http =
+        new DefaultBHttpClientConnection(
+            Http1Config.custom()
+                .setMaxLineLength(HEADER_LINE_MAX)
+                .setMaxHeaderCount(HEADERS_MAX)
+                .build()) {
+          @Override
+          public void bind(Socket bound) throws IOException {
+            bind(
+                new SocketHolder(bound) {
+                  @Override
+                  protected InputStream getInputStream(Socket any) {
+                    return in;
+                  }
+                });
+          }
+        };
+    http.bind(socket);
+  }
+
+  /**
+   * @throws ConnectException whatever went wrong, since no request was sent
+   */
+  static HttpServerConnection open(URI uri) throws ConnectException {
+    boolean isSecure = uri.getScheme().equals("https");
+    int port = uri.getPort() >= 0 ? uri.getPort() : isSecure ? 443 : 80;
+    Socket plain = new Socket();
+    try {
+      plain.setTcpNoDelay(true);
+      plain.connect(new InetSocketAddress(uri.getHost(), port), CONNECT_MILLIS);
+      return new HttpServerConnection(
+          plain, isSecure ? secured(plain, uri.getHost(), port) : plain);
+    } catch (IOException e) {
+      Closer.closeQuietly(plain);
+      throw (ConnectException)
+          new ConnectException(
+                  e instanceof ConnectException
+                      ? "connection refused"
+                      : "no connection: " + e.getMessage())
+              .initCause(e);
+    }
+  }
+
+  private static Socket secured(Socket plain, String host, int port) throws IOException {
+    SSLSocket socket =
+        (SSLSocket)
+            ((SSLSocketFactory) SSLSocketFactory.getDefault())
+                .createSocket(plain, host, port, true);
+    SSLParameters parameters = socket.getSSLParameters();
+    parameters.setEndpointIdentificationAlgorithm("HTTPS");
+    socket.setSSLParameters(parameters);
+    socket.setSoTimeout(HANDSHAKE_MILLIS);
+    socket.startHandshake();
+    return socket;
+  }
+
+  Response exchange(Request request, Duration patience) throws IOException {
+    isReusable = false;
+    in.expectHeaderWithin(patience);
+    ClassicHttpRequest sent = encoded(request);
+    HttpCoreContext context = HttpCoreContext.create();
+    try {
+      ClassicHttpResponse response = EXECUTOR.execute(sent, http, context);
+      in.expectBody();
+      HttpEntity entity = response.getEntity();
+      byte[] body =
+          entity == null
+              ? new byte[0]
+              : entity.getContent().readNBytes(HttpClientPool.BYTES_MAX + 1);
+      if (body.length > HttpClientPool.BYTES_MAX) {
+        throw new IOException(
+            "the response has more than %,d bytes".formatted(HttpClientPool.BYTES_MAX));
+      }
+      isReusable = DefaultConnectionReuseStrategy.INSTANCE.keepAlive(sent, response, context);
+      return new Response(
+          response.getCode(),
+          new String(body, StandardCharsets.UTF_8),
+          entity == null || entity.isChunked() || entity.getContentLength() >= 0,
+          Optional.ofNullable(response.getFirstHeader(HttpHeaders.LOCATION)).map(Header::getValue));
+    } catch (HttpException e) {
+      throw new IOException("the response is not HTTP: " + e.getMessage(), e);
+    }
+  }
+
+  private static ClassicHttpRequest encoded(Request request) {
+    URI uri = request.uri();
+    ClassicHttpRequest encoded =
+        new BasicClassicHttpRequest(
+            request.method(),
+            (uri.getRawPath().isEmpty() ? "/" : uri.getRawPath())
+                + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery()));
+    encoded.setHeader(
+        HttpHeaders.HOST, uri.getHost() + (uri.getPort() < 0 ? "" : ":" + uri.getPort()));
+    encoded.setHeader(HttpHeaders.USER_AGENT, "minos");
+    request.headers().forEach(encoded::setHeader);
+    if (request.body().isPresent() || !request.method().equals("GET")) {
+      byte[] body = request.body().orElse("").getBytes(StandardCharsets.UTF_8);
+      encoded.setHeader(HttpHeaders.CONTENT_LENGTH, body.length);
+      encoded.setEntity(new ByteArrayEntity(body, null));
+    }
+    return encoded;
+  }
+
+  /** Whether the latest response has left it ready for another request. */
+  boolean isReusable() {
+    return isReusable;
+  }
+
+  /** A change that is sent to a server that has been killed since would have an unknown outcome. */
+  boolean isStillOpen() {
+    return in.hasJustRead() || in.isSilent();
+  }
+
+  @Override
+  public void close() {
+    Closer.closeQuietly(plain);
+  }
+}
