@@ -12,6 +12,7 @@ matrix:
       - partition
       - partition-reject
       - partition-flap
+      - partition-discard
       - partition-client
       - partition-client-replies
       - packets-loss
@@ -22,6 +23,7 @@ matrix:
       - packets-corrupt
       - packets-half-open
       - packets-rate
+      - packets-hold
       - kill
       - pause
       - stop
@@ -44,6 +46,8 @@ matrix:
       - disk-flip-snapshot
       - disk-truncate-log
       - disk-truncate-snapshot
+      - disk-revert-log
+      - disk-revert-snapshot
       - disk-slow
       - disk-full
       - disk-fail

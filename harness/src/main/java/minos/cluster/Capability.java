@@ -26,6 +26,8 @@ public enum Capability {
   PACKETS_NETEM,
   /** Connections between nodes stay open, but carry data in one direction only. */
   PACKETS_HALF_OPEN,
+  /** The data of single connections is held back, and then delivered or discarded. */
+  HELD_DATA,
   /** Links between nodes have a low bandwidth. */
   PACKETS_RATE,
   /** A process is killed, and restarted with its disk. */
@@ -82,7 +84,7 @@ public enum Capability {
   public boolean needsHelp() {
     return switch (this) {
       case KILL_FOR_GOOD, WIPE, WIPE_RESTART, POWER_LOSS, TORN_WRITES, CRASH_POINT -> true;
-      case CLOCK_WALL, CLOCK_RATE -> true;
+      case CLOCK_WALL, CLOCK_RATE, HELD_DATA -> true;
       case DISK_ROT, DISK_SLOW, DISK_TROUBLE -> true;
       case MEMBERSHIP, MEMBER_ROLES, UPGRADE, CUSTOM_FAULTS -> true;
       case PARTITION, REJECT, PARTITION_CLIENT -> false;

@@ -9,8 +9,9 @@ import java.util.OptionalLong;
  * @param folders their names, for messages
  * @param written bytes in them that have changed since clients began
  * @param lost those of them that the latest power loss took; empty if they were not counted
+ * @param torn bytes at the ends of files that were not fsynced, but that it has kept
  */
-public record DiskUse(String folders, long written, OptionalLong lost) {
+public record DiskUse(String folders, long written, OptionalLong lost, long torn) {
 
   /** Describes it in one line, as evidence. */
   public String describe(String node) {
@@ -23,6 +24,9 @@ public record DiskUse(String folders, long written, OptionalLong lost) {
             ? String.format(Locale.ROOT, ", and lost at least %,d", lost.getAsLong())
             : "";
     return String.format(
-        Locale.ROOT, "%s had written %,d bytes to %s%s", node, written, folders, loss);
+            Locale.ROOT, "%s had written %,d bytes to %s%s", node, written, folders, loss)
+        + (lost.isPresent() && torn > 0
+            ? String.format(Locale.ROOT, "; it kept %,d of a torn write", torn)
+            : "");
   }
 }

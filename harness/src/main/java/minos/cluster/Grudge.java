@@ -31,7 +31,12 @@ public record Grudge(Map<String, Set<String>> drops, Manner manner) {
     /**
      * The packets are dropped silently, and the partition is healed and restored again and again.
      */
-    FLAP
+    FLAP,
+    /**
+     * The packets are dropped silently, and never sent again: their connections are reset in the
+     * end.
+     */
+    DISCARD
   }
 
   public Grudge {

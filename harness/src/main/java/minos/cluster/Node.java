@@ -1,6 +1,7 @@
 package minos.cluster;
 
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** One server of a cluster, with the faults that it supports. */
 public interface Node {
@@ -60,6 +61,11 @@ public interface Node {
     throw cannot("simulate a power loss");
   }
 
+  /** Simulates a power loss that keeps a part of the writes not yet fsynced. */
+  default void losePowerTearing() throws FaultNotInjected {
+    losePower();
+  }
+
   /**
    * What the server has written to its faulty disk, and lost if it is down after a power loss;
    * empty if disk faults are injected inside the process, where they cannot miss its data.
@@ -90,11 +96,10 @@ public interface Node {
   }
 
   /**
-   * The end of what its process has written to standard output and error since its latest start.
+   * Passes each line of its standard output and error to a listener, on any thread, from its first
+   * start on and over all restarts. There is only one listener.
    */
-  default String output() {
-    return "";
-  }
+  default void followOutput(Consumer<String> listener) {}
 
   /** The last lines of its log. */
   default String lastWords() {

@@ -20,7 +20,13 @@ public enum Trouble {
       500,
       1000,
       "some connections stay open, but carry no data"),
-  RATE(Capability.PACKETS_RATE, "kbit/s", 256, 1000, "limits the bandwidth of links");
+  RATE(Capability.PACKETS_RATE, "kbit/s", 256, 1000, "limits the bandwidth of links"),
+  HOLD(
+      Capability.HELD_DATA,
+      "permille",
+      20,
+      200,
+      "some connections hold their data until the fault ends, and deliver it then");
 
   private final Capability needs;
   private final String unit;
@@ -47,7 +53,7 @@ public enum Trouble {
 
   /** Whether only packets to a node are disturbed, not those from it. */
   public boolean isOneWay() {
-    return this == HALF_OPEN;
+    return this == HALF_OPEN || this == HOLD;
   }
 
   /** The least random amount. */

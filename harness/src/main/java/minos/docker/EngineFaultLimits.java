@@ -17,6 +17,8 @@ public final class EngineFaultLimits {
   public static Map<Capability, String> of(String image) {
     Map<Capability, String> lacks = new EnumMap<>(Capability.class);
     lacks.putAll(Kernel.of(image).lacks());
+    lacks.put(
+        Capability.HELD_DATA, "only the relay between processes can hold the data of a connection");
     add(lacks, Containers.clientCutObstacle(), Capability.PARTITION_CLIENT);
     add(lacks, Containers.limitObstacle(), Capability.CPU, Capability.MEMORY);
     add(

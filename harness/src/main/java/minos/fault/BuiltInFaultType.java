@@ -25,6 +25,10 @@ public enum BuiltInFaultType implements FaultType {
       Family.PARTITION, Capability.REJECT, "partition that resets connections at once"),
   PARTITION_FLAP(
       Family.PARTITION, Capability.PARTITION, "partition that is healed and restored every 0.5 s"),
+  PARTITION_DISCARD(
+      Family.PARTITION,
+      Capability.HELD_DATA,
+      "partition that loses the data sent meanwhile, instead of delivering it late"),
   PARTITION_CLIENT(
       Family.PARTITION, Capability.PARTITION_CLIENT, "clients cannot reach some nodes"),
   PARTITION_CLIENT_REPLIES(
@@ -45,6 +49,7 @@ public enum BuiltInFaultType implements FaultType {
   PACKETS_CORRUPT(Trouble.CORRUPT),
   PACKETS_HALF_OPEN(Trouble.HALF_OPEN),
   PACKETS_RATE(Trouble.RATE),
+  PACKETS_HOLD(Trouble.HOLD),
   KILL(Family.KILL, Node::kill, Capability.KILL, "kill -9, restarted later"),
   KILL_FOR_GOOD(
       Family.KILL,
@@ -60,7 +65,7 @@ public enum BuiltInFaultType implements FaultType {
       "power loss: loses all writes not yet fsynced; restarted later"),
   POWER_LOSS_TORN(
       Family.KILL,
-      Node::losePower,
+      Node::losePowerTearing,
       Capability.TORN_WRITES,
       "power loss that keeps a random part of the writes not yet fsynced"),
   WIPE(
@@ -109,6 +114,11 @@ public enum BuiltInFaultType implements FaultType {
   DISK_TRUNCATE_LOG(FileCorruption.TRUNCATE_LOG, "truncates the log while the node is down"),
   DISK_TRUNCATE_SNAPSHOT(
       FileCorruption.TRUNCATE_SNAPSHOT, "truncates a snapshot while the node is down"),
+  DISK_REVERT_LOG(
+      FileCorruption.REVERT_LOG, "puts back an older copy of a log file while the node is down"),
+  DISK_REVERT_SNAPSHOT(
+      FileCorruption.REVERT_SNAPSHOT,
+      "puts back an older copy of a snapshot while the node is down"),
   DISK_SLOW(
       Family.DISK,
       Capability.DISK_SLOW,
@@ -166,7 +176,13 @@ public enum BuiltInFaultType implements FaultType {
 
   /** How partitions treat packets if they do more than drop them silently. */
   private static final Map<BuiltInFaultType, Manner> MANNERS =
-      Map.of(PARTITION_REJECT, Manner.REJECT, PARTITION_FLAP, Manner.FLAP);
+      Map.of(
+          PARTITION_REJECT,
+          Manner.REJECT,
+          PARTITION_FLAP,
+          Manner.FLAP,
+          PARTITION_DISCARD,
+          Manner.DISCARD);
 
   private static final Set<String> FEW = Set.of("one", "minority", "leader", "follower");
 
@@ -296,7 +312,15 @@ public enum BuiltInFaultType implements FaultType {
    */
   @Override
   public boolean isSelectedWithFamily() {
-    return this != WIPE_RESTART && this != PACKETS_LATE;
+    return this != WIPE_RESTART
+        && this != PACKETS_LATE
+        && needs != Capability.HELD_DATA
+        && !revertsFile();
+  }
+
+  /** A store that keeps no record elsewhere cannot notice such a fault. */
+  public boolean revertsFile() {
+    return this == DISK_REVERT_LOG || this == DISK_REVERT_SNAPSHOT;
   }
 
   @Override
@@ -323,7 +347,7 @@ public enum BuiltInFaultType implements FaultType {
 
   @Override
   public boolean isBetweenNodes() {
-    return this == PARTITION || this == PARTITION_REJECT || this == PARTITION_FLAP;
+    return this == PARTITION || MANNERS.containsKey(this);
   }
 
   /** Returns 0 for upgrades of some nodes only, because operators usually upgrade all nodes. */

@@ -33,9 +33,19 @@ public record FaultRecord(
    * Proof that a fault took effect, or that it was healed.
    *
    * @param nanos when it was proven; null if it never was
+   * @param trigger the event that an injection has followed; empty if it went by the clock
    */
-  public record Proof(@Nullable Long nanos, List<String> evidence) {
+  public record Proof(@Nullable Long nanos, List<String> evidence, Optional<FaultTrigger> trigger) {
     public static final Proof NONE = new Proof(null, List.of());
+
+    public Proof(@Nullable Long nanos, List<String> evidence) {
+      this(nanos, evidence, Optional.empty());
+    }
+
+    /** A copy with another time and other evidence. */
+    public Proof with(@Nullable Long at, List<String> seen) {
+      return new Proof(at, seen, trigger);
+    }
   }
 
   /**
@@ -98,7 +108,7 @@ public record FaultRecord(
         fault,
         value,
         askedNanos,
-        new Proof(null, injection.evidence()),
+        injection.with(null, injection.evidence()),
         healing,
         all,
         service,

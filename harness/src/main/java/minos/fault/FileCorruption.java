@@ -8,7 +8,9 @@ public enum FileCorruption {
   FLIP_LOG(StoredFiles.Kind.LOG),
   FLIP_SNAPSHOT(StoredFiles.Kind.SNAPSHOT),
   TRUNCATE_LOG(StoredFiles.Kind.LOG),
-  TRUNCATE_SNAPSHOT(StoredFiles.Kind.SNAPSHOT);
+  TRUNCATE_SNAPSHOT(StoredFiles.Kind.SNAPSHOT),
+  REVERT_LOG(StoredFiles.Kind.LOG),
+  REVERT_SNAPSHOT(StoredFiles.Kind.SNAPSHOT);
 
   private final StoredFiles.Kind file;
 
@@ -22,6 +24,11 @@ public enum FileCorruption {
 
   public boolean flips() {
     return this == FLIP_LOG || this == FLIP_SNAPSHOT;
+  }
+
+  /** Whether the file returns to what it was a moment before. */
+  public boolean reverts() {
+    return this == REVERT_LOG || this == REVERT_SNAPSHOT;
   }
 
   /** The name in the form that users write: {@code flip-log}. */

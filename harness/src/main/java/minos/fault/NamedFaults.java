@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import minos.cluster.Capability;
 import minos.fault.target.AutomaticTargetNodes;
@@ -31,6 +32,33 @@ public record NamedFaults(String name, List<Fault> faults) {
   private static final String NONE = "none";
   private static final String ALL = "all";
   private static final int NODES_MAX = 99;
+
+  /** The name for all faults that can be had, and that a correct store must survive together. */
+  public static final String AVAILABLE = "available";
+
+  /**
+   * The built-in types among them. Left out are those after which a correct store may stay down or
+   * lose data: a log that was cut short looks like one that a crash has torn.
+   */
+  private static final Set<FaultType> SURVIVED =
+      Set.of(
+          BuiltInFaultType.PARTITION,
+          BuiltInFaultType.PARTITION_REJECT,
+          BuiltInFaultType.PARTITION_DISCARD,
+          BuiltInFaultType.PACKETS_DELAY,
+          BuiltInFaultType.PACKETS_HOLD,
+          BuiltInFaultType.KILL,
+          BuiltInFaultType.POWER_LOSS,
+          BuiltInFaultType.POWER_LOSS_TORN,
+          BuiltInFaultType.PAUSE,
+          BuiltInFaultType.CLOCK_JUMP,
+          BuiltInFaultType.CLOCK_STROBE,
+          BuiltInFaultType.DISK_FLIP_LOG,
+          BuiltInFaultType.DISK_FLIP_SNAPSHOT,
+          BuiltInFaultType.DISK_TRUNCATE_SNAPSHOT,
+          BuiltInFaultType.MEMBERS_REMOVE,
+          BuiltInFaultType.MEMBERS_TRANSFER,
+          BuiltInFaultType.UPGRADE);
 
   /** The names that do not stand for a type of fault: {@code none} and {@code all}. */
   static final List<String> KEYWORDS = List.of(NONE, ALL);
@@ -103,11 +131,20 @@ public record NamedFaults(String name, List<Fault> faults) {
   /** Finds the faults with these names, as {@link #parse} does; no name means no faults. */
   public static List<NamedFaults> of(List<String> names, FaultSupport support) {
     if (names.equals(List.of(ALL))) {
-      return families(support);
+      return families(support, FaultType::isSelectedWithFamily);
+    }
+    if (names.equals(List.of(AVAILABLE)) && !support.custom().contains(AVAILABLE)) {
+      return families(
+          support,
+          type ->
+              (SURVIVED.contains(type) || type instanceof CustomFaultType)
+                  && !support.unpromised().contains(type.family()));
     }
     Set<String> seen = new HashSet<>();
     for (String name : names) {
-      if (name.equals(NONE) || name.equals(ALL)) {
+      if (name.equals(NONE)
+          || name.equals(ALL)
+          || (name.equals(AVAILABLE) && !support.custom().contains(name))) {
         throw new IllegalArgumentException(
             "fault " + name + " cannot be combined with others: drop it or the others");
       }
@@ -118,13 +155,13 @@ public record NamedFaults(String name, List<Fault> faults) {
     return names.stream().map(name -> named(name, support)).toList();
   }
 
-  private static List<NamedFaults> families(FaultSupport support) {
+  private static List<NamedFaults> families(FaultSupport support, Predicate<FaultType> wanted) {
     return Arrays.stream(Fault.Family.values())
         .map(family ->
             new NamedFaults(
                 family.label(),
                 byChance(support)
-                    .filter(it -> it.family() == family && it.type().isSelectedWithFamily())
+                    .filter(it -> it.family() == family && wanted.test(it.type()))
                     .filter(support::supports)
                     .toList()))
         .filter(kind -> !kind.faults().isEmpty())

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import minos.cluster.DiskUse;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
@@ -158,8 +159,8 @@ public class HostNode implements Node {
   }
 
   @Override
-  public String output() {
-    return process.output();
+  public void followOutput(Consumer<String> lines) {
+    process.followOutput(lines);
   }
 
   @Override
@@ -239,6 +240,19 @@ public class HostNode implements Node {
           name() + " cannot simulate a power loss, because its disk keeps all writes");
     }
     kill();
+  }
+
+  /** A server that simulates its disk tears its writes itself. */
+  @Override
+  public void losePowerTearing() throws FaultNotInjected {
+    if (ownDisk.isEmpty()) {
+      losePower();
+      return;
+    }
+    pause(); // so that its files do not change between their copy and the loss
+    ownDisk.get().rememberFiles();
+    losePower();
+    ownDisk.get().tear();
   }
 
   /**

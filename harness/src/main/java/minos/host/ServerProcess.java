@@ -1,5 +1,6 @@
 package minos.host;
 
+import java.util.function.Consumer;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 
@@ -35,8 +36,8 @@ public interface ServerProcess {
   /** See {@link Node#program()}. */
   String program() throws FaultNotInjected;
 
-  /** See {@link Node#output()}. */
-  String output();
+  /** See {@link Node#followOutput}. */
+  void followOutput(Consumer<String> listener);
 
   /** See {@link Node#lastWords()}. */
   String lastWords();

@@ -71,7 +71,7 @@ final class ActiveDisturbance {
     sent[source][target]++;
     List<Long> delays =
         switch (disturbance.trouble()) {
-          case LOSS -> chance(amount, random) ? List.of() : List.of(0L);
+          case LOSS, HOLD -> chance(amount, random) ? List.of() : List.of(0L);
           case DELAY -> List.of((long) (amount * NANOS_PER_MS * (0.8 + 0.4 * random.nextDouble())));
           case DUPLICATE ->
               chance(amount, random)

@@ -13,6 +13,7 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.SystemUnderTest.Setup;
+import minos.host.ParallelTasks;
 import minos.host.clock.VdsoClock;
 import minos.host.cluster.ClusterReadiness;
 import minos.local.Folders;
@@ -51,7 +52,9 @@ public final class ClusterPrograms implements AutoCloseable {
     this.startLimit = launcher.startLimit();
     this.arrivals = new OutputArrivalRecorder(writings, setup.nodes());
     this.nodes =
-        setup.nodes().stream().map(name -> new ProcessNode(name, launcher, writings)).toList();
+        setup.nodes().stream()
+            .map(name -> new ProcessNode(name, launcher, writings, arrivals))
+            .toList();
   }
 
   public static Path folder() throws ClusterFailed {
@@ -139,9 +142,13 @@ public final class ClusterPrograms implements AutoCloseable {
 
   /** See {@link VdsoClock#selfTest()}. */
   public void testClocks() throws FaultNotInjected {
-    for (ProcessNode node : nodes) {
-      node.clock().selfTest();
-    }
+    ParallelTasks.each(
+        nodes,
+        FaultNotInjected.class,
+        node -> {
+          node.clock().selfTest();
+          return node;
+        });
   }
 
   /** Process ids by node. */

@@ -2,9 +2,11 @@ package minos.process;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import minos.cluster.LogArrivalTimes;
 import minos.time.WallClock;
 
@@ -14,9 +16,12 @@ import minos.time.WallClock;
  */
 final class OutputArrivalRecorder implements AutoCloseable {
   private final Map<Path, LogArrivalTimes.Recorder> files = new LinkedHashMap<>();
+  private final Map<Path, FileFollower> followers = new HashMap<>();
+  private final ProgramOutput output;
   private boolean closed;
 
   OutputArrivalRecorder(ProgramOutput output, List<String> nodes) {
+    this.output = output;
     for (String node : nodes) {
       for (String stream : List.of(ProgramOutput.ERRORS, ProgramOutput.OUTPUT)) {
         Path file = output.file(node, stream);
@@ -29,6 +34,15 @@ final class OutputArrivalRecorder implements AutoCloseable {
     }
   }
 
+  /** See {@link minos.cluster.Node#followOutput}. */
+  synchronized void follow(String node, Consumer<String> listener) {
+    for (String stream : List.of(ProgramOutput.ERRORS, ProgramOutput.OUTPUT)) {
+      followers.put(
+          output.file(node, stream), new FileFollower(output.file(node, stream), listener));
+    }
+    look();
+  }
+
   /** Looks at all files. */
   synchronized void look() {
     if (closed) {
@@ -38,7 +52,12 @@ final class OutputArrivalRecorder implements AutoCloseable {
         .entrySet()
         .removeIf(each -> {
           try {
-            each.getValue().reached(each.getKey().toFile().length(), WallClock.system().now());
+            long size = each.getKey().toFile().length();
+            each.getValue().reached(size, WallClock.system().now());
+            FileFollower follower = followers.get(each.getKey());
+            if (follower != null) {
+              follower.readUpTo(size);
+            }
             return false;
           } catch (IOException e) {
             return true; // The disk is full; the run itself reports that.

@@ -3,13 +3,11 @@ package minos.process;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.StoredFiles;
@@ -30,6 +28,7 @@ final class ProcessNode implements Node {
   private final String name;
   private final RunningProgram.Launcher launcher;
   private final ProgramOutput writings;
+  private final OutputArrivalRecorder output;
 
   /** The protocol violations of all programs that this node has run. */
   private final ProtocolViolations violations = new ProtocolViolations();
@@ -37,17 +36,22 @@ final class ProcessNode implements Node {
   private final VdsoClock clock;
 
   private @Nullable RunningProgram life;
-  private volatile Map<String, Long> sizesAtStart = Map.of();
+
   private boolean shouldRun;
   private boolean mayEnd;
   private int crashes;
   private volatile boolean lost;
 
-  ProcessNode(String name, RunningProgram.Launcher launcher, ProgramOutput writings) {
+  ProcessNode(
+      String name,
+      RunningProgram.Launcher launcher,
+      ProgramOutput writings,
+      OutputArrivalRecorder output) {
+    this.output = output;
     this.name = name;
     this.launcher = launcher;
     this.writings = writings;
-    this.clock = new VdsoClock(name, this::processes);
+    this.clock = new VdsoClock(name, this::recentProcesses);
   }
 
   @Override
@@ -82,7 +86,7 @@ final class ProcessNode implements Node {
   /** Starts the program without waiting until it is ready. */
   synchronized RunningProgram begin() throws FaultNotInjected {
     try {
-      sizesAtStart = writings.sizes(name);
+
       RunningProgram begun = launcher.launch(name, violations);
       life = begun;
       shouldRun = true;
@@ -198,6 +202,10 @@ final class ProcessNode implements Node {
     return life == null ? List.of() : life.program().processes();
   }
 
+  private synchronized List<Long> recentProcesses() {
+    return life == null ? List.of() : life.program().recentProcesses();
+  }
+
   @Override
   public synchronized void mayEnd(boolean may) {
     mayEnd = may;
@@ -219,13 +227,8 @@ final class ProcessNode implements Node {
   }
 
   @Override
-  public String output() {
-    Map<String, Long> now = writings.sizes(name);
-    return new TreeMap<>(sizesAtStart)
-        .entrySet().stream()
-            .filter(stream -> now.getOrDefault(stream.getKey(), 0L) > stream.getValue())
-            .map(stream -> writings.end(name, stream.getKey(), stream.getValue()))
-            .collect(Collectors.joining("\n"));
+  public void followOutput(Consumer<String> listener) {
+    output.follow(name, listener);
   }
 
   /** The last output of the program, with its exit code if it has ended. */

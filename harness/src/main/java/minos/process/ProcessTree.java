@@ -13,6 +13,7 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.local.CommandResult;
 import minos.local.LocalProgram;
+import minos.time.RealTime;
 
 /**
  * A process of the user's program with all its descendants, so that a wrapper script and what it
@@ -29,7 +30,12 @@ public final class ProcessTree {
 
   private static final Duration EXIT_CODE_LIMIT = Duration.ofSeconds(1);
 
+  private static final long RECENT_NANOS = 1_000_000_000;
+
   private final Process process;
+  private final RealTime clock = new RealTime();
+  private volatile List<Long> recent = List.of();
+  private volatile long recentUntil;
 
   private ProcessTree(Process process) {
     this.process = process;
@@ -135,6 +141,19 @@ public final class ProcessTree {
   /** The ids of the running processes. */
   public List<Long> processes() {
     return tree().stream().filter(ProcessHandle::isAlive).map(ProcessHandle::pid).toList();
+  }
+
+  /**
+   * The same as of up to a second ago, for frequent callers: each search reads all processes of the
+   * machine.
+   */
+  List<Long> recentProcesses() {
+    long age = clock.nanos();
+    if (age >= recentUntil) {
+      recent = processes();
+      recentUntil = age + Math.min(age, RECENT_NANOS); // a wrapper script starts its server early
+    }
+    return process.isAlive() ? recent : List.of();
   }
 
   private List<ProcessHandle> tree() {

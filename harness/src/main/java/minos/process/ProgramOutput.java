@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import minos.cluster.LogArrivalTimes;
 import minos.text.CrashReasonFinder;
 
@@ -33,26 +32,19 @@ public record ProgramOutput(Path folder) {
 
   /** Finds out from the end of its output why a program ended; see {@link CrashReasonFinder}. */
   String lastWords(String node) {
-    return CrashReasonFinder.in(end(node, lastStream(node), 0));
+    return CrashReasonFinder.in(end(node, lastStream(node)));
   }
 
-  /** The end of a stream, but nothing before this position. */
-  String end(String node, String stream, long from) {
+  private String end(String node, String stream) {
     try (RandomAccessFile file = new RandomAccessFile(file(node, stream).toFile(), "r")) {
       long length = file.length();
-      byte[] last = new byte[(int) Math.min(LAST_BYTES, length - from)];
+      byte[] last = new byte[(int) Math.min(LAST_BYTES, length)];
       file.seek(length - last.length);
       file.readFully(last);
       return new String(last, StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  /** The size of each stream of a node. */
-  Map<String, Long> sizes(String node) {
-    return Map.of(
-        ERRORS, file(node, ERRORS).toFile().length(), OUTPUT, file(node, OUTPUT).toFile().length());
   }
 
   /** Standard error, or standard output if the program wrote only there. */

@@ -30,7 +30,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 class NamedFaultsTest {
   private static final FaultSupport ALL = new FaultSupport(5, Map.of());
   private static final Set<FaultType> ONLY_BY_NAME =
-      Set.of(BuiltInFaultType.PACKETS_LATE, BuiltInFaultType.WIPE_RESTART);
+      Set.of(
+          BuiltInFaultType.PACKETS_LATE,
+          BuiltInFaultType.WIPE_RESTART,
+          BuiltInFaultType.PARTITION_DISCARD,
+          BuiltInFaultType.PACKETS_HOLD,
+          BuiltInFaultType.DISK_REVERT_LOG,
+          BuiltInFaultType.DISK_REVERT_SNAPSHOT);
 
   private static final List<String> FIVE = List.of("n1", "n2", "n3", "n4", "n5");
 

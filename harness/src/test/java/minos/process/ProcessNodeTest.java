@@ -60,7 +60,11 @@ class ProcessNodeTest {
   /** A node whose program is this shell script, which is ready at once. */
   private ProcessNode node(String script) {
     ProgramOutput output = new ProgramOutput(folder);
-    return new ProcessNode("n1", (name, violations) -> new Script(name, script, output), output);
+    return new ProcessNode(
+        "n1",
+        (name, violations) -> new Script(name, script, output),
+        output,
+        new OutputArrivalRecorder(output, List.of("n1")));
   }
 
   private final class Script implements RunningProgram {

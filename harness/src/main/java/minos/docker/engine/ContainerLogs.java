@@ -22,14 +22,13 @@ import minos.cluster.LogArrivalTimes;
 import minos.docker.Engine;
 import minos.host.cluster.FileGlob;
 import minos.text.CrashReasonFinder;
+import minos.text.LineSplitter;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /** Copies the output and files of a container, which need not be running. */
 public final class ContainerLogs {
   private static final int LAST_CHARACTERS = 1 << 14;
-
-  private static final int LAST_LINES = 500;
 
   private ContainerLogs() {}
 
@@ -40,19 +39,28 @@ public final class ContainerLogs {
     return text.toString(StandardCharsets.UTF_8);
   }
 
-  /** The last lines that a container has written since its latest start. */
-  public static String sinceStart(Engine engine, String container) {
+  /**
+   * Passes on the lines that a container has written since its latest start, and later ones until
+   * it ends. Does not wait.
+   */
+  public static void follow(Engine engine, String container, Consumer<String> listener) {
     String started =
         engine.client().inspectContainerCmd(container).exec().getState().getStartedAt();
-    ByteArrayOutputStream text = new ByteArrayOutputStream();
-    copy(
+    LineSplitter lines = new LineSplitter(listener);
+    LogContainerCmd logs =
         engine
             .client()
             .logContainerCmd(container)
-            .withTail(LAST_LINES)
-            .withSince((int) Instant.parse(String.valueOf(started)).getEpochSecond()),
-        text::writeBytes);
-    return text.toString(StandardCharsets.UTF_8);
+            .withFollowStream(true)
+            .withSince((int) Instant.parse(String.valueOf(started)).getEpochSecond());
+    Thread.ofVirtual()
+        .start(() -> {
+          try {
+            copy(logs, lines::add);
+          } catch (RuntimeException e) {
+            // The engine has gone, which the run notices by itself.
+          }
+        });
   }
 
   /** The last error in the output, or the end of the output, in one line. */

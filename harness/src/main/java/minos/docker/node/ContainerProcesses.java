@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node.State;
@@ -33,6 +34,7 @@ final class ContainerProcesses implements ServerProcess {
 
   private volatile String id;
   private volatile long lastPid;
+  private volatile Optional<Consumer<String>> follower = Optional.empty();
 
   /**
    * @param id of the container
@@ -67,6 +69,7 @@ final class ContainerProcesses implements ServerProcess {
     }
     try {
       engine.client().startContainerCmd(id).exec();
+      follower.ifPresent(listener -> ContainerLogs.follow(engine, id, listener));
     } catch (RuntimeException e) {
       throw new FaultNotInjected(name + " does not start: " + Engine.reason(e), e);
     }
@@ -82,8 +85,9 @@ final class ContainerProcesses implements ServerProcess {
   }
 
   @Override
-  public String output() {
-    return ContainerLogs.sinceStart(engine, id);
+  public void followOutput(Consumer<String> listener) {
+    follower = Optional.of(listener);
+    ContainerLogs.follow(engine, id, listener);
   }
 
   @Override

@@ -50,6 +50,11 @@ record ActiveFaults(List<Fault.Resolved> all, List<String> leaders) {
     return nodes(List.of(BuiltInFaultType.WIPE));
   }
 
+  /** The nodes with a damaged file, which may refuse to start until that is healed. */
+  Set<String> damaged() {
+    return nodes(fault -> fault.family() == Family.DISK && fault.type().losesData());
+  }
+
   private Set<String> nodes(Predicate<Fault> which) {
     return all.stream()
         .filter(which)

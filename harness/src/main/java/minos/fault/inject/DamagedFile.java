@@ -15,14 +15,16 @@ import minos.fault.NodeChange;
 import minos.generate.Seed;
 
 /**
- * A file in which a bit was flipped or whose end was cut off, with what is needed to restore it.
+ * A file in which a bit was flipped or whose end was cut off, or that is an older copy, with what
+ * is needed to restore it.
  *
  * @param bytes the original ones, from this position on
  * @param left the whole damaged file
  * @param evidence what was read back
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-record DamagedFile(String file, int position, byte[] bytes, byte[] left, String evidence) {
+record DamagedFile(
+    String file, boolean isFlippedBit, int position, byte[] bytes, byte[] left, String evidence) {
   /**
    * The number of bytes at the end of a log in which no bit is flipped, because a store cannot
    * distinguish such damage from a torn last write that it never acknowledged.
@@ -90,10 +92,27 @@ record DamagedFile(String file, int position, byte[] bytes, byte[] left, String 
     require(after == size, node, name + " has " + after + " bytes, not " + size);
     return new DamagedFile(
         name,
+        false,
         size,
         Arrays.copyOfRange(before, size, before.length),
         Arrays.copyOf(before, size),
         "%s cut from %d to %d bytes".formatted(name, before.length, after));
+  }
+
+  static DamagedFile replaced(Node node, StoredFiles files, String name, byte[] older)
+      throws FaultNotInjected {
+    byte[] before = files.read(name);
+    files.write(name, 0, older);
+    files.truncate(name, older.length);
+    require(Arrays.equals(older, files.read(name)), node, name + " is not its older copy");
+    return new DamagedFile(
+        name,
+        false,
+        0,
+        before,
+        older,
+        "%s of %d bytes replaced by its older copy of %d, which differs from byte %d on"
+            .formatted(name, before.length, older.length, Arrays.mismatch(before, older)));
   }
 
   private static DamagedFile flip(Node node, StoredFiles files, String name, int offset, int mask)
@@ -109,6 +128,7 @@ record DamagedFile(String file, int position, byte[] bytes, byte[] left, String 
     require(now == wanted, node, name + " at " + offset + " is still " + hex(now));
     return new DamagedFile(
         name,
+        true,
         offset,
         new byte[] {was},
         left,
@@ -140,10 +160,6 @@ record DamagedFile(String file, int position, byte[] bytes, byte[] left, String 
     return files.read(name);
   }
 
-  boolean isFlippedBit() {
-    return position < left.length;
-  }
-
   /** Whether the file is as it was left; around a flipped bit, that its sector is. */
   private boolean isUntouched(StoredFiles files) throws FaultNotInjected {
     if (!isListed(files, file)) {
@@ -162,6 +178,9 @@ record DamagedFile(String file, int position, byte[] bytes, byte[] left, String 
     boolean isUntouched = isUntouched(files);
     if (isUntouched) {
       files.write(file, position, bytes);
+      if (!isFlippedBit) {
+        files.truncate(file, position + (long) bytes.length);
+      }
     }
     return isUntouched;
   }

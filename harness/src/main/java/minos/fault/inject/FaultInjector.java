@@ -125,7 +125,9 @@ final class FaultInjector {
       case PARTITION -> partitions.heal(active);
       case PACKETS -> packets.heal(active);
       case KILL ->
-          kills.heal(hitLater.or(still::contains).or(wiped::contains), active.nodes(Family.PAUSE));
+          kills.heal(
+              hitLater.or(still::contains).or(wiped::contains).or(active.damaged()::contains),
+              active.nodes(Family.PAUSE));
       case PAUSE -> pauses.heal(hitLater.or(still::contains), Set.of());
       case CLOCK -> clocks.heal(still, wiped);
       case DISK -> disks.heal(still, wiped);

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import minos.fault.Fault;
 import minos.fault.FaultExposure;
 import minos.fault.FaultRecord;
+import minos.fault.FaultTrigger;
 import minos.fault.FaultValue;
 import minos.fault.schedule.FaultFootprint;
 
@@ -50,13 +51,13 @@ final class FaultLog {
   }
 
   /** Adds a fault that is about to be injected: from now on it may be active. */
-  int begin(Fault fault, long nanos) {
+  int begin(Fault fault, long nanos, Optional<FaultTrigger> trigger) {
     FaultRecord asked =
         new FaultRecord(
             fault,
             null,
             nanos,
-            FaultRecord.Proof.NONE,
+            new FaultRecord.Proof(null, List.of(), trigger),
             FaultRecord.Proof.NONE,
             List.of(),
             FaultRecord.Service.NONE,
@@ -85,7 +86,7 @@ final class FaultLog {
             asked.fault(),
             outcome.value(),
             asked.askedNanos(),
-            new FaultRecord.Proof(outcome.isWhole() ? witness.nanos() : null, outcome.evidence()),
+            asked.injection().with(outcome.isWhole() ? witness.nanos() : null, outcome.evidence()),
             FaultRecord.Proof.NONE,
             outcome.errors(),
             new FaultRecord.Service(0, 0, leavesMajority),

@@ -30,6 +30,9 @@ final class FileCorruptor {
   /** How long a server that cannot be asked is given to refuse its files. */
   private static final Duration REFUSAL_LIMIT = Duration.ofSeconds(2);
 
+  /** The least time for which a node runs between the copy of a file and its return. */
+  private static final Duration AGE = Duration.ofMillis(1500);
+
   private final Cluster cluster;
   private final Map<String, DamagedFile> originals = new HashMap<>();
 
@@ -50,12 +53,41 @@ final class FileCorruptor {
     }
     node.mayEnd(true);
     node.kill();
+    if (how instanceof NodeChange.Corruption drawn && drawn.kind().reverts()) {
+      return restarted(node, how, reverted(node, drawn));
+    }
     StoredFiles files = node.files();
     NodeChange exactly =
         how instanceof NodeChange.Corruption(FileCorruption kind, long seed)
             ? exactly(node, files, kind, new Seed(seed))
             : how;
-    DamagedFile damaged = DamagedFile.of(node, files, exactly);
+    return restarted(node, exactly, DamagedFile.of(node, files, exactly));
+  }
+
+  /**
+   * Copies the files of a node that is down, lets it run until one of them has changed, and puts
+   * the copy back.
+   */
+  private DamagedFile reverted(Node node, NodeChange.Corruption how) throws FaultNotInjected {
+    StoredFiles.Kind kind = how.kind().file();
+    OlderCopies copies = OlderCopies.of(node.files(), kind);
+    for (Duration time = AGE; time.compareTo(FILE_LIMIT) < 0; time = time.multipliedBy(2)) {
+      node.start();
+      boolean unused = cluster.await(time, () -> false);
+      node.kill();
+      Optional<DamagedFile> damaged =
+          copies.revertOne(node, node.files(), kind, new Seed(how.seed()));
+      if (damaged.isPresent()) {
+        return damaged.get();
+      }
+    }
+    node.start();
+    throw new FaultNotApplicableException(
+        "%s has not changed a %s that it had".formatted(node.name(), kind.label()));
+  }
+
+  private SingleNodeFaultInjector.Injected restarted(
+      Node node, NodeChange exactly, DamagedFile damaged) throws FaultNotInjected {
     originals.put(node.name(), damaged);
     boolean answers = runs(node);
     return new SingleNodeFaultInjector.Injected(

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -14,6 +15,7 @@ import minos.fault.Fault;
 import minos.fault.Fault.Family;
 import minos.fault.FaultExposure;
 import minos.fault.FaultRecord;
+import minos.fault.FaultTrigger;
 import minos.fault.FaultValue;
 import minos.fault.schedule.FaultAction;
 import minos.fault.schedule.FaultFootprint;
@@ -84,7 +86,8 @@ public final class Nemesis {
    */
   public void perform(FaultAction action, Consumer<Completion> done) {
     switch (action) {
-      case FaultAction.Inject(Fault fault) -> begin(fault, done);
+      case FaultAction.Inject(Fault fault, Optional<FaultTrigger> trigger) ->
+          begin(fault, trigger, done);
       case FaultAction.Heal(Family family, OptionalLong number) -> end(family, number, done);
     }
   }
@@ -100,7 +103,7 @@ public final class Nemesis {
   /** The nodes and links that an action would affect. */
   public FaultFootprint footprint(FaultAction action) {
     return switch (action) {
-      case FaultAction.Inject(Fault fault) -> FaultFootprint.ofBegin(fault);
+      case FaultAction.Inject inject -> FaultFootprint.ofBegin(inject.fault());
       case FaultAction.Heal(Family family, OptionalLong number) ->
           FaultFootprint.ofEnd(family, log.toHeal(family, number));
     };
@@ -159,9 +162,9 @@ public final class Nemesis {
     return log.records();
   }
 
-  private void begin(Fault fault, Consumer<Completion> done) {
+  private void begin(Fault fault, Optional<FaultTrigger> trigger, Consumer<Completion> done) {
     journal.breaking(fault, witness.nanos());
-    int number = log.begin(fault, witness.nanos());
+    int number = log.begin(fault, witness.nanos(), trigger);
     Seed chance = seed;
     seed = seed.next().child(fault.label());
     whenDue(fault, witness.nanos() + PATIENCE_NANOS, () -> apply(fault, number, chance, done));

@@ -143,15 +143,20 @@ final class ProcessVdso implements AutoCloseable {
     return bytes;
   }
 
-  private void write(long address, long number) throws IOException {
+  void write(long address, long number) throws IOException {
     write(
         address,
         ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN).putLong(number).array());
   }
 
+  /**
+   * The memory of a process that has ended takes no bytes, and the file's own write would try
+   * forever.
+   */
   private void write(long address, byte[] bytes) throws IOException {
-    memory.seek(address);
-    memory.write(bytes);
+    if (memory.getChannel().write(ByteBuffer.wrap(bytes), address) < bytes.length) {
+      throw new IOException("the process has ended");
+    }
   }
 
   @Override

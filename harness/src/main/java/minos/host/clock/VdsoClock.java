@@ -27,7 +27,7 @@ public final class VdsoClock implements NodeClock {
   private static final long TOLERANCE_MILLIS = 100;
   private static final long MILLISECOND = 1_000_000;
 
-  /** A process that starts during a fault has the true time for at most this long. */
+  /** How often processes that have started during a fault get its offset. */
   private static final long RENEWAL_MILLIS = 100;
 
   private static final String FUTEX = "202";
@@ -65,7 +65,7 @@ public final class VdsoClock implements NodeClock {
   /** Verifies that the server reads its clock here, and that a shift does not break its timers. */
   public void selfTest() throws FaultNotInjected {
     shift(0);
-    long unused = offsetMillis();
+    long unused = nextReading();
     if (Polling.until(SAMPLING, () -> processes.ids().stream().anyMatch(VdsoClock::hasDeadline))) {
       throw new FaultNotInjected(
           node
@@ -133,7 +133,21 @@ public final class VdsoClock implements NodeClock {
 
   @Override
   public long offsetMillis() throws FaultNotInjected {
-    return nextReading() - now();
+    return isPatched() ? nextReading() - now() : 0;
+  }
+
+  /** A server that was restarted without a clock fault has the true time. */
+  private boolean isPatched() throws FaultNotInjected {
+    for (long pid : processes.ids()) {
+      try (ProcessVdso vdso = new ProcessVdso(pid)) {
+        if (vdso.isPatched()) {
+          return true;
+        }
+      } catch (IOException e) {
+        note(e);
+      }
+    }
+    return false;
   }
 
   /** Waits until the server reads its wall clock, and returns what it got, in milliseconds. */

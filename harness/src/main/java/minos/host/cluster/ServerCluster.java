@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import minos.cluster.Capability;
 import minos.cluster.Client;
@@ -18,6 +19,7 @@ import minos.cluster.Network;
 import minos.cluster.Node;
 import minos.cluster.NodeVersions;
 import minos.cluster.StartProgress;
+import minos.cluster.StoreEvent;
 import minos.time.Time;
 
 /** A cluster of real servers: what a world provides, together with what is known of the store. */
@@ -91,6 +93,16 @@ public class ServerCluster implements Cluster {
   @Override
   public List<String> primaries() {
     return store.primaries();
+  }
+
+  @Override
+  public void watch(Consumer<StoreEvent> listener) {
+    store.watch(listener);
+  }
+
+  @Override
+  public void expectElection() {
+    store.expectElection();
   }
 
   @Override

@@ -10,11 +10,13 @@ import minos.cluster.Cluster;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Members;
 import minos.cluster.capability.ClientSource;
+import minos.cluster.capability.EventSource;
 import minos.cluster.capability.LeaderSource;
 import minos.cluster.capability.StoreFaults;
 
 /** What Minos needs to know of a store to use its {@link Servers}, in any world. */
-public interface StoreAdapter extends ClientSource, LeaderSource, StoreFaults, AutoCloseable {
+public interface StoreAdapter
+    extends ClientSource, LeaderSource, EventSource, StoreFaults, AutoCloseable {
   /** Whether a supervisor of the store restarts a server that exits. */
   default boolean restarts() {
     return false;

@@ -2,6 +2,7 @@ package minos.host.disk;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,8 @@ public final class LoopDiskSaboteur implements Saboteur {
   private final List<LoopDisk> disks;
   private final List<DiskWriteCounter> counters;
   private final List<SlowDisk> slow = new ArrayList<>();
+  private final Map<LoopDisk, UnsyncedTails> tails = new LinkedHashMap<>();
+  private long torn;
   private boolean full;
   private long failed;
   private long slowed;
@@ -98,13 +101,30 @@ public final class LoopDiskSaboteur implements Saboteur {
     } else {
       counters.forEach(DiskWriteCounter::count);
     }
-    return new DiskUse(folders, counters.stream().mapToLong(DiskWriteCounter::written).sum(), lost);
+    return new DiskUse(
+        folders, counters.stream().mapToLong(DiskWriteCounter::written).sum(), lost, torn);
   }
 
   /** Counts what the disks have, and shuts them down. */
   public synchronized void losePower() throws FaultNotInjected {
     counters.forEach(DiskWriteCounter::count);
+    torn = 0;
     shutDown();
+  }
+
+  /** Copies the files of a paused server, for {@link #tear}. */
+  public synchronized void rememberFiles() throws FaultNotInjected {
+    for (LoopDisk disk : disks) {
+      tails.put(disk, UnsyncedTails.of(disk.folder()));
+    }
+  }
+
+  /** Gives the files a part of what the power loss has taken; the server must be down. */
+  public synchronized void tear() throws FaultNotInjected {
+    for (Map.Entry<LoopDisk, UnsyncedTails> each : tails.entrySet()) {
+      torn += each.getKey().whileDown(each.getValue()::tear);
+    }
+    tails.clear();
   }
 
   /**

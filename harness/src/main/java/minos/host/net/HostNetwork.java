@@ -58,12 +58,16 @@ public final class HostNetwork implements Network, HostNode.StartListener {
 
   /** Removes all rules, queues and relays of Minos from a host, and verifies that. */
   public static void removeAllRules(Host host) throws FaultNotInjected {
+    // Each script lists all rules, also those that the next one removes.
     String left =
         Peers.run(
             host,
-            PartitionScripts.remove()
+            "{\n"
+                + PartitionScripts.remove()
                 + PacketFaultScripts.remove()
-                + RelayInsertionScripts.remove());
+                + "} >/dev/null\n"
+                + RelayInsertionScripts.remove()
+                + PacketFaultScripts.remove());
     if (PartitionScripts.isLeft(left)
         || PacketFaultScripts.isLeft(left)
         || RelayInsertionScripts.isLeft(left)) {

@@ -108,7 +108,7 @@ final class HostPacketFaults {
     return switch (trouble) {
       case LOSS -> "iptables -m statistic at the receiver";
       case DELAY, DUPLICATE, REORDER, CORRUPT -> "tc netem at the sender";
-      case HALF_OPEN -> "a relay";
+      case HALF_OPEN, HOLD -> "a relay";
       case RATE -> "tc tbf at the sender";
     };
   }
@@ -142,7 +142,7 @@ final class HostPacketFaults {
               PacketFaultScripts.losses(printed).values().stream()
                   .anyMatch(loss -> loss.dropped() > 0);
           case RATE -> PacketFaultScripts.queued(printed).overlimits() > 0;
-          case DELAY, DUPLICATE, REORDER, CORRUPT, HALF_OPEN ->
+          case DELAY, DUPLICATE, REORDER, CORRUPT, HALF_OPEN, HOLD ->
               PacketFaultScripts.queued(printed).packets() > 0;
         };
     if (!met) {

@@ -41,7 +41,7 @@ public final class HostRelay {
     return switch (trouble) {
       case HALF_OPEN -> true;
       case DELAY, DUPLICATE -> !netem;
-      case LOSS, REORDER, CORRUPT, RATE -> false;
+      case LOSS, REORDER, CORRUPT, RATE, HOLD -> false;
     };
   }
 

@@ -100,7 +100,8 @@ final class PacketFaultScripts {
       case DUPLICATE -> "netem duplicate " + percent(amount);
       case REORDER -> "netem delay 20ms reorder " + percent(amount);
       case CORRUPT -> "netem corrupt " + percent(amount);
-      case HALF_OPEN -> throw new IllegalArgumentException("half-open connections need a relay");
+      case HALF_OPEN, HOLD ->
+          throw new IllegalArgumentException(trouble.label() + " needs a relay");
       case RATE -> "tbf rate %dkbit burst 4kb latency 400ms".formatted(amount);
     };
   }

@@ -102,7 +102,7 @@ public final class PartitionScripts {
    */
   private static String dropping(String peer, Manner manner) {
     return switch (manner) {
-      case DROP, FLAP -> rule(peer, " -j DROP");
+      case DROP, FLAP, DISCARD -> rule(peer, " -j DROP");
       case REJECT ->
           rule(peer, " -p tcp --tcp-flags RST RST -j RETURN")
               + rule(peer, " -p tcp -j REJECT --reject-with tcp-reset")

@@ -61,7 +61,7 @@ final class RelayInsertionScripts {
         case DELAY -> connections > 0;
         case DUPLICATE -> twice > 0;
         case HALF_OPEN -> swallowed + silenced > 0;
-        case LOSS, REORDER, CORRUPT, RATE -> false;
+        case LOSS, REORDER, CORRUPT, RATE, HOLD -> false;
       };
     }
 
@@ -95,7 +95,7 @@ final class RelayInsertionScripts {
       case DELAY -> "%s:%d:0:0:0".formatted(peer, most);
       case DUPLICATE -> "%s:0:%d:0:0".formatted(peer, Math.min(1000, CONNECTIONS_MORE * most));
       case HALF_OPEN -> "%s:0:0:%d:%d".formatted(peer, way.forth(), way.back());
-      case LOSS, REORDER, CORRUPT, RATE ->
+      case LOSS, REORDER, CORRUPT, RATE, HOLD ->
           throw new IllegalArgumentException("the relay does not support " + trouble);
     };
   }

@@ -11,10 +11,12 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import minos.time.Polling;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 public final class MessageLog implements AutoCloseable {
   static final String FILE = "messages.jsonl";
   private static final int WAITING_MAX = 1 << 16;
+
+  /** Waking the writer for each line would cost more than writing it. */
+  private static final Duration BATCH = Duration.ofMillis(30);
 
   private static final ObjectWriter TREES =
       JSON.writer().without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE);
@@ -96,6 +101,9 @@ public final class MessageLog implements AutoCloseable {
       out.setRootValueSeparator(new SerializedString(""));
       for (Optional<Line> next = waiting.take(); next.isPresent(); next = waiting.take()) {
         next.get().write(out);
+        if (waiting.isEmpty()) {
+          Polling.pause(BATCH);
+        }
       }
     } catch (IOException e) {
       failure = e;

@@ -2,19 +2,19 @@ package minos.process.relay;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.Socket;
 import java.util.Arrays;
-import java.util.OptionalLong;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.DelayQueue;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import minos.time.BlockingWork;
 import minos.time.Time;
 
 /** One direction of a relayed connection: delivers data in order, with delays. */
 final class RelayedStream {
-  private static final int CHUNK_BYTES = 1 << 16;
+  private static final int CHUNK_BYTES = 1 << 14;
 
   /** The maximum number of bytes in transit; when it is reached, the sender has to wait. */
   private static final int ROOM_BYTES = 1 << 22;
@@ -60,7 +60,7 @@ final class RelayedStream {
   }
 
   void start() {
-    Thread.ofVirtual().start(this::read);
+    BlockingWork.start(this::read);
     Thread.ofVirtual().start(this::write);
   }
 
@@ -71,15 +71,29 @@ final class RelayedStream {
       InputStream in = from.socket.getInputStream();
       for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
         long message = log.sent(from.node, to.node, names.of(buffer, count));
-        OptionalLong travel = relay.travel(from.node, to.node, count);
-        if (travel.isEmpty()) {
+        TcpRelay.Fate fate = relay.travel(from.node, to.node, count);
+        if (fate instanceof TcpRelay.Fate.Lost) {
           log.ended(message, from.node, to.node, "lost");
           swallow(in, buffer);
           return;
         }
-        due = Math.max(due + 1, time.nanos() + travel.getAsLong());
-        room.acquire(count);
-        underWay.add(new DelayedChunk(time, due, Arrays.copyOf(buffer, count), false, message));
+        long delay = fate instanceof TcpRelay.Fate.Delayed(long nanos) ? nanos : 0;
+        due = Math.max(due + 1, time.nanos() + delay);
+        DelayedChunk chunk =
+            new DelayedChunk(time, due, Arrays.copyOf(buffer, count), false, message);
+        if (fate instanceof TcpRelay.Fate.Held(CountDownLatch release)) {
+          release.await();
+        }
+        // Handing every message to the other thread would double the cost of the relay.
+        if (delay == 0 && room.availablePermits() == ROOM_BYTES) {
+          if (!deliver(chunk, fate instanceof TcpRelay.Fate.Held)) {
+            underWay.add(end(due, true));
+            return;
+          }
+        } else {
+          room.acquire(count);
+          underWay.add(chunk);
+        }
       }
       underWay.add(end(due, false));
     } catch (IOException e) {
@@ -105,24 +119,21 @@ final class RelayedStream {
 
   private void write() {
     try {
-      OutputStream out = to.socket.getOutputStream();
-      while (true) {
-        DelayedChunk next = underWay.take();
-        if (!relay.awaitPassage(from.node, to.node) || next.broken) {
-          log.ended(next.message, from.node, to.node, "cut");
+      for (DelayedChunk next = underWay.take(); !next.broken; next = underWay.take()) {
+        if (next.bytes.length == 0) {
+          if (relay.awaitPassage(from.node, to.node)) {
+            finish();
+            return;
+          }
           break;
         }
-        if (next.bytes.length == 0) {
-          to.socket.shutdownOutput();
-          if (from.socket.isOutputShutdown()) {
-            relay.close(from.socket, to.socket); // Both directions have ended.
-          }
-          return;
+        if (!deliver(next, false)) {
+          break;
         }
-        log.ended(next.message, from.node, to.node, "arrived");
-        out.write(next.bytes);
         room.release(next.bytes.length);
       }
+      boolean unused =
+          relay.awaitPassage(from.node, to.node); // not even a reset passes a partition
     } catch (IOException e) {
       // The receiver has gone; the reset below notifies the sender.
     } catch (InterruptedException e) {
@@ -131,6 +142,27 @@ final class RelayedStream {
     reset(from.socket);
     reset(to.socket);
     relay.close(from.socket, to.socket);
+  }
+
+  /**
+   * Returns false if the connection must be reset.
+   *
+   * @param hasPassed whether the chunk was beyond the place of a partition before that began
+   */
+  private boolean deliver(DelayedChunk chunk, boolean hasPassed) throws IOException {
+    boolean passes = hasPassed || relay.awaitPassage(from.node, to.node);
+    log.ended(chunk.message, from.node, to.node, passes ? "arrived" : "cut");
+    if (passes) {
+      to.socket.getOutputStream().write(chunk.bytes);
+    }
+    return passes;
+  }
+
+  private void finish() throws IOException {
+    to.socket.shutdownOutput();
+    if (from.socket.isOutputShutdown()) {
+      relay.close(from.socket, to.socket); // Both directions have ended.
+    }
   }
 
   /** Closes a connection with a reset. */

@@ -10,10 +10,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
@@ -29,6 +29,7 @@ import minos.host.cluster.ServerLocation;
 import minos.link.DelayDistribution;
 import minos.link.FaultyLinks;
 import minos.link.PartitionPacketFilter;
+import minos.time.BlockingWork;
 import minos.time.Polling;
 import minos.time.Time;
 
@@ -43,6 +44,12 @@ final class TcpRelay implements Network, AutoCloseable {
   private static final int WAITING_CALLS = 128;
   private static final long LOOK_AGAIN_MILLIS = 50;
   private static final Duration FIRST_CALL_LIMIT = Duration.ofSeconds(2);
+
+  /**
+   * How long it counts that no connection bypasses the relay; faults may come many times a second.
+   */
+  private static final long RELAYED_NANOS = 5_000_000_000L;
+
   private static final DelayDistribution RESEND =
       new DelayDistribution(200_000_000, 400_000_000, 0, 400_000_000);
 
@@ -57,6 +64,7 @@ final class TcpRelay implements Network, AutoCloseable {
   /** Number of connections between nodes so far. */
   private final AtomicLong carried = new AtomicLong();
 
+  private volatile long isRelayedUntil;
   private volatile boolean cuts;
   private volatile boolean disturbs;
 
@@ -66,7 +74,9 @@ final class TcpRelay implements Network, AutoCloseable {
   private final Condition changed = lock.newCondition();
   private final FaultyLinks links;
   private final Map<String, SplittableRandom> chances = new HashMap<>();
-  private boolean swallows;
+  private Optional<Trouble> trouble = Optional.empty();
+  private CountDownLatch release = new CountDownLatch(1);
+  private boolean discards;
   private boolean closed;
 
   TcpRelay(
@@ -104,7 +114,7 @@ final class TcpRelay implements Network, AutoCloseable {
     while (!door.isClosed()) {
       try {
         Socket caller = door.accept();
-        Thread.ofVirtual().start(() -> connect(caller, site, port));
+        BlockingWork.start(() -> connect(caller, site, port));
       } catch (IOException e) {
         // The port is closed, which ends this loop, or the caller has gone.
       }
@@ -120,7 +130,7 @@ final class TcpRelay implements Network, AutoCloseable {
       if (!cuts) {
         server = site.connect(port);
       }
-      Optional<String> known = connections.caller(caller.getPort(), caller.getLocalPort());
+      Optional<String> known = connections.caller(caller);
       int source = known.map(nodes::indexOf).orElse(PartitionPacketFilter.CLIENTS);
       // If the caller is gone already, it is unknown whether a fault affects it.
       boolean mayCall = known.isPresent() || !(cuts || disturbs);
@@ -166,20 +176,25 @@ final class TcpRelay implements Network, AutoCloseable {
    * @return false if the connection must be reset instead
    */
   boolean awaitPassage(int source, int target) {
+    if (!cuts) {
+      return true;
+    }
     lock.lock();
     try {
       boolean met = false;
+      boolean isLost = false;
       while (!closed && !links.passes(source, target)) {
         if (!met) {
           links.countDropped(source, target);
           met = true;
         }
+        isLost |= discards;
         if (links.rejects()) {
           return false;
         }
         boolean unused = changed.await(LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
       }
-      return !closed;
+      return !closed && !isLost;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
@@ -188,15 +203,23 @@ final class TcpRelay implements Network, AutoCloseable {
     }
   }
 
-  /**
-   * The additional delay of some bytes, in nanoseconds; empty if these bytes and all later ones of
-   * the connection are lost.
-   */
-  OptionalLong travel(int source, int target, int bytes) {
+  /** What happens to some bytes on their way. */
+  sealed interface Fate {
+    record Delayed(long nanos) implements Fate {}
+
+    /** They and all later ones of the connection are lost. */
+    record Lost() implements Fate {}
+
+    /** They wait for the end of the fault, with all later ones behind them. */
+    record Held(CountDownLatch release) implements Fate {}
+  }
+
+  Fate travel(int source, int target, int bytes) {
     if (source == PartitionPacketFilter.CLIENTS
         || target == PartitionPacketFilter.CLIENTS
-        || source == target) {
-      return OptionalLong.of(0);
+        || source == target
+        || (!disturbs && latency.isEmpty())) {
+      return new Fate.Delayed(0);
     }
     lock.lock();
     try {
@@ -206,13 +229,18 @@ final class TcpRelay implements Network, AutoCloseable {
       long longest = 0;
       for (int packet = 0; packet < bytes; packet += PACKET_BYTES) {
         List<Long> copies = links.fate(source, target, chance);
-        if (copies.isEmpty() && swallows) {
-          return OptionalLong.empty();
+        if (copies.isEmpty() && trouble.equals(Optional.of(Trouble.HALF_OPEN))) {
+          return new Fate.Lost();
+        }
+        if (copies.isEmpty()
+            && trouble.equals(Optional.of(Trouble.HOLD))
+            && links.passes(source, target)) {
+          return new Fate.Held(release);
         }
         long more = copies.isEmpty() ? RESEND.draw(chance) : copies.getFirst();
         longest = Math.max(longest, more);
       }
-      return OptionalLong.of(longest + latency.map(it -> it.draw(chance)).orElse(0L));
+      return new Fate.Delayed(longest + latency.map(it -> it.draw(chance)).orElse(0L));
     } finally {
       lock.unlock();
     }
@@ -220,6 +248,9 @@ final class TcpRelay implements Network, AutoCloseable {
 
   /** Refuses a fault if some connections between nodes bypass the relay. */
   private void requireNobodyPast() throws FaultNotInjected {
+    if (time.nanos() < isRelayedUntil) {
+      return;
+    }
     List<String> direct;
     try {
       direct = connections.direct();
@@ -232,7 +263,12 @@ final class TcpRelay implements Network, AutoCloseable {
               + String.join(", ", direct)
               + "; give each node the link ports of the others, which Minos relays");
     }
+    isRelayedUntil = time.nanos() + RELAYED_NANOS;
+  }
+
+  private void requireFirstCall() throws FaultNotInjected {
     if (!Polling.until(FIRST_CALL_LIMIT, () -> carried.get() > 0)) {
+      requireNobodyPast();
       throw new FaultNotInjected(
           "no node has connected to another through its link yet, so there is nothing to cut or"
               + " disturb");
@@ -256,9 +292,16 @@ final class TcpRelay implements Network, AutoCloseable {
 
   @Override
   public Evidence drop(Grudge grudge) throws FaultNotInjected {
-    requireNobodyPast();
+    requireFirstCall();
     cuts = true;
-    return change(() -> links.drop(grudge));
+    Evidence evidence =
+        change(() -> {
+          discards = grudge.manner() == Grudge.Manner.DISCARD;
+          return links.drop(grudge);
+        });
+    requireNobodyPast(); // afterwards, since it takes 20 ms and a fault may be meant to follow an
+    // event
+    return evidence;
   }
 
   @Override
@@ -270,17 +313,23 @@ final class TcpRelay implements Network, AutoCloseable {
 
   @Override
   public Evidence disturb(Disturbance wanted) throws FaultNotInjected {
+    requireFirstCall();
     requireNobodyPast();
     disturbs = true;
     return change(() -> {
-      swallows = wanted.trouble() == Trouble.HALF_OPEN;
+      trouble = Optional.of(wanted.trouble());
       return links.disturb(wanted);
     });
   }
 
   @Override
   public Evidence calm() throws FaultNotInjected {
-    Evidence evidence = change(links::calm);
+    Evidence evidence =
+        change(() -> {
+          release.countDown();
+          release = new CountDownLatch(1);
+          return links.calm();
+        });
     disturbs = false;
     return evidence;
   }
@@ -290,6 +339,7 @@ final class TcpRelay implements Network, AutoCloseable {
     lock.lock();
     try {
       closed = true;
+      release.countDown();
       changed.signalAll();
     } finally {
       lock.unlock();

@@ -39,8 +39,6 @@ public final class ContainerWorld implements StoreWorld {
           "only the reference store notices that a restarted member has lost its disk",
           Capability.CRASH_POINT,
           "only the reference store can crash at points of its protocol",
-          Capability.TORN_WRITES,
-          "the disk of a node loses all writes not yet fsynced, never only a part of them",
           Capability.MEMBER_ROLES,
           "in a store of your own, Minos can add and remove members, but not change their roles");
 
@@ -76,6 +74,7 @@ public final class ContainerWorld implements StoreWorld {
         lacks,
         Containers.diskObstacle(),
         Capability.POWER_LOSS,
+        Capability.TORN_WRITES,
         Capability.DISK_TROUBLE,
         Capability.DISK_SLOW);
     return lacks;

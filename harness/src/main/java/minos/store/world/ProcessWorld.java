@@ -32,7 +32,8 @@ public final class ProcessWorld implements StoreWorld {
           Capability.PACKETS_DELAY,
           Capability.PACKETS_NETEM,
           Capability.PACKETS_HALF_OPEN,
-          Capability.PACKETS_RATE);
+          Capability.PACKETS_RATE,
+          Capability.HELD_DATA);
 
   @Override
   public World world() {
@@ -49,6 +50,7 @@ public final class ProcessWorld implements StoreWorld {
     Map<Capability, String> lacks = ProgramSystemUnderTest.lacksOfPrograms("exec");
     lacks.remove(Capability.KILL_FOR_GOOD);
     lacks.remove(Capability.DISK_ROT);
+    lacks.remove(Capability.HELD_DATA);
     lacks.remove(Capability.CLOCK_WALL);
     VdsoClock.obstacle().ifPresent(why -> lacks.put(Capability.CLOCK_WALL, why));
     lacks.put(Capability.CLOCK_RATE, "the rate of a clock can be changed only in containers");

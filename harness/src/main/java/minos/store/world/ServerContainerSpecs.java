@@ -94,7 +94,11 @@ record ServerContainerSpecs(StoreDescription store, Setup setup) {
                         ? settings.withClocks()
                         : settings)
                     .withImage(version.image().orElseThrow().name()));
-    return setup.needsAny(Capability.POWER_LOSS, Capability.DISK_TROUBLE, Capability.DISK_SLOW)
+    return setup.needsAny(
+            Capability.POWER_LOSS,
+            Capability.TORN_WRITES,
+            Capability.DISK_TROUBLE,
+            Capability.DISK_SLOW)
         ? container.onOwnDisk(DISK_MEGABYTES)
         : container;
   }

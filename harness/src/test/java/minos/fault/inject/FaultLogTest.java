@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import minos.fault.Fault;
@@ -31,7 +32,7 @@ class FaultLogTest {
         new FaultOutcome(
             new FaultValue.Nodes(List.of(killed.split("\\+"))), List.of("GONE"), List.of());
 
-    int number = log.begin(Fault.byLabel("kill-one").orElseThrow(), 1);
+    int number = log.begin(Fault.byLabel("kill-one").orElseThrow(), 1, Optional.empty());
     log.applied(number, outcome, new Seen(2, 9, 9, answers), NODES);
 
     assertEquals(expected, log.records().getFirst().service().leavesMajority());
@@ -41,16 +42,16 @@ class FaultLogTest {
   void knows_what_is_open_beside_a_fault_that_did_not_work() {
     FaultLog log = new FaultLog();
     Seen now = new Seen(2, 9, 9, 9);
-    int failed = log.begin(Fault.byLabel("kill-leader").orElseThrow(), 1);
+    int failed = log.begin(Fault.byLabel("kill-leader").orElseThrow(), 1, Optional.empty());
     log.applied(
         failed,
         new FaultOutcome(FaultValue.Nodes.NOBODY, List.of(), List.of("n1 is RUNNING")),
         now,
         NODES);
-    int cut = log.begin(Fault.byLabel("partition-client-one").orElseThrow(), 2);
+    int cut = log.begin(Fault.byLabel("partition-client-one").orElseThrow(), 2, Optional.empty());
     FaultValue value = FaultValue.read(Fault.Family.PARTITION, Map.of("n2", List.of("clients")));
     log.applied(cut, new FaultOutcome(value, List.of("dropped"), List.of()), now, NODES);
-    int next = log.begin(Fault.byLabel("pause-n3").orElseThrow(), 3);
+    int next = log.begin(Fault.byLabel("pause-n3").orElseThrow(), 3, Optional.empty());
 
     assertEquals(
         List.of("partition-client-one"),

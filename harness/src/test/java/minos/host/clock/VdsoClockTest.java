@@ -1,6 +1,7 @@
 package minos.host.clock;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 @DisplayName("A clock that is shifted through the vDSO")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -123,5 +125,18 @@ class VdsoClockTest {
     String line = server.inputReader().readLine();
     long now = WallClock.system().now().getEpochSecond();
     return Stream.of(line.split(" ")).map(seconds -> Double.parseDouble(seconds) - now).toList();
+  }
+
+  @Test
+  @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void gives_up_on_a_process_that_ends_while_it_is_shifted() throws Exception {
+    Process server = start(TELLS_TIME);
+    assertFalse(secondsAhead(server).isEmpty());
+    try (ProcessVdso vdso = new ProcessVdso(server.pid())) {
+      vdso.shift(1);
+      server.destroyForcibly().waitFor();
+
+      assertThrows(IOException.class, () -> vdso.write(1L << 30, 1));
+    }
   }
 }

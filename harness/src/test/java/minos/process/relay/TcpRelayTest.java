@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -189,5 +190,54 @@ class TcpRelayTest {
   private static void assertHearsNothing(Socket socket) throws IOException {
     socket.setSoTimeout(A_MOMENT_MILLIS);
     assertThrows(SocketTimeoutException.class, () -> socket.getInputStream().read());
+  }
+
+  @Test
+  void loses_what_a_discarding_cut_has_taken_and_resets_its_connection_in_the_end()
+      throws Exception {
+    try (Socket caller = call();
+        Socket called = server.accept()) {
+      relay.drop(NOT_FROM_N1.in(Grudge.Manner.DISCARD));
+      say(caller, 'a');
+      assertHearsNothing(called);
+      assertHearsNothing(caller);
+      relay.heal();
+
+      assertThrows(IOException.class, () -> hear(called));
+    }
+  }
+
+  @Test
+  void delivers_held_data_when_it_is_released_even_across_a_later_cut() throws Exception {
+    try (Socket caller = call();
+        Socket called = server.accept()) {
+      relay.disturb(new Disturbance(Trouble.HOLD, Map.of("n2", 1000L)));
+      say(caller, 'a');
+      assertHearsNothing(called);
+      relay.drop(NOT_FROM_N1);
+      relay.calm();
+
+      assertEquals('a', hear(called));
+      say(caller, 'b');
+      assertHearsNothing(called);
+    }
+  }
+
+  @Test
+  void finds_the_same_socket_as_the_table_of_the_kernel_but_none_that_was_closed()
+      throws Exception {
+    assumeTrue(SocketDiagnostics.HERE.isPresent(), "this kernel does not answer");
+    Socket caller = new Socket(server.getInetAddress(), server.getLocalPort());
+    InetSocketAddress from = (InetSocketAddress) caller.getLocalSocketAddress();
+    InetSocketAddress to = (InetSocketAddress) caller.getRemoteSocketAddress();
+    Optional<String> listed =
+        new SocketFinder(SocketTable::read)
+            .find(end -> end.port() == from.getPort() && end.remotePort() == to.getPort())
+            .map(SocketTable.End::inode);
+
+    assertEquals(
+        listed.orElseThrow(), SocketDiagnostics.HERE.orElseThrow().inode(from, to).orElseThrow());
+    caller.close();
+    assertEquals(Optional.empty(), SocketDiagnostics.HERE.orElseThrow().inode(from, to));
   }
 }
