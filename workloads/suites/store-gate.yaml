@@ -1,16 +1,16 @@
 suite: store-gate
 about: >
-  Tests your store before each merge: a few minutes on three real nodes, first with one type of fault at a time, then
-  with several together. Skips what the store does not support.
+  Tests your store before each merge: short, overlapping faults of every available kind on three and five real nodes,
+  with other seeds for each commit. Skips what the store does not support.
 
 budget: 10m
 must-run: 50%
-defaults: { nodes: 3, time: 15s }
+seeds: commit
+defaults: { nodes: 3, time: 30s, faults: available, fault-schedule: dense }
 
 matrix:
-  - faults: [none, kill, pause, partition, "kill,pause", "partition,kill"]
+  - seed: 1..7
+  - nodes: 5
+    seed: 11..13
   - workload: [cas-register, key-value, set, counter, queue, lock, list-append]
-    faults: ["kill,pause", "partition,kill"]
-  - workload: register
-    set: reads-after-write=4
-    faults: [none, "partition,kill"]
+    seed: 21

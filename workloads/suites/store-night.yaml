@@ -8,6 +8,10 @@ must-run: 1%   # larger than any night
 defaults: { nodes: 3, time: 60s }
 
 matrix:
+  - faults: available
+    fault-schedule: dense
+    nodes: [3, 5]
+    seed: 5001..5500
   - faults:
       - partition
       - partition-reject
@@ -18,8 +22,9 @@ matrix:
       - kill-leader,partition-leader
       - packets-loss,packets-delay
       - packets-duplicate,packets-reorder
-      - clock-jump,clock-fast
-      - power-loss
+      - clock-jump
+      - clock-fast
+      - power-loss,power-loss-torn
       - disk-full
       - disk-flip-log,disk-truncate-log
       - disk-flip-snapshot,disk-truncate-snapshot

@@ -49,14 +49,24 @@ public record CaseRunResult(
    * A violation, and the data that identify it in later suites.
    *
    * @param anomaly the kind of violation: {@code stale read}
-   * @param fingerprint of model, anomaly, system and its version
+   * @param circumstances its fault and the role of its node, in words; empty if unknown
+   * @param fingerprint of these two, and of the system and its version
    * @param firstSeen start of the first earlier suite that found it; empty if none did
    * @param knownBug the known bug of the store that it is, in words; empty if it is not known
    */
   public record Finding(
-      String anomaly, String fingerprint, Optional<Instant> firstSeen, Optional<String> knownBug) {
+      String anomaly,
+      String circumstances,
+      String fingerprint,
+      Optional<Instant> firstSeen,
+      Optional<String> knownBug) {
     public Finding firstSeen(Instant earlier) {
-      return new Finding(anomaly, fingerprint, Optional.of(earlier), knownBug);
+      return new Finding(anomaly, circumstances, fingerprint, Optional.of(earlier), knownBug);
+    }
+
+    /** Such as {@code lost write after kill, at the leader}. */
+    public String inWords() {
+      return (anomaly + " " + circumstances).strip();
     }
   }
 

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param mustRun the cases that must run whatever the budget is
  * @param retries how often an unknown or failed case is retried; a failure of the store never is
  * @param tolerance how much worse than a baseline figures may be
+ * @param seedsFromCommit whether the commit under test chooses the night
  */
 public record Suite(
     String name,
@@ -22,7 +23,8 @@ public record Suite(
     RequiredCases mustRun,
     int retries,
     Tolerance tolerance,
-    List<Quarantine> quarantine) {
+    List<Quarantine> quarantine,
+    boolean seedsFromCommit) {
 
   /**
    * A copy for one night of a nightly suite, whose seeds no other night uses; night 0 keeps the
@@ -37,7 +39,8 @@ public record Suite(
         mustRun,
         retries,
         tolerance,
-        quarantine);
+        quarantine,
+        seedsFromCommit);
   }
 
   /**

@@ -12,11 +12,12 @@ public final class ViolationFingerprint {
   /**
    * Returns the fingerprint: eight hex digits.
    *
-   * @param model or workload of the objects
    * @param anomaly the kind of violation
+   * @param circumstances its fault, and the role of its node
    * @param system with its version and planted flaws
    */
-  public static String of(String model, String anomaly, String system) {
-    return HexFormat.of().formatHex(Sha256.of(String.join("\n", model, anomaly, system)), 0, BYTES);
+  public static String of(String anomaly, String circumstances, String system) {
+    return HexFormat.of()
+        .formatHex(Sha256.of(String.join("\n", anomaly, circumstances, system)), 0, BYTES);
   }
 }

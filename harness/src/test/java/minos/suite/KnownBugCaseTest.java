@@ -26,7 +26,8 @@ class KnownBugCaseTest {
       SampleCases.attempt(CaseRunResult.Ending.INVALID, "stale read");
   private static final CaseRunResult KNOWN_BUG =
       UNKNOWN_BUG.with(
-          new CaseRunResult.Finding("stale read", "1a2b3c4d", Optional.empty(), Optional.of("#1")));
+          new CaseRunResult.Finding(
+              "stale read", "", "1a2b3c4d", Optional.empty(), Optional.of("#1")));
 
   @Test
   void passes_only_with_that_bug() {

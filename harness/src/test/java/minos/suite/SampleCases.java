@@ -50,7 +50,7 @@ public final class SampleCases {
         ending == CaseRunResult.Ending.INVALID
             ? Optional.of(
                 new CaseRunResult.Finding(
-                    "stale read", "1a2b3c4d", Optional.empty(), Optional.empty()))
+                    "stale read", "", "1a2b3c4d", Optional.empty(), Optional.empty()))
             : Optional.empty(),
         Optional.empty(),
         new CaseRunResult.Times(NIGHT, Duration.ofMillis(1500), Duration.ofMillis(20)),

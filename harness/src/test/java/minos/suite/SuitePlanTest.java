@@ -99,7 +99,8 @@ class SuitePlanTest {
                 RequiredCases.ALL,
                 1,
                 Suite.Tolerance.DEFAULT,
-                List.of()));
+                List.of(),
+                false));
 
     assertEquals(canary, plan.cases().getFirst());
   }
@@ -172,7 +173,8 @@ class SuitePlanTest {
         RequiredCases.ALL,
         1,
         Suite.Tolerance.DEFAULT,
-        List.of());
+        List.of(),
+        false);
   }
 
   private static CaseMatrix block(

@@ -55,6 +55,17 @@ public final class Linearizability implements Checker {
     return new Linearizability(model, new Options(true, false, false), 1);
   }
 
+  /** A copy for runs with so many objects that clients cannot read each of them. */
+  public Linearizability acceptingUnread() {
+    return new Linearizability(
+        model, new Options(true, manner.onlySearch(), manner.brief()), threads);
+  }
+
+  /** Whether an object is valid even if no operation observed its state. */
+  public boolean acceptsUnread() {
+    return manner.vacuousIsValid();
+  }
+
   /** A copy that does not use the specialized algorithms, for a second opinion. */
   public Linearizability onlySearching() {
     return new Linearizability(

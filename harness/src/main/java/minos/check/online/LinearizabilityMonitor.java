@@ -14,6 +14,7 @@ import java.util.function.LongSupplier;
 import minos.check.Budget;
 import minos.check.Limits;
 import minos.check.Verdict;
+import minos.check.linear.Linearizability;
 import minos.check.search.SearchBudget;
 import minos.history.Op;
 import minos.model.Model;
@@ -67,7 +68,13 @@ public final class LinearizabilityMonitor {
 
   /** Creates a monitor for a run of Minos, in which some operation must observe the state. */
   public static LinearizabilityMonitor ofRun(Model<?> model) {
-    return new LinearizabilityMonitor(model, false, Limits.DEFAULT.memoryBytes());
+    return ofRun(new Linearizability(model));
+  }
+
+  /** Creates a monitor that judges a run as its checker does. */
+  public static LinearizabilityMonitor ofRun(Linearizability checker) {
+    return new LinearizabilityMonitor(
+        checker.model(), checker.acceptsUnread(), Limits.DEFAULT.memoryBytes());
   }
 
   /**

@@ -60,8 +60,8 @@ public sealed interface Certificate {
       /** A write of another value that nobody read. */
       UNSEEN_WRITE,
       /**
-       * A write of another value that was lost: the last read on every node after it found the old
-       * value.
+       * A write of another value that was lost: the last read on every node that answered after it
+       * found the old value.
        */
       LOST_WRITE,
       /** A read of another value. */
@@ -81,21 +81,28 @@ public sealed interface Certificate {
      */
     Overwritten orLost(List<Operation> history) {
       long written = since.completion().map(Op::index).orElse(Long.MAX_VALUE);
-      Map<Object, Boolean> findsOld = new HashMap<>();
+      long found = finder.completion().map(Op::index).orElse(Long.MAX_VALUE);
+      boolean isConfirmed = false;
+      Map<Object, @Nullable Boolean> findsOld = new HashMap<>();
       for (Operation operation : history) {
         Object node = operation.completion().map(op -> op.extra().get("node")).orElse(null);
         if (node == null || !operation.isOk()) {
           continue;
         }
-        findsOld.putIfAbsent(node, false);
         if (operation.f().equals(finder.f()) && operation.invocation().index() > written) {
           findsOld.put(node, Objects.equals(operation.completion().orElseThrow().value(), value));
+          isConfirmed |= operation.invocation().index() > found;
+        } else {
+          findsOld.putIfAbsent(node, null);
         }
       }
+      // In a store in which only the leader answers, the node that took the write may never answer
+      // again.
       boolean isLost =
           evidence != Evidence.READ
-              && !findsOld.isEmpty()
-              && findsOld.values().stream().allMatch(old -> old);
+              && findsOld.containsValue(true)
+              && !findsOld.containsValue(false)
+              && (isConfirmed || !findsOld.containsValue(null));
       return isLost ? new Overwritten(finder, value, sources, since, Evidence.LOST_WRITE) : this;
     }
   }

@@ -73,7 +73,7 @@ enum ObjectAnomalyType {
       Certificate.Overwritten.class,
       it -> it.evidence() == Evidence.LOST_WRITE,
       it ->
-          "%s, although %s before that %s began. The last read on every node found the old value"
+          "%s, although %s before that %s began. The last read on every node that answered found the old value"
               .formatted(phrase(it.finder()), phrase(it.since()), it.finder().f())),
   STALE_READ(
       "stale read",

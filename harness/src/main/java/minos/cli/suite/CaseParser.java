@@ -115,7 +115,7 @@ public final class CaseParser {
     Workload workload = catalogue.workload(words.test.workload(system));
     words.test.validate(system);
     words.test.load.validateSettings(workload);
-    words.test.load.addDefaultSettings(system, workload);
+    words.test.addDefaults(system, workload);
     World world = words.test.world;
     if (world == null || !system.worlds().contains(world)) {
       throw new BadArguments(

@@ -17,41 +17,34 @@ import minos.suite.SuiteCase;
 import minos.suite.SuiteReport;
 import org.jspecify.annotations.Nullable;
 
-/** Creates runs of cases: simulated ones in this process, all others in a process of their own. */
+/** Creates runs of cases: in this process, unless they need a Docker engine that the user named. */
 final class CaseRunFactory {
   private final CaseParser options;
   private final CaseSecondOpinion second;
   private final Path results;
   private final SuiteFolder folder;
   private final boolean chosen;
-  private final int parallelism;
-  private final Deque<Optional<String>> free = new ArrayDeque<>();
-  private final Map<Integer, Optional<String>> inUse = new HashMap<>();
+  private final Deque<String> free;
+  private final Map<Integer, String> inUse = new HashMap<>();
   private final CasePrerequisiteCheck obstacles;
   private @Nullable Map<String, Instant> earlier;
 
   /**
    * @param engines Docker engines, each for one run at a time; empty for the default engine
-   * @param parallel number of runs at a time on the default engine
    */
   CaseRunFactory(
       CaseParser options,
       CaseSecondOpinion second,
       Path results,
       SuiteFolder folder,
-      List<String> engines,
-      int parallel) {
+      List<String> engines) {
     this.options = options;
     this.second = second;
     this.obstacles = new CasePrerequisiteCheck(options);
     this.results = results;
     this.folder = folder;
     this.chosen = !engines.isEmpty();
-    engines.forEach(engine -> free.add(Optional.of(engine)));
-    for (int i = 0; i < parallel && !chosen; i++) {
-      free.add(Optional.empty());
-    }
-    this.parallelism = free.size();
+    this.free = new ArrayDeque<>(engines);
   }
 
   /**
@@ -64,20 +57,21 @@ final class CaseRunFactory {
         : obstacles.of(one);
   }
 
-  /** How many runs in real time can be active at once. */
-  int realTimeParallelism() {
-    return parallelism;
+  /** Whether another cluster of its store can run on this machine at the same time. */
+  boolean runsSideBySide(SuiteCase one) throws BadArguments {
+    CaseParser.RunnableCase meaning = options.parse(one);
+    return meaning.system().runsSideBySide(meaning.world());
   }
 
   CaseRun start(int index, SuiteCase one, int attempt) throws FileAccessException, BadArguments {
-    if (one.isSimulated()) {
-      return new SimulatedCaseRun(
+    if (one.isSimulated() || !chosen) {
+      return new LocalCaseRun(
           options.parse(one),
           Long.parseLong(one.option(SuiteCase.SEED)),
           results,
           second.knossos());
     }
-    Optional<String> engine = free.removeFirst();
+    String engine = free.removeFirst();
     inUse.put(index, engine);
     return new ProcessCaseRun(
         one,
@@ -89,7 +83,7 @@ final class CaseRunFactory {
 
   /** Makes the Docker engine of a finished run available for the next. */
   void release(int index) {
-    Optional<String> engine = inUse.remove(index);
+    String engine = inUse.remove(index);
     if (engine != null) {
       free.addLast(engine);
     }

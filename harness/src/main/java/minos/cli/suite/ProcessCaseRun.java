@@ -18,15 +18,12 @@ import minos.suite.report.SuiteJson;
 import minos.time.RealTime;
 import minos.time.WallClock;
 
-/**
- * Runs a case in a process of its own, so that it can have its own Docker engine and its crash does
- * not end the suite.
- */
+/** Runs a case in a process of its own, so that it can have its own Docker engine. */
 final class ProcessCaseRun implements CaseRun {
   private final SuiteCase one;
   private final List<String> moreArguments;
   private final Path results;
-  private final Optional<String> engine;
+  private final String engine;
   private final Path log;
   private final RealTime clock = new RealTime();
   private final AtomicReference<Optional<Process>> running =
@@ -35,11 +32,10 @@ final class ProcessCaseRun implements CaseRun {
 
   /**
    * @param moreArguments of {@code minos run}, beyond those of the case
-   * @param engine the Docker engine to use; the default one if empty
+   * @param engine the Docker engine to use
    * @param log the file for its output; deleted if the run is valid
    */
-  ProcessCaseRun(
-      SuiteCase one, List<String> moreArguments, Path results, Optional<String> engine, Path log) {
+  ProcessCaseRun(SuiteCase one, List<String> moreArguments, Path results, String engine, Path log) {
     this.one = one;
     this.moreArguments = moreArguments;
     this.results = results;
@@ -96,7 +92,7 @@ final class ProcessCaseRun implements CaseRun {
             .redirectOutput(log.toFile());
     // The suite itself writes the annotations.
     builder.environment().remove("GITHUB_ACTIONS");
-    engine.ifPresent(endpoint -> builder.environment().put("DOCKER_HOST", endpoint));
+    builder.environment().put("DOCKER_HOST", engine);
     return builder.start();
   }
 

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
@@ -98,8 +99,8 @@ public final class SuiteCommand implements Callable<Integer> {
       names = "--parallel",
       paramLabel = "N",
       description =
-          "Number of runs at a time (default: one per core for simulated runs, one per engine for"
-              + " others).")
+          "Number of runs at a time (default: one per core for simulated runs; for others up to two"
+              + " per core, while the machine has time to spare).")
   private @Nullable Integer parallel;
 
   @Option(
@@ -124,10 +125,11 @@ public final class SuiteCommand implements Callable<Integer> {
       paramLabel = "N",
       description =
           "Use different seeds in the matrices of the suite each night; N identifies the night,"
-              + " such as a date or a build number (default: 0, the seeds in the file).")
-  private long night;
+              + " such as a date or a build number (default: 0, the seeds in the file; from the"
+              + " commit if the file says seeds: commit).")
+  private @Nullable Long night;
 
-  @Option(names = "--fail-fast", description = "Start no further case after the first violation.")
+  @Option(names = "--fail-fast", description = "End the suite at the first violation.")
   private boolean failFast;
 
   @Option(
@@ -167,7 +169,8 @@ public final class SuiteCommand implements Callable<Integer> {
         parallel == null || parallel >= 1, "--parallel " + parallel + ": must be at least 1");
     requireEngines();
     CaseParser options = new CaseParser(catalogue);
-    SuiteLoader.Loaded loaded = SuiteLoader.load(file, night, options, store.override(options));
+    SuiteLoader.Loaded loaded =
+        SuiteLoader.load(file, Optional.ofNullable(night), options, store.override(options));
     if (emit.isSet()) {
       console.print(emit.job(file, loaded.plan(), spec.commandLine().getParseResult()));
       return ExitCode.VALID;
@@ -178,6 +181,7 @@ public final class SuiteCommand implements Callable<Integer> {
       list(plan, options);
       return ExitCode.VALID;
     }
+    loaded.seeds().ifPresent(console::say);
     try (Knossos knossos = secondOpinion.start()) {
       CaseSecondOpinion second =
           new CaseSecondOpinion(Optional.ofNullable(knossos), secondOpinion.arguments());
@@ -247,9 +251,7 @@ public final class SuiteCommand implements Callable<Integer> {
         earlier.isPresent()
             ? earlier.get()
             : SuiteFolder.create(results.folder(), plan.suite(), begun.started());
-    CaseRunFactory runs =
-        new CaseRunFactory(
-            options, second, results.folder(), folder, engines, parallel == null ? 1 : parallel);
+    CaseRunFactory runs = new CaseRunFactory(options, second, results.folder(), folder, engines);
     return folder.withLock(() -> {
       List<AttemptJson.Line> lines = folder.readAttempts();
       announce(begun, lines, earlier);
@@ -310,8 +312,16 @@ public final class SuiteCommand implements Callable<Integer> {
         plan.cases(),
         begun.request().budget(),
         parallel == null ? Runtime.getRuntime().availableProcessors() : parallel,
+        RealTimeCapacity.ofThisMachine(realTimeRuns()),
         failFast,
         LocalDate.ofInstant(WallClock.system().now(), ZoneOffset.UTC));
+  }
+
+  private OptionalInt realTimeRuns() {
+    if (!engines.isEmpty()) {
+      return OptionalInt.of(engines.size());
+    }
+    return parallel == null ? OptionalInt.empty() : OptionalInt.of(parallel);
   }
 
   private void announce(

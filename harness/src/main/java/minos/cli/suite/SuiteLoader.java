@@ -1,5 +1,6 @@
 package minos.cli.suite;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,17 +29,23 @@ final class SuiteLoader {
 
   private SuiteLoader() {}
 
-  /** A suite whose cases have been validated. */
-  record Loaded(String file, Suite suite, SuitePlan plan) {}
+  /**
+   * A suite whose cases have been validated.
+   *
+   * @param seeds where they come from, in one line; empty if they are those of the file or of the
+   *     user
+   */
+  record Loaded(String file, Suite suite, SuitePlan plan, Optional<String> seeds) {}
 
   /**
    * @param named a file, or {@code smoke} for the shipped {@code smoke.yaml}
-   * @param night the night whose seeds the matrices get; 0 for those in the file
+   * @param asked the night whose seeds the matrices get; empty to leave that to the file
    * @param choice the store to test instead of the one in the file
    * @throws BadArguments with file, line, mistake and advice
    */
-  static Loaded load(String named, long night, CaseParser options, StoreOverride choice)
+  static Loaded load(String named, Optional<Long> asked, CaseParser options, StoreOverride choice)
       throws BadArguments, FileAccessException {
+    long night = asked.orElse(0L);
     if (night < 0 || night > NIGHT_MAX) {
       throw new BadArguments("--night %d: must be from 0 to %d".formatted(night, NIGHT_MAX));
     }
@@ -57,9 +64,16 @@ final class SuiteLoader {
           suite,
           withStoreNames(plan, options),
           withStoreNames(plan.withStore(choice), options));
-      Suite tonight = suite.forNight(night);
+      Optional<CurrentCommit> commit =
+          asked.isEmpty() && suite.seedsFromCommit()
+              ? CurrentCommit.find(System.getenv(), Path.of(""))
+              : Optional.empty();
+      Suite tonight = suite.forNight(commit.map(CurrentCommit::night).orElse(night));
       return new Loaded(
-          source.file(), tonight, withStoreNames(SuitePlan.of(tonight).withStore(choice), options));
+          source.file(),
+          tonight,
+          withStoreNames(SuitePlan.of(tonight).withStore(choice), options),
+          commit.map(CurrentCommit::inWords));
     } catch (MalformedYamlException | SuitePlan.DuplicateCase e) {
       throw new BadArguments(String.valueOf(e.getMessage()));
     }

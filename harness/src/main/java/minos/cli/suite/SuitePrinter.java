@@ -12,6 +12,7 @@ import minos.report.Paint;
 import minos.report.terminal.TerminalReport;
 import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
+import minos.suite.FailureGroup;
 import minos.suite.SuiteCase;
 import minos.suite.SuiteReport;
 
@@ -65,8 +66,9 @@ final class SuitePrinter {
 
   /** Prints the summary: failures in detail, reasons for skipped cases, and the folder. */
   void printSummary(SuiteReport report, Path results, Path folder) {
-    List<CaseReport> bad = report.bad();
-    for (CaseReport each : bad.subList(0, Math.min(BAD_MAX, bad.size()))) {
+    List<FailureGroup> bad = FailureGroup.of(report.bad());
+    for (FailureGroup group : bad.subList(0, Math.min(BAD_MAX, bad.size()))) {
+      CaseReport each = group.first();
       console.say("");
       console.say(each.status().label() + " " + Paint.harmless(name(each.testCase())));
       printReasons(each.why());
@@ -78,11 +80,12 @@ final class SuitePrinter {
                   "  known   %s %s%s"
                       .formatted(
                           found.fingerprint(),
-                          found.anomaly(),
+                          found.inWords(),
                           found
                               .firstSeen()
                               .map(first -> ", first seen " + first.truncatedTo(ChronoUnit.SECONDS))
                               .orElse(", not seen before"))));
+      group.othersInWords().ifPresent(others -> console.say("  also    " + Paint.harmless(others)));
     }
     if (bad.size() > BAD_MAX) {
       console.say((bad.size() - BAD_MAX) + " more are in " + folder + "/summary.md");

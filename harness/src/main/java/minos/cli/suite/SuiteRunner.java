@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * real time, whose timing they would disturb.
  */
 final class SuiteRunner {
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+  private static final String FAILED_FAST = "an earlier case failed (--fail-fast)";
 
   /**
    * Time after the end of the budget until clients are stopped, checks are stopped, and runs are
@@ -61,6 +62,7 @@ final class SuiteRunner {
    * @param suite as in its file; the cases that must run come first
    * @param budget replaces the one in the file
    * @param parallel number of simulated runs at a time
+   * @param realTime decides on the number of other runs
    * @param today the day that decides whether a quarantine has expired
    */
   record Rules(
@@ -68,6 +70,7 @@ final class SuiteRunner {
       List<SuiteCase> cases,
       Optional<Duration> budget,
       int parallel,
+      RealTimeCapacity realTime,
       boolean failFast,
       LocalDate today) {}
 
@@ -186,13 +189,19 @@ final class SuiteRunner {
             List.of());
   }
 
-  private boolean hasCapacity(SuiteCase one) {
+  private boolean hasCapacity(SuiteCase one) throws BadArguments {
     boolean simulated = one.isSimulated();
     boolean alike =
         pool.active().stream()
             .allMatch(other -> rules.cases().get(other.index()).isSimulated() == simulated);
-    return alike
-        && pool.active().size() < (simulated ? rules.parallel() : runs.realTimeParallelism());
+    if (!alike || simulated) {
+      return alike && pool.active().size() < rules.parallel();
+    }
+    boolean canShare = runs.runsSideBySide(one);
+    for (Started other : pool.active()) {
+      canShare &= runs.runsSideBySide(rules.cases().get(other.index()));
+    }
+    return rules.realTime().hasRoom(pool.active().stream().map(Started::run).toList(), canShare);
   }
 
   private boolean fitsBudget(SuiteCase one) {
@@ -229,6 +238,10 @@ final class SuiteRunner {
     } else {
       finish(index, progress.outcome(index));
     }
+    if (stopReason == null && progress.stopsAfterFailure() && !asked.isSimulated()) {
+      stopReason = FAILED_FAST;
+      pool.active().forEach(started -> started.run().cutOff());
+    }
   }
 
   private void finish(int index, CaseReport report) {
@@ -242,10 +255,7 @@ final class SuiteRunner {
     }
     String why = stopReason;
     if (why == null) {
-      why =
-          progress.stopsAfterFailure()
-              ? "an earlier case failed (--fail-fast)"
-              : "the budget was used up";
+      why = progress.stopsAfterFailure() ? FAILED_FAST : "the budget was used up";
     }
     return CaseReport.notRun(rules.cases().get(index), why);
   }

@@ -37,6 +37,7 @@ public record SuiteParser(
           "budget",
           MUST_RUN,
           "retries",
+          "seeds",
           "tolerance",
           "defaults",
           "scenarios",
@@ -102,7 +103,16 @@ public record SuiteParser(
         MustRunParser.of(root, MUST_RUN),
         retries(root),
         RegressionToleranceParser.of(root),
-        quarantine);
+        quarantine,
+        seedsFromCommit(root));
+  }
+
+  private static boolean seedsFromCommit(YamlFields root) throws MalformedYamlException {
+    String source = root.text("seeds").orElse("file");
+    if (!List.of("file", "commit").contains(source)) {
+      throw root.error("seeds", "is '" + source + "'; expected file or commit");
+    }
+    return source.equals("commit");
   }
 
   private YamlFields root(String file, String text) throws MalformedYamlException {

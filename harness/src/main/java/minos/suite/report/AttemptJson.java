@@ -18,6 +18,7 @@ import minos.suite.CaseRunResult;
 public final class AttemptJson {
   private static final String CASE = "case";
   private static final String ELAPSED = "elapsedMillis";
+  private static final String CIRCUMSTANCES = "circumstances";
   private static final String KNOWN_BUG = "knownBug";
   private static final String SECOND_OPINION = "secondOpinion";
 
@@ -61,6 +62,9 @@ public final class AttemptJson {
         .finding()
         .ifPresent(finding -> {
           node.put("anomaly", finding.anomaly()).put("fingerprint", finding.fingerprint());
+          if (!finding.circumstances().isEmpty()) {
+            node.put(CIRCUMSTANCES, finding.circumstances());
+          }
           finding.firstSeen().ifPresent(first -> node.put("firstSeen", first.toString()));
           finding.knownBug().ifPresent(bug -> node.put(KNOWN_BUG, bug));
         });
@@ -91,6 +95,7 @@ public final class AttemptJson {
             .map(fingerprint ->
                 new CaseRunResult.Finding(
                     SuiteJson.optional(node, "anomaly").orElse(""),
+                    SuiteJson.optional(node, CIRCUMSTANCES).orElse(""),
                     fingerprint,
                     SuiteJson.optional(node, "firstSeen").map(Instant::parse),
                     SuiteJson.optional(node, KNOWN_BUG))),

@@ -51,7 +51,7 @@ final class CaseReportDetails {
    * first seen 2026-11-20}.
    */
   static String knownSince(CaseRunResult.Finding finding) {
-    return finding.anomaly()
+    return finding.inWords()
         + ", fingerprint "
         + finding.fingerprint()
         + finding

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import minos.check.StoreFailure;
 import minos.suite.CaseReport;
 import minos.suite.CaseStatus;
+import minos.suite.FailureGroup;
 import minos.suite.SuiteReport;
 
 /**
@@ -114,7 +115,7 @@ public final class HtmlSummary {
   }
 
   private void failures() {
-    List<CaseReport> bad = report.failures();
+    List<FailureGroup> bad = FailureGroup.of(report.failures());
     if (bad.isEmpty()) {
       return;
     }
@@ -125,7 +126,8 @@ public final class HtmlSummary {
     }
   }
 
-  private void addFailure(CaseReport each) {
+  private void addFailure(FailureGroup group) {
+    CaseReport each = group.first();
     String colour =
         each.status() == CaseStatus.VIOLATION || each.status() == CaseStatus.ERROR
             ? "bad"
@@ -141,6 +143,9 @@ public final class HtmlSummary {
             add(
                 "<p class=\"soft\">%s</p>\n"
                     .formatted(escaped(CaseReportDetails.knownSince(finding)))));
+    group
+        .othersInWords()
+        .ifPresent(others -> add("<p class=\"soft\">%s</p>\n".formatted(escaped(others))));
     each.folder()
         .ifPresent(run ->
             add(

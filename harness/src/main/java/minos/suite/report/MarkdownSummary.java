@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import minos.suite.CaseReport;
+import minos.suite.FailureGroup;
 import minos.suite.SuiteReport;
 
 /**
@@ -59,9 +60,10 @@ public final class MarkdownSummary {
       return;
     }
     List<String> rows = new ArrayList<>();
-    for (CaseReport each : bad) {
+    for (FailureGroup group : FailureGroup.of(bad)) {
+      CaseReport each = group.first();
       rows.add(
-          "| %s | %s<br>%s | %s%s | %s |\n"
+          "| %s | %s<br>%s | %s%s%s | %s |\n"
               .formatted(
                   each.status().label(),
                   text(each.testCase().storeClassname()),
@@ -70,6 +72,7 @@ public final class MarkdownSummary {
                   each.finding()
                       .map(finding -> "<br>" + text(CaseReportDetails.knownSince(finding)))
                       .orElse(""),
+                  group.othersInWords().map(others -> "<br>" + text(others)).orElse(""),
                   code(each.command())));
     }
     table("| | case | why | again |\n|---|---|---|---|\n", rows);

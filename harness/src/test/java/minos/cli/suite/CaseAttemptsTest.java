@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import minos.suite.CaseRunResult;
 import minos.suite.CaseRunResult.Ending;
 import minos.suite.RequiredCases;
@@ -28,7 +29,8 @@ class CaseAttemptsTest {
           RequiredCases.ALL,
           1,
           Suite.Tolerance.DEFAULT,
-          List.of());
+          List.of(),
+          false);
 
   private static final SuiteCase IN_CONTAINERS = SampleCases.real("a", 1);
   private static final SuiteCase WITH_BUG =
@@ -39,7 +41,7 @@ class CaseAttemptsTest {
       SampleCases.attempt(Ending.UNKNOWN, "SERVER FAILED: n1 exited with code 3")
           .with(
               new CaseRunResult.Finding(
-                  "server failed", "1a2b3c4d", Optional.empty(), Optional.empty()));
+                  "server failed", "", "1a2b3c4d", Optional.empty(), Optional.empty()));
 
   private static boolean isRetriedAfter(SuiteCase one, CaseRunResult... results) {
     CaseAttempts attempts =
@@ -49,6 +51,7 @@ class CaseAttemptsTest {
                 List.of(one),
                 Optional.empty(),
                 1,
+                RealTimeCapacity.ofThisMachine(OptionalInt.of(1)),
                 false,
                 LocalDate.parse("2026-11-22")));
     for (CaseRunResult result : results) {

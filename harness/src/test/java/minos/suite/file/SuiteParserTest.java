@@ -123,7 +123,7 @@ class SuiteParserTest {
           suite: a | 1: nothing to run; add scenarios, a matrix, or another suite under 'also'
           matrix: {} | 1: 'suite' is missing; add it, such as 'suite: nightly'
           suite: a b/matrix: {} | 1: 'suite' is 'a b'; use only letters, digits, - and _
-          suite: a/matrx: {} | 2: unknown matrx of [suite, about, also, budget, must-run, retries, tolerance, defaults, scenarios, matrix, quarantine]
+          suite: a/matrx: {} | 2: unknown matrx of [suite, about, also, budget, must-run, retries, seeds, tolerance, defaults, scenarios, matrix, quarantine]
           suite: a/suite: b | 2: 'suite' again, first in line 1; keep one
           suite: a/budget: soon/matrix: {} | 2: 'budget' is 'soon'; expected a duration, such as 30m or 6h
           suite: a/retries: -1/matrix: {} | 2: 'retries' is '-1'; expected a number from 0 to 10

@@ -106,7 +106,7 @@ class SuiteReportFormatsTest {
   void in_HTML_that_a_store_did_not_recover_instead_of_having_given_wrong_answers() {
     CaseRunResult.Finding dead =
         new CaseRunResult.Finding(
-            "did not recover", "1a2b3c4d", Optional.empty(), Optional.empty());
+            "did not recover", "", "1a2b3c4d", Optional.empty(), Optional.empty());
     SuiteReport promised =
         suite(report(simulated("kill", 7), attempt(INVALID, "no reads").with(dead)));
     SuiteReport silent =
@@ -116,7 +116,8 @@ class SuiteReportFormatsTest {
     assertTrue(page.contains("Failed: the store did not recover"), page);
     assertFalse(page.contains("wrong answers"), page);
     CaseRunResult.Finding crashed =
-        new CaseRunResult.Finding("server failed", "1a2b3c4d", Optional.empty(), Optional.empty());
+        new CaseRunResult.Finding(
+            "server failed", "", "1a2b3c4d", Optional.empty(), Optional.empty());
     assertTrue(
         HtmlSummary.of(
                 suite(report(simulated("kill", 7), attempt(INVALID, "exit 3").with(crashed))), "")
@@ -250,7 +251,7 @@ class SuiteReportFormatsTest {
     List<CaseReport> many = new ArrayList<>();
     IntStream.range(0, 5000)
         .forEach(
-            seed -> many.add(report(simulated("kill", seed), attempt(INVALID, "ü".repeat(2000)))));
+            seed -> many.add(report(simulated("kill", seed), attempt(UNKNOWN, "ü".repeat(2000)))));
 
     String page = MarkdownSummary.of(suite(many.toArray(CaseReport[]::new)), 50_000);
 

@@ -15,26 +15,43 @@ import minos.report.file.RunReportWriter;
 import minos.report.run.RunReport;
 import minos.results.FileAccessException;
 import minos.results.RunOutcome;
+import minos.run.RunResult;
+import minos.run.RunStatus;
 import minos.suite.CaseRunResult;
 import minos.time.RealTime;
 import minos.time.WallClock;
 
-/** Runs a simulated case in this process. */
-final class SimulatedCaseRun implements CaseRun {
+/** Runs a case in this process. One in real time ends at its first violation. */
+final class LocalCaseRun implements CaseRun {
   private final RunExecution run;
   private final Path results;
+  private final boolean isSimulated;
+  private volatile boolean isStarting = true;
   private final RealTime clock = new RealTime();
 
-  SimulatedCaseRun(
-      CaseParser.RunnableCase meaning, long seed, Path results, Optional<Knossos> knossos)
+  LocalCaseRun(CaseParser.RunnableCase meaning, long seed, Path results, Optional<Knossos> knossos)
       throws BadArguments {
     this.results = results;
+    this.isSimulated = meaning.world().hasVirtualTime();
+    RunListener started =
+        new RunListener() {
+          @Override
+          public void status(RunStatus status) {
+            isStarting = status.counts().ok() == 0 && status.phase() == RunResult.Phase.LOAD;
+          }
+        };
     this.run =
         new RunExecution(
             RunRequest.of(meaning.test(seed), meaning.workload(), meaning.system(), results)
                 .with(meaning.limits())
+                .with(RunRequest.Mode.FAIL_FAST, !isSimulated)
                 .confirmedBy(knossos),
-            RunListener.NONE);
+            started);
+  }
+
+  @Override
+  public boolean isStarting() {
+    return isStarting;
   }
 
   @Override
@@ -52,9 +69,9 @@ final class SimulatedCaseRun implements CaseRun {
     }
   }
 
-  /** Keeps only a summary of a valid run, since its seed reproduces the rest. */
-  private static RunReport writeReport(RunOutcome outcome) throws FileAccessException {
-    if (outcome.verdict().validity() != Validity.VALID) {
+  /** Keeps only a summary of a valid simulated run, since its seed reproduces the rest. */
+  private RunReport writeReport(RunOutcome outcome) throws FileAccessException {
+    if (outcome.verdict().validity() != Validity.VALID || !isSimulated) {
       return RunReportWriter.write(outcome);
     }
     RunReport report = RunReportWriter.writeFigures(outcome);
@@ -68,7 +85,15 @@ final class SimulatedCaseRun implements CaseRun {
   }
 
   @Override
+  public void cutOff() {
+    run.cutOff();
+  }
+
+  @Override
   public void abandon() {
+    if (!isSimulated) {
+      run.cutOff();
+    }
     run.removeCluster();
   }
 }

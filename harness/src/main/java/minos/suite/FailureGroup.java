@@ -1,0 +1,49 @@
+package minos.suite;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Failed cases with the same finding, which reports show as one.
+ *
+ * @param others later cases with the fingerprint of the first
+ */
+public record FailureGroup(CaseReport first, List<CaseReport> others) {
+  private static final int NAMED_MAX = 5;
+
+  /** Groups cases, in the order of the first case of each group. */
+  public static List<FailureGroup> of(List<CaseReport> failures) {
+    Map<Object, List<CaseReport>> groups = new LinkedHashMap<>();
+    for (CaseReport each : failures) {
+      Object finding =
+          each.finding().<Object>map(CaseRunResult.Finding::fingerprint).orElse(each.testCase());
+      groups.computeIfAbsent(List.of(each.status(), finding), any -> new ArrayList<>()).add(each);
+    }
+    return groups.values().stream()
+        .map(cases ->
+            new FailureGroup(cases.getFirst(), List.copyOf(cases.subList(1, cases.size()))))
+        .toList();
+  }
+
+  /** Names the other cases; empty if there are none. */
+  public Optional<String> othersInWords() {
+    String some =
+        others.stream()
+            .limit(NAMED_MAX)
+            .map(each -> each.testCase().title())
+            .collect(Collectors.joining("; "));
+    return others.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "the same in %d more %s: %s%s"
+                .formatted(
+                    others.size(),
+                    others.size() == 1 ? "case" : "cases",
+                    some,
+                    others.size() > NAMED_MAX ? "; ..." : ""));
+  }
+}
