@@ -18,6 +18,7 @@ cas:
   http: PUT http://{address}:{client}/keys/{key}?was={old}
   body: "{new}"
   fail: [409, 421]
+files: {log: "{data}/log", snapshot: "{data}/snapshot"}
 leads:
   http: GET http://{address}:{client}/status
   ok: {status: 200, has: '"role": ?"leader"'}

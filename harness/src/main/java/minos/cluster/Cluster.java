@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import minos.cluster.capability.ClientSource;
 import minos.cluster.capability.ClusterInternals;
+import minos.cluster.capability.EventSource;
 import minos.cluster.capability.LeaderSource;
 import minos.cluster.capability.ServerHealth;
 import minos.cluster.capability.StoreFaults;
@@ -16,7 +17,13 @@ import minos.time.Polling;
 
 /** A running system under test. */
 public interface Cluster
-    extends ClientSource, LeaderSource, StoreFaults, ServerHealth, ClusterInternals, AutoCloseable {
+    extends ClientSource,
+        LeaderSource,
+        EventSource,
+        StoreFaults,
+        ServerHealth,
+        ClusterInternals,
+        AutoCloseable {
   /** The nodes in the order of their names; fixed for the life of the cluster. */
   List<Node> nodes();
 

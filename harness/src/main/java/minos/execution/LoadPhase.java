@@ -117,6 +117,7 @@ final class LoadPhase {
           new FinalRequestCheck(cluster, time, plan, () -> stopAsked)
               .complete(loaded, active.unusedLoad());
       live.ifPresent(LiveChecker::close);
+      RunTrustCheck.remark(result).ifPresent(listener::notice);
       Verdict runVerdict =
           request.checksInvariants() ? withInvariants(cluster, result) : RunTrustCheck.of(result);
       return new Result(
@@ -194,7 +195,7 @@ final class LoadPhase {
     boolean atOnce = request.test().isSimulated();
     return Optional.of(
         new LiveChecker(
-            LinearizabilityMonitor.ofRun(linear.model()), atOnce, LIVE_REST, this::onViolation));
+            LinearizabilityMonitor.ofRun(linear), atOnce, LIVE_REST, this::onViolation));
   }
 
   private void onViolation(LinearizabilityViolation found) {

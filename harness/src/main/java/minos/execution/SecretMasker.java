@@ -71,7 +71,7 @@ record SecretMasker(Secrets secrets) {
   }
 
   private FaultRecord.Proof mask(FaultRecord.Proof proof) {
-    return new FaultRecord.Proof(proof.nanos(), mask(proof.evidence()));
+    return proof.with(proof.nanos(), mask(proof.evidence()));
   }
 
   Verdict mask(Verdict verdict) {

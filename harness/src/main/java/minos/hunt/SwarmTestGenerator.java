@@ -131,7 +131,8 @@ final class SwarmTestGenerator {
               PARTITION_THEN_MEMBERS,
               ROLLING_RESTART,
               STAGGERED_KILLS,
-              CRASH_LOOP ->
+              CRASH_LOOP,
+              DENSE ->
               kinds(seed, rhythm, breakable);
         };
     long interval =
@@ -170,8 +171,9 @@ final class SwarmTestGenerator {
    */
   private static List<String> kinds(Seed seed, SchedulePattern rhythm, FaultSupport breakable) {
     List<FaultType> possible =
-        Arrays.<FaultType>stream(BuiltInFaultType.values())
-            .filter(group -> isPossible(group.label(), breakable))
+        Arrays.stream(BuiltInFaultType.values())
+            .filter(group -> !group.revertsFile() && isPossible(group.label(), breakable))
+            .map(FaultType.class::cast)
             .toList();
     int size = 1 + seed.child("size").below(KINDS_MAX);
     Stream<FaultType> usual =

@@ -12,7 +12,9 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import minos.cluster.StoreEvent;
 import minos.fault.Fault;
+import minos.fault.FaultTrigger;
 import minos.fault.schedule.FaultScript;
 import minos.json.JsonTrees;
 import minos.text.ClosestMatch;
@@ -26,6 +28,8 @@ final class FaultScriptJson {
   private static final String BEGIN = "askedNanos";
   private static final String END = "healedNanos";
   private static final String VALUE = "value";
+  private static final String AFTER = "after";
+  private static final String WAITED = "waitedNanos";
 
   /** The keys that decide what a script does. */
   private static final List<String> KEYS = List.of(FAULT, BEGIN, END, VALUE);
@@ -33,6 +37,7 @@ final class FaultScriptJson {
   /** The keys with which a run records what happened. */
   private static final Set<String> RECORDED =
       Set.of(
+          WAITED,
           "appliedNanos",
           "effective",
           "errors",
@@ -58,6 +63,7 @@ final class FaultScriptJson {
       ObjectNode node = array.addObject();
       node.put(FAULT, entry.fault().label()).put(BEGIN, entry.begin());
       entry.end().ifPresent(end -> node.put(END, end));
+      entry.trigger().ifPresent(trigger -> write(trigger, node));
       if (entry.fault() instanceof Fault.Resolved chosen) {
         node.set(VALUE, JsonTrees.tree(chosen.value().stored()));
       }
@@ -118,8 +124,11 @@ final class FaultScriptJson {
   static List<String> ignoredKeys(JsonNode array) {
     return array
         .valueStream()
-        .flatMap(JsonNode::propertyStream)
-        .map(Map.Entry::getKey)
+        .flatMap(fault ->
+            fault
+                .propertyStream()
+                .map(Map.Entry::getKey)
+                .filter(key -> !key.equals(AFTER) || trigger(fault).isEmpty()))
         .filter(key -> !KEYS.contains(key) && !RECORDED.contains(key))
         .distinct()
         .toList();
@@ -138,7 +147,8 @@ final class FaultScriptJson {
     return new FaultScript.Entry(
         node.has(VALUE) ? chosen(as, node) : as,
         nanos(node.path(BEGIN), BEGIN),
-        end.isNumber() ? OptionalLong.of(nanos(end, END)) : OptionalLong.empty());
+        end.isNumber() ? OptionalLong.of(nanos(end, END)) : OptionalLong.empty(),
+        trigger(node));
   }
 
   private static Fault chosen(Fault as, JsonNode node) {
@@ -163,5 +173,17 @@ final class FaultScriptJson {
             fault.label() + " names node " + named + ", which is not one of " + nodes);
       }
     }
+  }
+
+  static void write(FaultTrigger trigger, ObjectNode fault) {
+    fault.put(AFTER, trigger.event().label()).put(WAITED, trigger.waitedNanos());
+  }
+
+  /** Other values of {@code after} are no error, since earlier versions ignored the key. */
+  static Optional<FaultTrigger> trigger(JsonNode fault) {
+    return Stream.of(StoreEvent.Kind.values())
+        .filter(event -> event.label().equals(fault.path(AFTER).asText()))
+        .findFirst()
+        .map(event -> new FaultTrigger(event, Math.max(0, fault.path(WAITED).asLong())));
   }
 }

@@ -101,7 +101,10 @@ public final class FaultsJson {
         fault,
         value(fault, node.path("value")),
         node.path("askedNanos").asLong(),
-        new FaultRecord.Proof(nanos(node, "appliedNanos"), JsonTrees.texts(node.path("evidence"))),
+        new FaultRecord.Proof(
+            nanos(node, "appliedNanos"),
+            JsonTrees.texts(node.path("evidence")),
+            FaultScriptJson.trigger(node)),
         new FaultRecord.Proof(
             nanos(node, "healedNanos"), JsonTrees.texts(node.path("healEvidence"))),
         JsonTrees.texts(node.path("errors")),
@@ -147,6 +150,7 @@ public final class FaultsJson {
         .put("askedNanos", fault.askedNanos())
         .put("appliedNanos", fault.appliedNanos())
         .put("healedNanos", fault.healedNanos());
+    fault.injection().trigger().ifPresent(trigger -> FaultScriptJson.write(trigger, node));
     node.set("value", JsonTrees.tree(fault.storedValue()));
     node.put("operations", fault.service().operations())
         .put("ok", fault.service().ok())

@@ -29,7 +29,7 @@ public final class RepeatCommandBuilder {
 
   private final List<Option> options = new ArrayList<>();
   private final boolean isUsualSystem;
-  private final boolean hasVersion;
+  private final boolean hasOwnLoad;
 
   /**
    * @param name without its dashes
@@ -44,7 +44,7 @@ public final class RepeatCommandBuilder {
 
   private RepeatCommandBuilder(Test test, boolean failFast, Limits limits) {
     isUsualSystem = test.deployment().system().equals(RunOptionDefaults.SYSTEM);
-    hasVersion = test.deployment().system().contains("@");
+    hasOwnLoad = test.deployment().system().contains("@") || test.faults().timing().isDense();
     addSystem(test);
     addFaults(test);
     addLoad(test);
@@ -157,10 +157,10 @@ public final class RepeatCommandBuilder {
 
   /**
    * Returns the default value of a load option; an empty text for stores such as {@code
-   * nats@2.9.10}, which have defaults of their own.
+   * nats@2.9.10} and for dense faults, which have defaults of their own.
    */
   private String load(String value) {
-    return hasVersion ? "" : value;
+    return hasOwnLoad ? "" : value;
   }
 
   private void addNaming(String name, String value, String usual) {

@@ -10,6 +10,7 @@ import minos.check.Budget;
 import minos.check.Checker;
 import minos.check.Verdict;
 import minos.check.aggregate.AggregateChecks;
+import minos.check.linear.Linearizability;
 import minos.history.Columns;
 import minos.text.ClosestMatch;
 
@@ -50,7 +51,11 @@ public final class RunChecker {
   public static Checker of(Workload workload, Workload.Options options) {
     Optional<String> asked = options.settings().text(SETTING);
     if (asked.isEmpty()) {
-      return workload.checker(options);
+      Checker own = workload.checker(options);
+      return own instanceof Linearizability linear
+              && options.settings().text(WorkloadSettings.CHANGES_PER_KEY).isPresent()
+          ? linear.acceptingUnread()
+          : own;
     }
     List<Checker> checks =
         Stream.of(asked.get().split(Pattern.quote(AND), -1)).map(RunChecker::named).toList();

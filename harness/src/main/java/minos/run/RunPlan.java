@@ -43,21 +43,45 @@ public record RunPlan(
    * @param pipeline number of processes that share a connection; 1 for none
    * @param surge how many times as high the rate is around faults; 1 for a steady load
    * @param areRouted whether the run chooses the node of each operation
+   * @param adaptive how the load follows the store; empty if it has a fixed rate
    */
-  public record Clients(int concurrency, int pipeline, int surge, boolean areRouted) {}
+  public record Clients(
+      int concurrency, int pipeline, int surge, boolean areRouted, Optional<Adaptive> adaptive) {
+    public Clients(int concurrency, int pipeline, int surge, boolean areRouted) {
+      this(concurrency, pipeline, surge, areRouted, Optional.empty());
+    }
+  }
+
+  /**
+   * @param rateMax operations per second; 0 for no limit
+   * @param rereads whether objects are left alone after a few changes, so that it pays to read them
+   *     again
+   */
+  public record Adaptive(double rateMax, boolean rereads, Seed seed) {}
 
   /**
    * @param kinds selected faults; empty for none
    * @param script source of the schedule; empty if it is random
    * @param seed for the targets of faults
    * @param canAimAtLeader whether the system tells who leads
+   * @param needsEachKind whether the user chose the kinds, so that each must have its turn
    */
   public record Faults(
       List<NamedFaults> kinds,
       FaultSchedule schedule,
       Optional<FaultScript> script,
       Seed seed,
-      boolean canAimAtLeader) {}
+      boolean canAimAtLeader,
+      boolean needsEachKind) {
+    public Faults(
+        List<NamedFaults> kinds,
+        FaultSchedule schedule,
+        Optional<FaultScript> script,
+        Seed seed,
+        boolean canAimAtLeader) {
+      this(kinds, schedule, script, seed, canAimAtLeader, true);
+    }
+  }
 
   /**
    * The plan of a test, with the default time limits.
@@ -73,10 +97,19 @@ public record RunPlan(
             test.clients().concurrency(),
             settings.pipeline(),
             settings.surge(),
-            system.clientsSwitchNodes()),
+            system.clientsSwitchNodes(),
+            adaptive(test)),
         faults(test, kinds(test, support), system.tellsWhoLeads()),
         test.time(),
         test.faults().recovery().map(RunTimeouts.DEFAULT::promising).orElse(RunTimeouts.DEFAULT));
+  }
+
+  private static Optional<Adaptive> adaptive(Test test) {
+    boolean rereads = test.clients().settings().text(WorkloadSettings.CHANGES_PER_KEY).isPresent();
+    return Optional.of(
+            new Adaptive(
+                test.clients().rate(), rereads, new Seed(test.seed(Part.OPERATIONS)).child("rate")))
+        .filter(any -> test.faults().timing().isDense());
   }
 
   private static Operations operations(Test test, Workload workload, boolean areRouted) {
@@ -86,7 +119,7 @@ public record RunPlan(
     Generator reads = finalReads(test, workload, options);
     double rate = test.clients().rate();
     return new Operations(
-        rate > 0
+        rate > 0 && adaptive(test).isEmpty()
             ? Generators.stagger(seed.child("rate"), Math.round(NANOS_PER_SECOND / rate), load)
             : load,
         test.clients().ops(),
@@ -108,7 +141,8 @@ public record RunPlan(
                 () -> timing.schedule(kinds, test.nodeNames(), test.time(), seed.child("faults"))),
         script,
         seed.child("nemesis"),
-        tellsWhoLeads);
+        tellsWhoLeads,
+        !test.faults().kinds().equals(List.of(NamedFaults.AVAILABLE)));
   }
 
   private static Generator load(Test test, Workload workload, Workload.Options options, Seed seed) {

@@ -39,6 +39,9 @@ public record WorkloadSettings(Map<String, String> values) {
   /** The name of the setting for how much higher the rate is around faults. */
   public static final String SURGE = "surge";
 
+  /** The name of the setting for how soon a new object takes the place of one in use. */
+  public static final String CHANGES_PER_KEY = "changes-per-key";
+
   private static final String LEADER = "leader";
   private static final String ALL = "all";
 

@@ -79,8 +79,7 @@ final class NodeRemoval {
     return fault.fault() instanceof Fault.Resolved(Fault as, FaultValue was)
         ? Optional.of(renamed(was))
             .filter(value -> !value.nodes().isEmpty())
-            .map(value ->
-                new FaultScript.Entry(new Fault.Resolved(as, value), fault.begin(), fault.end()))
+            .map(value -> fault.with(new Fault.Resolved(as, value)))
         : Optional.of(fault);
   }
 

@@ -118,10 +118,7 @@ final class ReductionsToContradiction {
             .toList();
     List<FaultScript.Entry> unhealed =
         faults.stream()
-            .map(it ->
-                it.end().equals(healed)
-                    ? new FaultScript.Entry(it.fault(), it.begin(), OptionalLong.empty())
-                    : it)
+            .map(it -> it.end().equals(healed) ? it.during(it.begin(), OptionalLong.empty()) : it)
             .toList();
     RunSchedule cut = executed.scheduleOf(parts).withFaults(unhealed);
     return Optional.of(early(cut).withPausesUpTo(PAUSE_MAX_NANOS));

@@ -129,7 +129,7 @@ public record RunSchedule(
     for (int end = 1; end < healings.size() && fault.end().isPresent(); end += 2) {
       if (healings.get(end).time() >= fault.end().getAsLong()) {
         long asked = Math.max(fault.begin(), healings.get(end - 1).time());
-        return new FaultScript.Entry(fault.fault(), fault.begin(), OptionalLong.of(asked));
+        return fault.during(fault.begin(), OptionalLong.of(asked));
       }
     }
     return fault;
@@ -265,7 +265,7 @@ public record RunSchedule(
   static FaultScript.Entry endingBy(long nanos, FaultScript.Entry fault) {
     return fault.end().orElse(Long.MAX_VALUE) <= nanos
         ? fault
-        : new FaultScript.Entry(fault.fault(), fault.begin(), OptionalLong.empty());
+        : fault.during(fault.begin(), OptionalLong.empty());
   }
 
   /** Leaves out what had not begun when a run was stopped at a violation. */
@@ -303,8 +303,7 @@ public record RunSchedule(
         .withFaults(
             faults.stream()
                 .map(fault ->
-                    new FaultScript.Entry(
-                        fault.fault(),
+                    fault.during(
                         time.applyAsLong(fault.begin()),
                         fault.end().isPresent()
                             ? OptionalLong.of(time.applyAsLong(fault.end().getAsLong()))

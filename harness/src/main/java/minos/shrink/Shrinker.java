@@ -130,7 +130,7 @@ public final class Shrinker {
       Optional<Fault> ofLeader = entry.fault().type().variant("leader");
       if (entry.fault() instanceof Fault.Resolved && ofLeader.isPresent()) {
         List<FaultScript.Entry> changed = new ArrayList<>(current.faults());
-        changed.set(number, new FaultScript.Entry(ofLeader.get(), entry.begin(), entry.end()));
+        changed.set(number, entry.with(ofLeader.get()));
         first("leader targets", List.of(current.withFaults(changed)));
       }
     }

@@ -22,6 +22,8 @@ import minos.cluster.StoredFiles;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
+import minos.fault.NamedFaults;
+import minos.fault.schedule.SchedulePattern;
 import minos.host.cluster.ServerCluster;
 import minos.host.cluster.ServerLocation;
 import minos.process.ClientPrograms;
@@ -154,6 +156,17 @@ public final class DescribedStoreSystem implements SystemUnderTest {
   @Override
   public boolean pipelinesRequests() {
     return store.filter(it -> it.clients().pipelineRequests()).isPresent();
+  }
+
+  @Override
+  public boolean hasCostlyClients() {
+    return store.filter(it -> it.clients().arePrograms()).isPresent();
+  }
+
+  /** The strongest test that Minos knows. */
+  @Override
+  public Map<String, String> defaultOptions() {
+    return Map.of("faults", NamedFaults.AVAILABLE, "fault-schedule", SchedulePattern.DENSE.label());
   }
 
   @Override

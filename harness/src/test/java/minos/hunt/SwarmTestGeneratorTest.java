@@ -22,6 +22,13 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A swarm of tests")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class SwarmTestGeneratorTest {
+  /** Simulated nodes have no versions, and no store can notice an older copy of its files. */
+  private static final EnumSet<BuiltInFaultType> NOT_HUNTED =
+      EnumSet.of(
+          BuiltInFaultType.UPGRADE,
+          BuiltInFaultType.DISK_REVERT_LOG,
+          BuiltInFaultType.DISK_REVERT_SNAPSHOT);
+
   private static final List<minos.run.Test> MANY =
       LongStream.range(0, 2_000).mapToObj(SwarmTestGeneratorTest::drawn).toList();
 
@@ -32,8 +39,7 @@ class SwarmTestGeneratorTest {
 
   @Test
   void draws_every_kind_of_fault_some_time_but_a_few_at_a_time() {
-    for (BuiltInFaultType group :
-        EnumSet.complementOf(EnumSet.of(BuiltInFaultType.UPGRADE))) { // simulated nodes lack it
+    for (BuiltInFaultType group : EnumSet.complementOf(NOT_HUNTED)) {
       assertTrue(
           MANY.stream().anyMatch(test -> test.faults().kinds().contains(group.label())),
           group::label);

@@ -49,11 +49,12 @@ class FaultExposureTest {
   void leaves_the_run_unknown_if_no_change_came_before_it() {
     runs.faults = "kill-all";
     runs.system.vice = MapSystem.Vice.REFUSES_WRITES;
-    runs.time.after(9 * SECOND, () -> runs.system.vice = MapSystem.Vice.NONE);
+    runs.time.after(23 * SECOND, () -> runs.system.vice = MapSystem.Vice.NONE);
 
     assertEquals(
         List.of(
-            "Fault kill-all at 7.5 s was not observed: no change had been acknowledged before it."),
+            "Fault kill-all at 21.5 s was not observed: no change had been acknowledged before"
+                + " it."),
         RunTrustCheck.of(runs.run()).reasons());
   }
 

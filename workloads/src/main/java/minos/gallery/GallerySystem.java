@@ -67,6 +67,7 @@ final class GallerySystem implements SystemUnderTest {
                 .filter(run -> run.version().equals(version.name()))
                 .map(GalleryBug.CleanRun::options)
                 .findFirst())
+        .or(() -> Optional.of(described.defaultOptions()))
         .ifPresent(options::putAll);
     return options;
   }
@@ -138,6 +139,11 @@ final class GallerySystem implements SystemUnderTest {
   @Override
   public Optional<ServerLogFormat> logFormat() {
     return described.logFormat();
+  }
+
+  @Override
+  public boolean hasCostlyClients() {
+    return described.hasCostlyClients();
   }
 
   @Override

@@ -100,7 +100,11 @@ public final class RaftKv implements SystemUnderTest {
     lacks.putAll(
         world.runsImages()
             ? EngineFaultLimits.of(RaftKvImage.NAME)
-            : Map.of(Capability.MEMORY, "simulated nodes have no memory limit"));
+            : Map.of(
+                Capability.MEMORY,
+                "simulated nodes have no memory limit",
+                Capability.HELD_DATA,
+                "simulated nodes have no connections that could hold data"));
     return lacks;
   }
 

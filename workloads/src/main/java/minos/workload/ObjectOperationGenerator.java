@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import minos.generate.Generator;
 import minos.generate.Generators;
 import minos.generate.Seed;
 import minos.run.Workload;
+import minos.run.WorkloadSettings;
 
 /**
  * Generates random reads and changes of a few objects of one kind.
@@ -16,8 +16,6 @@ import minos.run.Workload;
  * <p>All values are unique, so that a read shows which change it saw, and a counterexample has few
  * operations.
  *
- * @param concurrency number of clients; after an unknown outcome, a client's process number grows
- *     by this much
  * @param fresh the next unused value
  * @param objects objects in use, with their changes so far
  * @param isSurging whether all operations concern the first object
@@ -25,7 +23,7 @@ import minos.run.Workload;
 record ObjectOperationGenerator(
     ObjectWorkload workload,
     Seed seed,
-    int concurrency,
+    Shape shape,
     long fresh,
     List<Asked> objects,
     boolean isSurging)
@@ -38,6 +36,16 @@ record ObjectOperationGenerator(
    * objects would take most of the run. Runs of a few minutes never get there.
    */
   static final long CHANGES_MAX = 2_000;
+
+  /** How many of the objects that each one has replaced are still read. */
+  private static final int REPLACED_READ = 12;
+
+  /**
+   * @param concurrency number of clients; after an unknown outcome, a client's process number grows
+   *     by this much
+   * @param changesPerKey see {@link WorkloadSettings#CHANGES_PER_KEY}; 0 if there is no such limit
+   */
+  record Shape(int concurrency, int changesPerKey) {}
 
   /**
    * The changes that clients have requested for one object, whatever their outcome.
@@ -55,7 +63,8 @@ record ObjectOperationGenerator(
     return new ObjectOperationGenerator(
         workload,
         new Seed(options.seed()),
-        options.concurrency(),
+        new Shape(
+            options.concurrency(), options.settings().count(WorkloadSettings.CHANGES_PER_KEY, 0)),
         1,
         LongStream.range(0, options.keys()).mapToObj(Asked::nothing).toList(),
         false);
@@ -82,7 +91,7 @@ record ObjectOperationGenerator(
 
   @Override
   public Generator surge(int factor) {
-    return new ObjectOperationGenerator(workload, seed, concurrency, fresh, objects, factor > 1);
+    return new ObjectOperationGenerator(workload, seed, shape, fresh, objects, factor > 1);
   }
 
   /** Creates reads of the objects that are in use at the end, and of those that they replaced. */
@@ -90,7 +99,9 @@ record ObjectOperationGenerator(
   public Generator last() {
     return Generators.each(
         objects.stream()
-            .flatMap(object -> Stream.of(object.key - objects.size(), object.key))
+            .flatMap(object ->
+                LongStream.rangeClosed(shape.changesPerKey == 0 ? -1 : -REPLACED_READ, 0)
+                    .mapToObj(back -> object.key + back * objects.size()))
             .filter(key -> key >= objects.size())
             .map(workload::read)
             .toList());
@@ -106,7 +117,7 @@ record ObjectOperationGenerator(
   private boolean reads(Context context, long changes) {
     return workload.grows()
         ? seed.child("reads").uniform() < 0.5 / (1 + changes / HALF_AS_OFTEN)
-        : onlyReads(context, concurrency) || seed.child("reads").flip();
+        : onlyReads(context, shape.concurrency) || seed.child("reads").flip();
   }
 
   /** Whether the process that needs an operation never changes an object that does not grow. */
@@ -116,14 +127,25 @@ record ObjectOperationGenerator(
 
   private Next read(int place) {
     return new Next.Invoke(
-        workload.read(objects.get(place).key),
-        new ObjectOperationGenerator(
-            workload, seed.next(), concurrency, fresh, objects, isSurging));
+        workload.read(keyToRead(objects.get(place).key)),
+        new ObjectOperationGenerator(workload, seed.next(), shape, fresh, objects, isSurging));
+  }
+
+  /** Half of the reads are of replaced objects, mostly of the latest ones. */
+  private long keyToRead(long inUse) {
+    if (shape.changesPerKey == 0 || seed.child("replaced").flip()) {
+      return inUse;
+    }
+    long back = (long) Math.pow(REPLACED_READ, seed.child("back").uniform());
+    return inUse - Math.min(back, inUse / objects.size()) * objects.size();
   }
 
   private Next change(int place) {
     Asked before = objects.get(place);
-    boolean isFull = workload.grows() && before.changes + 1 == CHANGES_MAX;
+    boolean isFull =
+        shape.changesPerKey > 0
+            ? seed.child("last").below(shape.changesPerKey) == 0
+            : workload.grows() && before.changes + 1 == CHANGES_MAX;
     List<Asked> after = new ArrayList<>(objects);
     after.set(
         place,
@@ -132,7 +154,6 @@ record ObjectOperationGenerator(
             : new Asked(before.key, before.changes + 1, fresh));
     return new Next.Invoke(
         workload.change(before.key, fresh, before.latest, seed),
-        new ObjectOperationGenerator(
-            workload, seed.next(), concurrency, fresh + 1, after, isSurging));
+        new ObjectOperationGenerator(workload, seed.next(), shape, fresh + 1, after, isSurging));
   }
 }

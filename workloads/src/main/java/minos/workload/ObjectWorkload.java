@@ -2,6 +2,7 @@ package minos.workload;
 
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Seed;
@@ -25,19 +26,29 @@ public interface ObjectWorkload extends Workload {
 
   @Override
   default Map<String, String> settings() {
-    return Map.of(
-        ReadsAfterWrites.SETTING,
-        "number of additional reads by other clients after each successful change, and of each"
-            + " object at the end (default: none)",
-        WorkloadSettings.READ_FROM,
-        "servers of raft-kv that answer reads: leader or all (default: leader)",
-        WorkloadSettings.READS_PER_NODE,
-        "average number of reads after which a client turns to a random node; at the end, each"
-            + " object is read at every node (default: no such turns)",
-        WorkloadSettings.PIPELINE,
-        SharedSettings.PIPELINE_MEANING,
-        WorkloadSettings.SURGE,
-        SharedSettings.SURGE_MEANING);
+    Map<String, String> settings =
+        new TreeMap<>(
+            Map.of(
+                ReadsAfterWrites.SETTING,
+                "number of additional reads by other clients after each successful change, and of"
+                    + " each object at the end (default: none)",
+                WorkloadSettings.READ_FROM,
+                "servers of raft-kv that answer reads: leader or all (default: leader)",
+                WorkloadSettings.READS_PER_NODE,
+                "average number of reads after which a client turns to a random node; at the end,"
+                    + " each object is read at every node (default: no such turns)",
+                WorkloadSettings.PIPELINE,
+                SharedSettings.PIPELINE_MEANING,
+                WorkloadSettings.SURGE,
+                SharedSettings.SURGE_MEANING));
+    if (!grows()) {
+      settings.put(
+          WorkloadSettings.CHANGES_PER_KEY,
+          "average number of changes after which an object is only read, and a new one takes its"
+              + " place, so that later writes cannot hide a lost one (default: never; 3 under dense"
+              + " faults)");
+    }
+    return settings;
   }
 
   @Override

@@ -81,13 +81,13 @@ class ShippedSuitesTest {
   }
 
   @Test
-  void store_gate_leaves_out_the_faults_that_a_store_is_not_built_for(@TempDir Path folder)
+  void store_night_leaves_out_the_faults_that_a_store_is_not_built_for(@TempDir Path folder)
       throws IOException {
     String store = Files.readString(Path.of("../docs/programs/store.yaml"));
     Path file =
         Files.writeString(folder.resolve("cache.yaml"), store + "promises: {faults: [pause]}\n");
 
-    Listed listed = list("store-gate", "--system", "exec", "--program", file.toString());
+    Listed listed = list("store-night", "--system", "exec", "--program", file.toString());
 
     assertTrue(listed.out().contains("--faults pause "), listed::toString);
     assertFalse(listed.out().contains("kill"), listed::toString);

@@ -17,6 +17,7 @@ import minos.fault.FaultRecord;
 import minos.report.Contradiction;
 import minos.report.FaultPeriod;
 import minos.report.run.RunReport;
+import minos.report.run.ViolationCircumstances;
 import minos.report.statistics.OperationStatistics;
 import minos.report.terminal.VerdictLine;
 import minos.results.RunInfo;
@@ -49,7 +50,7 @@ public final class CaseRunResultFactory {
         Optional.of(outcome.info().repeatCommand(report.folder())),
         Optional.of(relative(results, outcome.folder().path())),
         validity == Validity.INVALID || failure.filter(it -> isCertain(it, outcome)).isPresent()
-            ? Optional.of(finding(outcome, failure))
+            ? Optional.of(finding(outcome, report, failure))
             : Optional.empty(),
         SecondOpinion.in(outcome.verdict()).map(opinion -> opinion.comparison().label()),
         new CaseRunResult.Times(
@@ -85,16 +86,24 @@ public final class CaseRunResultFactory {
     return List.copyOf(why);
   }
 
-  private static CaseRunResult.Finding finding(RunOutcome outcome, Optional<StoreFailure> failure) {
+  private static CaseRunResult.Finding finding(
+      RunOutcome outcome, RunReport report, Optional<StoreFailure> failure) {
     String anomaly =
         failure
             .map(StoreFailure::words)
             .or(() -> Contradiction.of(outcome.verdict()).map(Contradiction::rule))
             .orElse("not linearizable");
-    Test test = outcome.info().test();
+    String circumstances =
+        report
+            .contradiction()
+            .map(found ->
+                ViolationCircumstances.of(
+                    found, report.faultPeriods(), report.surroundings().nodeActivity().nodes()))
+            .orElse("");
     return new CaseRunResult.Finding(
         anomaly,
-        ViolationFingerprint.of(test.clients().workload(), anomaly, system(outcome.info())),
+        circumstances,
+        ViolationFingerprint.of(anomaly, circumstances, system(outcome.info())),
         Optional.empty(),
         outcome.info().knownBug().map(KnownBug::toString));
   }

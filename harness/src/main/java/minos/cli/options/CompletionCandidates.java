@@ -56,7 +56,9 @@ public abstract sealed class CompletionCandidates implements Iterable<String> {
 
   public static final class Faults extends CompletionCandidates {
     Faults() {
-      super(() -> listed(Stream.concat(Stream.of("all", "none"), NamedFaults.all())));
+      super(() ->
+          listed(
+              Stream.concat(Stream.of("all", NamedFaults.AVAILABLE, "none"), NamedFaults.all())));
     }
   }
 

@@ -27,9 +27,12 @@ import picocli.CommandLine.Option;
 public final class FaultOptions {
   @Option(
       names = "--faults",
-      paramLabel = "LIST|all|none",
+      paramLabel = "LIST|available|all|none",
       completionCandidates = CompletionCandidates.Faults.class,
-      description = "Faults to inject (default: " + RunOptionDefaults.FAULTS + ").")
+      description =
+          "Faults to inject (default: "
+              + RunOptionDefaults.FAULTS
+              + "; available for a described store).")
   private @Nullable String faults;
 
   @Option(
@@ -45,7 +48,9 @@ public final class FaultOptions {
       paramLabel = "NAME",
       completionCandidates = CompletionCandidates.Schedules.class,
       defaultValue = "turns",
-      description = "Schedule of the faults (default: turns; see: minos list).")
+      description =
+          "Schedule of the faults (default: turns; dense for a described store unless you choose"
+              + " faults; see: minos list).")
   private String faultSchedule = "";
 
   @Option(
@@ -144,6 +149,10 @@ public final class FaultOptions {
     BadArguments.unless(
         recovery == null || !recovery.isZero(),
         "--recovery 0s: must be longer than 0, such as 30s");
+  }
+
+  boolean isDense() {
+    return faultSchedule.equals(SchedulePattern.DENSE.label());
   }
 
   private FaultTiming timing() throws BadArguments {

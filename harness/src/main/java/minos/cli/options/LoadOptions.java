@@ -2,6 +2,7 @@ package minos.cli.options;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import minos.cli.BadArguments;
 import minos.cluster.SystemUnderTest;
@@ -19,6 +20,13 @@ import picocli.CommandLine.Option;
 public final class LoadOptions {
   private static final int CONCURRENCY_MAX = 10_000;
 
+  /** Under dense faults, most clients hang at nodes that have just been cut off. */
+  private static final int DENSE_CONCURRENCY = 30;
+
+  private static final double DENSE_RATE = 150;
+  private static final int DENSE_KEYS = 2;
+  private static final int DENSE_CHANGES_PER_KEY = 3;
+
   @Option(
       names = "--time",
       paramLabel = "30s",
@@ -32,25 +40,30 @@ public final class LoadOptions {
   @Option(
       names = "--concurrency",
       paramLabel = "N",
-      defaultValue = RunOptionDefaults.CONCURRENCY,
-      description = "Number of concurrent clients (default: ${DEFAULT-VALUE}).")
-  private int concurrency;
+      description =
+          "Number of concurrent clients (default: "
+              + RunOptionDefaults.CONCURRENCY
+              + "; 30 under dense faults, unless clients are programs).")
+  private @Nullable Integer concurrency;
 
   @Option(
       names = "--rate",
       paramLabel = "OPS",
-      defaultValue = RunOptionDefaults.RATE,
       description =
-          "Operations per second, over all clients; 0 for as many as possible (default:"
-              + " ${DEFAULT-VALUE}).")
-  private double rate;
+          "Operations per second, over all clients; 0 for as many as possible (default: "
+              + RunOptionDefaults.RATE
+              + "). Under dense faults a limit, below which the rate follows the store (default:"
+              + " 150).")
+  private @Nullable Double rate;
 
   @Option(
       names = "--keys",
       paramLabel = "N",
-      defaultValue = RunOptionDefaults.KEYS,
-      description = "Number of objects (default: ${DEFAULT-VALUE}).")
-  private int keys;
+      description =
+          "Number of objects (default: "
+              + RunOptionDefaults.KEYS
+              + "; under dense faults 2, each replaced after a few changes).")
+  private @Nullable Integer keys;
 
   @Option(
       names = "--set",
@@ -73,16 +86,18 @@ public final class LoadOptions {
   void requireSizes() throws BadArguments {
     BadArguments.unless(
         time == null || !time.isZero(), "--time 0s: must be longer than 0, such as 30s");
-    BadArguments.unless(concurrency >= 1, "--concurrency " + concurrency + ": must be at least 1");
     BadArguments.unless(
-        concurrency <= CONCURRENCY_MAX,
+        concurrency == null || concurrency >= 1,
+        "--concurrency " + concurrency + ": must be at least 1");
+    BadArguments.unless(
+        concurrency == null || concurrency <= CONCURRENCY_MAX,
         "--concurrency " + concurrency + ": must be at most " + CONCURRENCY_MAX);
     BadArguments.unless(
-        rate >= 0 && Double.isFinite(rate),
+        rate == null || (rate >= 0 && Double.isFinite(rate)),
         "--rate "
             + rate
             + ": must be a number of operations per second, or 0 for as many as possible");
-    BadArguments.unless(keys >= 1, "--keys " + keys + ": must be at least 1");
+    BadArguments.unless(keys == null || keys >= 1, "--keys " + keys + ": must be at least 1");
   }
 
   /** Rejects settings that the workload does not have. */
@@ -92,11 +107,23 @@ public final class LoadOptions {
   }
 
   /** Adds the checks that the system promises, unless the user chose others. */
-  public void addDefaultSettings(SystemUnderTest tested, Workload chosen) {
+  void addPromisedChecks(SystemUnderTest tested, Workload chosen) {
     tested
         .promisedChecks(chosen.name())
         .ifPresent(
             promised -> settings.putIfAbsent(RunChecker.SETTING, RunChecker.setting(promised)));
+  }
+
+  /** Chooses the load that dense faults need, as far as the user has left it open. */
+  void addDenseDefaults(SystemUnderTest tested, Workload chosen) {
+    if (keys == null && chosen.settings().containsKey(WorkloadSettings.CHANGES_PER_KEY)) {
+      settings.putIfAbsent(WorkloadSettings.CHANGES_PER_KEY, String.valueOf(DENSE_CHANGES_PER_KEY));
+    }
+    keys = Objects.requireNonNullElse(keys, DENSE_KEYS);
+    rate = Objects.requireNonNullElse(rate, DENSE_RATE);
+    if (concurrency == null && !tested.hasCostlyClients()) {
+      concurrency = DENSE_CONCURRENCY;
+    }
   }
 
   boolean pipelinesRequests() {
@@ -108,7 +135,12 @@ public final class LoadOptions {
     if (checks != null) {
       all.put(RunChecker.SETTING, RunChecker.setting(checks));
     }
-    return new ClientPlan(workload, concurrency, rate, keys).with(new WorkloadSettings(all));
+    return new ClientPlan(
+            workload,
+            Objects.requireNonNullElse(concurrency, Integer.valueOf(RunOptionDefaults.CONCURRENCY)),
+            Objects.requireNonNullElse(rate, Double.valueOf(RunOptionDefaults.RATE)),
+            Objects.requireNonNullElse(keys, Integer.valueOf(RunOptionDefaults.KEYS)))
+        .with(new WorkloadSettings(all));
   }
 
   /** The time that the user chose; otherwise the usual one, or more if a fault script needs it. */

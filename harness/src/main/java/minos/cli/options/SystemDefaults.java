@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cluster.World;
+import minos.fault.schedule.SchedulePattern;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
@@ -45,7 +46,14 @@ final class SystemDefaults {
     ParseResult given = line.getParseResult();
     List<String> words = new ArrayList<>(given.originalArgs());
     int typed = words.size();
+    // An interval alone asks for the usual schedule, not for one that follows the store.
+    boolean isTimed =
+        given.hasMatchedOption("--fault-interval")
+            && SchedulePattern.DENSE.label().equals(defaults.get("fault-schedule"));
     defaults.forEach((option, all) -> {
+      if (isTimed && CHOOSE_FAULTS.contains(option)) {
+        return;
+      }
       String value = option.equals(SETTINGS) ? withoutChosen(all, given) : all;
       if (!value.isEmpty() && !isChosen(option, given) && isPossible(option, given, defaults)) {
         words.add("--" + option + "=" + value);

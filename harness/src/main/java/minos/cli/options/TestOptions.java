@@ -20,6 +20,7 @@ import minos.results.RunOptionDefaults;
 import minos.run.FaultPlan;
 import minos.run.PartSeeds;
 import minos.run.Test;
+import minos.run.Workload;
 import minos.run.WorkloadSettings;
 import minos.text.ClosestMatch;
 import org.jspecify.annotations.Nullable;
@@ -171,6 +172,14 @@ public final class TestOptions {
             .formatted(WorkloadSettings.PIPELINE, tested.name()));
     faults.validate(tested, count);
     InstalledExtensions.requireFlaws(flaws, tested);
+  }
+
+  /** Adds the defaults that depend on the system, the workload and the faults together. */
+  public void addDefaults(SystemUnderTest tested, Workload chosen) {
+    load.addPromisedChecks(tested, chosen);
+    if (faults.isDense()) {
+      load.addDenseDefaults(tested, chosen);
+    }
   }
 
   private boolean isSimulated() {

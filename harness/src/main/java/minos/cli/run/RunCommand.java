@@ -109,7 +109,7 @@ public final class RunCommand implements Callable<Integer> {
     Workload workload = catalogue.workload(options.workload(system));
     options.validate(system);
     options.load.validateSettings(workload);
-    options.load.addDefaultSettings(system, workload);
+    options.addDefaults(system, workload);
     secondOpinion.validate(workload);
     BadArguments.unless(runs >= 1, "--runs " + runs + ": must be at least 1");
     search.validate(console);

@@ -21,6 +21,13 @@ public interface ClientRouting {
     return false;
   }
 
+  /**
+   * Whether each client, or each operation, is a program of its own, so that a run should have few.
+   */
+  default boolean hasCostlyClients() {
+    return false;
+  }
+
   /** Whether Minos can find out the leader, so that faults can target it. */
   default boolean tellsWhoLeads() {
     return true;

@@ -1,9 +1,11 @@
 package minos.fault.schedule;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
+import minos.fault.FaultTrigger;
 import minos.generate.Generator.Invocation;
 
 /** An action that a schedule requests from the nemesis: injecting or healing a fault. */
@@ -14,8 +16,16 @@ public sealed interface FaultAction {
   /** The family of the faults that this action injects or heals. */
   Family family();
 
-  /** Injects a fault. */
-  record Inject(Fault fault) implements FaultAction {
+  /**
+   * Injects a fault.
+   *
+   * @param trigger the event that it follows; empty if it goes by the clock
+   */
+  record Inject(Fault fault, Optional<FaultTrigger> trigger) implements FaultAction {
+    public Inject(Fault fault) {
+      this(fault, Optional.empty());
+    }
+
     @Override
     public Family family() {
       return fault.family();

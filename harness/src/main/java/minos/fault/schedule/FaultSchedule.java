@@ -1,6 +1,6 @@
 package minos.fault.schedule;
 
-import java.util.List;
+import minos.cluster.StoreEvent;
 
 /**
  * Returns the next {@link FaultAction} for a given time, without side effects: the same time gives
@@ -25,6 +25,16 @@ public interface FaultSchedule {
     return false;
   }
 
+  /** Whether it reacts to the store, and so needs {@link #seeing} before each {@link #next}. */
+  default boolean isReactive() {
+    return false;
+  }
+
+  /** The same schedule with the latest knowledge of the store. */
+  default FaultSchedule seeing(StoreView view) {
+    return this;
+  }
+
   /** The result of {@link #next}. */
   sealed interface Next {
     /**
@@ -44,6 +54,9 @@ public interface FaultSchedule {
 
     /** Waits until a time, and then asks the schedule {@code rest}. */
     record Wait(long untilNanos, FaultSchedule rest) implements Next {}
+
+    /** Waits for an event, at most until a time, and then asks the schedule {@code rest}. */
+    record Await(StoreEvent.Kind event, long untilNanos, FaultSchedule rest) implements Next {}
 
     /** Ends the schedule. */
     record Done() implements Next {}
@@ -68,17 +81,5 @@ public interface FaultSchedule {
     Next.Begin begin(boolean mayWait, FaultSchedule rest) {
       return new Next.Begin(action, awaited, mayWait, rest);
     }
-  }
-
-  /**
-   * Creates a schedule that performs these steps in this order; a step that is late begins at once.
-   */
-  static FaultSchedule of(List<Step> steps) {
-    return steps.isEmpty()
-        ? NONE
-        : nanos ->
-            nanos < steps.getFirst().nanos()
-                ? new Next.Wait(steps.getFirst().nanos(), of(steps))
-                : steps.getFirst().begin(false, of(steps.subList(1, steps.size())));
   }
 }

@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
+import minos.fault.FaultTrigger;
 import minos.fault.FaultValue;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.FaultSchedule.Step;
@@ -42,8 +43,13 @@ public record FaultScript(String source, List<Entry> entries) {
    * @param fault resolved already, or one whose targets are chosen when it begins, such as the
    *     leader
    * @param end when to heal it; empty for the end of the run
+   * @param trigger the event that it waits for; later faults keep their distances to it
    */
-  public record Entry(Fault fault, long begin, OptionalLong end) {
+  public record Entry(Fault fault, long begin, OptionalLong end, Optional<FaultTrigger> trigger) {
+    public Entry(Fault fault, long begin, OptionalLong end) {
+      this(fault, begin, end, Optional.empty());
+    }
+
     public Entry {
       if (begin < 0 || (end.isPresent() && end.getAsLong() < begin)) {
         throw new IllegalArgumentException(
@@ -51,10 +57,19 @@ public record FaultScript(String source, List<Entry> entries) {
       }
     }
 
+    public Entry with(Fault other) {
+      return new Entry(other, begin, end, trigger);
+    }
+
+    /** A copy with other times. */
+    public Entry during(long from, OptionalLong to) {
+      return new Entry(fault, from, to, trigger);
+    }
+
     /** A copy in which the fault begins later and lasts longer, by this factor. */
     public Entry slower(int times) {
-      return new Entry(
-          fault, times * begin, end.isPresent() ? OptionalLong.of(times * end.getAsLong()) : end);
+      return during(
+          times * begin, end.isPresent() ? OptionalLong.of(times * end.getAsLong()) : end);
     }
 
     /**
@@ -64,7 +79,7 @@ public record FaultScript(String source, List<Entry> entries) {
     public Entry byRole() {
       return fault instanceof Fault.Resolved(Fault as, FaultValue value)
               && as.variant().equals(LEADER)
-          ? new Entry(as, begin, end)
+          ? with(as)
           : this;
     }
 
@@ -78,7 +93,8 @@ public record FaultScript(String source, List<Entry> entries) {
               new Entry(
                   new Fault.Resolved(fault.fault().unresolved(), value),
                   fault.askedNanos(),
-                  healed == null ? OptionalLong.empty() : OptionalLong.of(healed)));
+                  healed == null ? OptionalLong.empty() : OptionalLong.of(healed),
+                  fault.injection().trigger()));
     }
 
     /** Whether the fault, which has begun, is still active at this time. */
@@ -99,6 +115,11 @@ public record FaultScript(String source, List<Entry> entries) {
   /** The labels of the faults, without duplicates. */
   public List<String> labels() {
     return kinds().stream().map(NamedFaults::name).toList();
+  }
+
+  /** Whether any fault waits for an event, so that the times of a run differ from these. */
+  public boolean hasTriggers() {
+    return entries.stream().anyMatch(entry -> entry.trigger().isPresent());
   }
 
   /** The faults, ordered by the time at which they begin. */
@@ -142,7 +163,7 @@ public record FaultScript(String source, List<Entry> entries) {
       }
     }
     moments.sort(Comparator.comparingLong(Moment::nanos)); // stable: begins before it ends
-    return FaultSchedule.of(
+    return new ScriptSchedule(
         moments.stream()
             .map(moment -> new Step(moment.nanos(), action(moment, ordered, moments), false))
             .toList());
@@ -151,7 +172,7 @@ public record FaultScript(String source, List<Entry> entries) {
   private static FaultAction action(Moment moment, List<Entry> ordered, List<Moment> moments) {
     Fault fault = ordered.get(moment.number()).fault();
     if (moment.begins()) {
-      return new FaultAction.Inject(fault);
+      return new FaultAction.Inject(fault, ordered.get(moment.number()).trigger());
     }
     boolean alone =
         moments.subList(0, moments.indexOf(moment)).stream()

@@ -31,6 +31,11 @@ public record FaultTiming(SchedulePattern pattern, Optional<Duration> interval) 
             : kinds.size();
     Pace pace =
         interval.map(each -> Pace.every(each, time)).orElseGet(() -> Pace.within(time, turns));
-    return pattern.schedule(kinds, nodes, pace, seed);
+    return pattern.schedule(kinds, nodes, pace, interval, seed);
+  }
+
+  /** Whether faults follow the pace of the store, as the load then does. */
+  public boolean isDense() {
+    return pattern == SchedulePattern.DENSE;
   }
 }

@@ -1,5 +1,6 @@
 package minos.fault.schedule;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -42,7 +43,10 @@ public enum SchedulePattern {
   STAGGERED_KILLS(
       "kills nodes one after the other until a majority is down, or each as soon as the previous"
           + " one is back; restarts them in another order"),
-  CRASH_LOOP("kills one node four times, each time as soon as it runs again");
+  CRASH_LOOP("kills one node four times, each time as soon as it runs again"),
+  DENSE(
+      "short, overlapping faults that follow elections, writes and restarts, at the pace of the"
+          + " store; the default for a described store");
 
   private static final int CRASHES = 4;
   private static final int STAGGERED_MAX = 3;
@@ -79,7 +83,7 @@ public enum SchedulePattern {
   /** The faults that the pattern chooses itself; empty if the user selects them. */
   public List<String> faults() {
     return switch (this) {
-      case TURNS, ROTATION, IN_ORDER, BURSTS, STAGGERED, KNOWN_SEQUENCES -> List.of();
+      case TURNS, ROTATION, IN_ORDER, BURSTS, STAGGERED, KNOWN_SEQUENCES, DENSE -> List.of();
       case PAUSE_THEN_KILL -> List.of("pause-leader", "kill-minority");
       case PARTITION_THEN_KILL -> List.of("partition-leader", "kill-one");
       case PARTITION_THEN_MEMBERS -> List.of("partition-leader", "members-replace-one");
@@ -105,6 +109,9 @@ public enum SchedulePattern {
     if (this == KNOWN_SEQUENCES) {
       return KnownSequences.conflict(kinds, nodes);
     }
+    if (this == DENSE) {
+      return DenseRounds.conflict(kinds);
+    }
     Map<Fault.Family, NamedFaults> families = new EnumMap<>(Fault.Family.class);
     for (NamedFaults kind : kinds) {
       NamedFaults before = families.put(kind.family(), kind);
@@ -123,7 +130,12 @@ public enum SchedulePattern {
    * @param kinds the user's, or those of {@link #faults()}
    * @param nodes names of all nodes
    */
-  FaultSchedule schedule(List<NamedFaults> kinds, List<String> nodes, Pace pace, Seed seed) {
+  FaultSchedule schedule(
+      List<NamedFaults> kinds,
+      List<String> nodes,
+      Pace pace,
+      Optional<Duration> interval,
+      Seed seed) {
     if (kinds.isEmpty()) {
       return FaultSchedule.NONE;
     }
@@ -140,6 +152,7 @@ public enum SchedulePattern {
             pace,
             seed);
       }
+      case DENSE -> DenseSchedule.of(kinds, nodes, interval, seed);
       case BURSTS -> RoundSchedule.of((n, draw) -> burst(kinds, pace, draw), pace, seed);
       case STAGGERED ->
           RoundSchedule.of((n, draw) -> staggered(n, kinds, pace, draw), pace, seed, kinds.size());

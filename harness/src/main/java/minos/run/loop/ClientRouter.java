@@ -37,6 +37,10 @@ final class ClientRouter {
   /** A node that takes longer to answer probably hangs. */
   private static final long HANGS_NANOS = 500_000_000;
 
+  private static final int LATENCIES_TO_WAIT = 4;
+  private static final int CLIENTS_PER_OPEN_CHANGE = 3;
+  private static final int CLIENTS_PER_OPEN_READ = 10;
+
   /**
    * A compare-and-set or a transaction also fails at a healthy node, but rarely this often in a
    * row.
@@ -53,6 +57,8 @@ final class ClientRouter {
 
   private final List<String> nodes;
   private final LongSupplier clock;
+  private final Optional<AdaptiveRate> rate;
+  private final int clients;
   private final Traffic reads;
   private final Traffic changes;
   private final Map<Integer, Integer> homes = new HashMap<>();
@@ -61,6 +67,17 @@ final class ClientRouter {
   private final Set<Integer> holders = new HashSet<>();
 
   ClientRouter(List<String> nodes, LongSupplier clock) {
+    this(nodes, clock, Optional.empty(), 0);
+  }
+
+  /**
+   * @param rate knows the usual latency, if faults come too fast to wait until a node has hung for
+   *     long
+   * @param clients how many the run has
+   */
+  ClientRouter(List<String> nodes, LongSupplier clock, Optional<AdaptiveRate> rate, int clients) {
+    this.rate = rate;
+    this.clients = clients;
     this.nodes = nodes;
     this.clock = clock;
     this.reads = new Traffic();
@@ -189,8 +206,22 @@ final class ClientRouter {
     }
 
     boolean answers() {
-      boolean hangs = !open.isEmpty() && clock.getAsLong() - open.getFirst().began > HANGS_NANOS;
-      return failures < CONDITIONAL_FAILURES_MAX && !hangs;
+      long waited = open.isEmpty() ? 0 : clock.getAsLong() - open.getFirst().began;
+      return failures < CONDITIONAL_FAILURES_MAX && waited <= HANGS_NANOS && !isCrowded(waited);
+    }
+
+    /**
+     * A leader that is cut off gets a backlog of changes, but enough clients remain for the next
+     * one.
+     */
+    private boolean isCrowded(long waitedNanos) {
+      return rate.isPresent()
+          && waitedNanos > LATENCIES_TO_WAIT * rate.get().latencyNanos()
+          && open.size()
+                  * (open.getFirst().effect.changes()
+                      ? CLIENTS_PER_OPEN_CHANGE
+                      : CLIENTS_PER_OPEN_READ)
+              >= clients;
     }
 
     void ended(Op.Type outcome, OperationEffect effect) {

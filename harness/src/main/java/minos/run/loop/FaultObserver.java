@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import minos.cluster.Cluster;
 import minos.cluster.Node;
+import minos.cluster.StoreEvent;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
 import minos.history.Op;
@@ -32,6 +33,7 @@ final class FaultObserver {
   private final Cluster cluster;
   private final List<String> nodes;
   private final OverwriteGuard guard;
+  private final StoreEvents events = new StoreEvents();
   private final Map<String, Attempts> attempts = new HashMap<>();
   private final Set<Object> changed = new HashSet<>();
   private long firstChangeEnded = Long.MAX_VALUE;
@@ -86,11 +88,20 @@ final class FaultObserver {
       if (fault != null && invocation.time() > silentSince) {
         disproven.putIfAbsent(fault, node);
       }
+      events.add(new StoreEvent(StoreEvent.Kind.WRITE, node), nanos, invocation.time());
     }
   }
 
   OverwriteGuard guard() {
     return guard;
+  }
+
+  StoreEvents events() {
+    return events;
+  }
+
+  boolean hasSeenChange() {
+    return lastChangeBegan != NEVER;
   }
 
   private static int slot(long nanos) {
@@ -130,7 +141,7 @@ final class FaultObserver {
             .mapToLong(Long::longValue)
             .max();
     return healed.isEmpty()
-        ? lastChangeBegan != NEVER
+        ? hasSeenChange()
         : Math.min(lastChangeBegan, lastReadBegan) >= healed.getAsLong();
   }
 

@@ -1,15 +1,20 @@
 package minos.run.loop;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import minos.cluster.StoreEvent;
 import minos.cluster.capability.LeaderSource;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
+import minos.fault.FaultTrigger;
+import minos.fault.NamedFaults;
 import minos.fault.inject.Nemesis;
 import minos.fault.schedule.FaultAction;
 import minos.fault.schedule.FaultSchedule;
 import minos.fault.schedule.FaultSchedule.Next;
+import minos.fault.schedule.StoreView;
 import minos.run.RunPlan;
 
 /**
@@ -19,6 +24,7 @@ import minos.run.RunPlan;
  */
 final class FaultPacer {
   private static final long POLL_NANOS = 50_000_000;
+  private static final long ELECTION_POLL_NANOS = 20_000_000;
 
   /** How long a fault lasts longer until each side was asked: clients may hang in a timeout. */
   private static final long HEAL_WAIT_NANOS = 5_000_000_000L;
@@ -26,13 +32,19 @@ final class FaultPacer {
   /** A fault that takes effect within this time before the load ends would hardly be noticed. */
   private static final long LATE_NANOS = 1_000_000_000;
 
+  /**
+   * A new cluster on a busy machine may need much longer for its first change than for a takeover.
+   */
+  private static final long FIRST_CHANGE_NANOS = 20_000_000_000L;
+
   private static final int REPEATS_MAX = 2;
 
   private final RunPlan plan;
   private final Nemesis nemesis;
   private final FaultObserver observer;
   private final LeaderRecorder leaders;
-  private final long injectWaitNanos;
+  private final long takeoverNanos;
+  private final List<NamedFaults> untested;
   private FaultSchedule schedule;
   private long delayNanos;
   private long waitedNanos;
@@ -58,13 +70,21 @@ final class FaultPacer {
     this.nemesis = nemesis;
     this.observer = observer;
     this.leaders = leaders;
-    this.injectWaitNanos = 2 * cluster.takeover().toNanos();
+    this.takeoverNanos = cluster.takeover().toNanos();
     this.schedule = plan.faults().schedule();
+    this.untested = new ArrayList<>(plan.faults().kinds());
   }
 
   /** What to do now. The same is returned again until it is {@linkplain #take taken}. */
   Next next(long nanos) {
-    Next next = schedule.next(nanos - delayNanos);
+    if (schedule.isReactive()
+        && leaders.last().isEmpty()
+        && nanos < takeoverNanos
+        && leaders.isAwaited()) {
+      return new Next.Wait(nanos + POLL_NANOS, schedule); // its first fault would hit a random node
+    }
+    Next next =
+        (schedule.isReactive() ? schedule.seeing(view()) : schedule).next(nanos - delayNanos);
     if ((next instanceof Next.Done || beginsRound(next)) && mustRepeat()) {
       Round again = round.orElseThrow();
       round = Optional.empty();
@@ -75,15 +95,42 @@ final class FaultPacer {
     }
     return switch (next) {
       case Next.Wait(long until, FaultSchedule rest) -> new Next.Wait(until + delayNanos, rest);
-      case Next.Begin begin -> paced(aimed(begin), nanos);
+      case Next.Await(StoreEvent.Kind event, long until, FaultSchedule rest) -> {
+        if (event == StoreEvent.Kind.LEADER) {
+          leaders.expectElection();
+        }
+        long again = event == StoreEvent.Kind.LEADER ? nanos + ELECTION_POLL_NANOS : Long.MAX_VALUE;
+        yield new Next.Await(event, Math.min(again, until + delayNanos), rest);
+      }
+      case Next.Begin begin -> schedule.isReactive() ? aimed(begin) : paced(aimed(begin), nanos);
       case Next.Done done -> done;
     };
+  }
+
+  private StoreView view() {
+    List<FaultRecord> active = nemesis.records().stream().filter(fault -> !fault.healed()).toList();
+    untested.removeIf(kind ->
+        nemesis.records().stream()
+            .anyMatch(fault -> kind.covers(fault.fault()) && hasTested(fault)));
+    return new StoreView(
+        leaders.last(),
+        observer.events().latest(delayNanos),
+        active,
+        List.copyOf(untested),
+        takeoverNanos);
+  }
+
+  private boolean hasTested(FaultRecord fault) {
+    return fault.effective()
+        && fault.service().operations() > 0
+        && observer.unaskedSide(fault).isEmpty();
   }
 
   /** Moves on to what comes after this. */
   void take(Next next, long nanos) {
     switch (next) {
       case Next.Wait wait -> schedule = wait.rest();
+      case Next.Await await -> schedule = await.rest();
       case Next.Begin begin -> {
         if (beginsRound(begin)) {
           round = Optional.of(new Round(schedule, nanos - delayNanos, nemesis.records().size()));
@@ -129,9 +176,10 @@ final class FaultPacer {
 
   private Next.Begin aimed(Next.Begin begin) {
     return !plan.faults().canAimAtLeader()
-            && begin.action() instanceof FaultAction.Inject(Fault fault)
+            && begin.action()
+                instanceof FaultAction.Inject(Fault fault, Optional<FaultTrigger> trigger)
         ? new Next.Begin(
-            new FaultAction.Inject(fault.withoutLeader()),
+            new FaultAction.Inject(fault.withoutLeader(), trigger),
             begin.awaited(),
             begin.mayWait(),
             begin.rest())
@@ -140,8 +188,8 @@ final class FaultPacer {
 
   private Next paced(Next.Begin begin, long nanos) {
     boolean waits =
-        begin.action() instanceof FaultAction.Inject(Fault fault)
-            ? waitedNanos < injectWaitNanos && isTooEarly(fault, begin.mayWait())
+        begin.action() instanceof FaultAction.Inject inject
+            ? waitedNanos < injectWaitNanos() && isTooEarly(inject.fault(), begin.mayWait())
             : waitedNanos < HEAL_WAIT_NANOS && begin.mayWait() && hasUnaskedSide();
     if (!waits) {
       return begin;
@@ -149,6 +197,11 @@ final class FaultPacer {
     waitedNanos += POLL_NANOS;
     delayNanos += POLL_NANOS;
     return new Next.Wait(nanos + POLL_NANOS, schedule);
+  }
+
+  private long injectWaitNanos() {
+    boolean isStarting = !observer.hasSeenChange() && nemesis.records().isEmpty();
+    return Math.max(2 * takeoverNanos, isStarting ? FIRST_CHANGE_NANOS : 0);
   }
 
   /** While other faults are active, neither a success nor a leader can be expected. */

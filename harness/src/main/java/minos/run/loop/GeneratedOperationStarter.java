@@ -2,6 +2,7 @@ package minos.run.loop;
 
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import minos.cluster.Client.Completion;
@@ -28,6 +29,8 @@ final class GeneratedOperationStarter implements OperationStarter {
   private final BiConsumer<Invocation, Completion> ended;
   private final ArrayDeque<Generator> todo = new ArrayDeque<>();
   private UnaryOperator<Invocation> replacement = UnaryOperator.identity();
+  private Optional<AdaptiveRate> rate = Optional.empty();
+  private Optional<Rereads> rereads = Optional.empty();
   private Time.@Nullable Timer timer;
   private boolean pumping;
 
@@ -50,6 +53,18 @@ final class GeneratedOperationStarter implements OperationStarter {
   /** Starts what this returns for each generated operation. */
   GeneratedOperationStarter replacing(UnaryOperator<Invocation> other) {
     replacement = other;
+    return this;
+  }
+
+  /** Starts operations no faster than this allows, and tells it how long they take. */
+  GeneratedOperationStarter at(Optional<AdaptiveRate> adaptive) {
+    rate = adaptive;
+    return this;
+  }
+
+  /** Turns some reads to the objects that this suspects, and tells it all outcomes. */
+  GeneratedOperationStarter with(Optional<Rereads> planned) {
+    rereads = planned;
     return this;
   }
 
@@ -134,11 +149,17 @@ final class GeneratedOperationStarter implements OperationStarter {
       return;
     }
     long now = recorder.nanos();
+    if (rate.isPresent() && now < rate.get().dueNanos()) {
+      wakeIn(rate.get().dueNanos() - now);
+      return;
+    }
     switch (todo.remove().next(new Context(now, process))) {
       case Next.Invoke(Invocation generated, Generator rest) -> {
         todo.addFirst(rest);
-        Invocation invocation = replacement.apply(generated);
-        processes.begin(invocation, completion -> end(invocation, completion));
+        Invocation invocation =
+            replacement.apply(rereads.map(it -> it.instead(generated)).orElse(generated));
+        rate.ifPresent(it -> it.began(now));
+        begin(invocation);
       }
       case Next.Wait(long until, Generator rest) -> {
         todo.addFirst(rest);
@@ -148,7 +169,20 @@ final class GeneratedOperationStarter implements OperationStarter {
     }
   }
 
-  private void end(Invocation invocation, Completion completion) {
+  private void begin(Invocation invocation) {
+    long now = recorder.nanos();
+    processes.begin(invocation, completion -> end(invocation, completion, now));
+  }
+
+  private void end(Invocation invocation, Completion completion, long beganNanos) {
+    // The process of this operation is free now.
+    rereads
+        .flatMap(it -> it.ended(invocation, completion.type(), beganNanos, recorder.nanos()))
+        .filter(any -> !todo.isEmpty())
+        .ifPresent(this::begin);
+    if (completion.type() == Op.Type.OK) {
+      rate.ifPresent(it -> it.succeeded(recorder.nanos() - beganNanos));
+    }
     if (completion.type() == Op.Type.OK && !todo.isEmpty()) {
       for (Invocation next : todo.getFirst().after(invocation)) {
         if (processes.nextFree() != null) {

@@ -5,7 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import minos.cluster.Client.Completion;
-import minos.cluster.capability.LeaderSource;
+import minos.cluster.Cluster;
+import minos.cluster.StoreEvent;
 import minos.generate.Generator.Invocation;
 import minos.history.Op;
 import minos.run.RunResult;
@@ -23,10 +24,13 @@ final class LeaderRecorder {
    */
   private static final long PAUSE_PER_ANSWER_TIME = 5;
 
-  private final LeaderSource cluster;
+  private final Cluster cluster;
   private final Time time;
   private final HistoryRecorder recorder;
   private boolean asking;
+
+  /** Whether the leaders have changed since the open question was asked. */
+  private boolean isOutdated;
 
   /**
    * Whether the latest answer named a leader; in virtual time it is known before it is recorded.
@@ -34,13 +38,14 @@ final class LeaderRecorder {
   private volatile boolean hasLeader;
 
   private Optional<String> lastLeader = Optional.empty();
+  private Optional<String> formerLeader = Optional.empty();
   private int changes;
 
   private long pausesUntil;
   private List<String> leaders = List.of();
   private Optional<RunResult.LeaderChange> lastChange = Optional.empty();
 
-  LeaderRecorder(LeaderSource cluster, Time time, HistoryRecorder recorder) {
+  LeaderRecorder(Cluster cluster, Time time, HistoryRecorder recorder) {
     this.cluster = cluster;
     this.time = time;
     this.recorder = recorder;
@@ -49,6 +54,30 @@ final class LeaderRecorder {
   /** The last known leader; the one with the highest term if several nodes claim to lead. */
   Optional<String> current() {
     return leaders.stream().findFirst();
+  }
+
+  /** The node that leads, or that led last; empty if none ever did. */
+  Optional<String> last() {
+    return lastLeader;
+  }
+
+  /** The node that led before that one; empty if there is none. */
+  Optional<String> former() {
+    return formerLeader;
+  }
+
+  /**
+   * Asks now, and makes the cluster ask its nodes often, since a fault waits for the next leader.
+   */
+  void expectElection() {
+    cluster.expectElection();
+    read();
+  }
+
+  /** Asks as soon as possible, since the cluster knows of a change. */
+  void readChange() {
+    isOutdated = asking;
+    read();
   }
 
   /** When the leaders last changed, as far as the nodes were asked; empty if none ever led. */
@@ -106,6 +135,9 @@ final class LeaderRecorder {
                 case Attempt.Succeeded<List<String>>(List<String> found) -> found;
                 case Attempt.Failed<List<String>> failed -> List.of();
               });
+          if (isOutdated) {
+            readChange();
+          }
         });
   }
 
@@ -117,10 +149,21 @@ final class LeaderRecorder {
     if (!found.equals(leaders)) {
       lastChange = Optional.of(new RunResult.LeaderChange(recorder.nanos(), found));
     }
+    // A deposed leader that outlasts its successor's claim has not been elected.
+    boolean isElected = !found.isEmpty() && !leaders.contains(found.getFirst());
     leaders = found;
     if (!found.isEmpty()) {
-      changes += lastLeader.isEmpty() || lastLeader.equals(current()) ? 0 : 1;
+      if (lastLeader.isPresent() && !lastLeader.equals(current())) {
+        changes++;
+        formerLeader = lastLeader;
+      }
       lastLeader = current();
+    }
+    if (isElected) {
+      recorder
+          .observer()
+          .events()
+          .add(new StoreEvent(StoreEvent.Kind.LEADER, found.getFirst()), recorder.nanos());
     }
   }
 }

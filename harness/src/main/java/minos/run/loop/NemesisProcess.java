@@ -3,7 +3,10 @@ package minos.run.loop;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import minos.cluster.Client.Completion;
+import minos.cluster.StoreEvent;
+import minos.fault.Fault;
 import minos.fault.inject.Nemesis;
 import minos.fault.schedule.FaultAction;
 import minos.fault.schedule.FaultFootprint;
@@ -38,6 +41,9 @@ final class NemesisProcess {
   /** The time that injecting and healing has taken, without the calls that are under way. */
   private long callNanos;
 
+  /** The event that the schedule is waiting for. */
+  private Optional<StoreEvent.Kind> awaited = Optional.empty();
+
   private boolean healing;
   private boolean stopped;
 
@@ -60,6 +66,25 @@ final class NemesisProcess {
     this.recorder = recorder;
     this.surges = surges;
     this.callLimitNanos = limits.faultCall().toNanos();
+    observer.events().listen(this::saw);
+  }
+
+  /**
+   * Goes on in a task of its own, since an event is noticed in the middle of recording something
+   * else.
+   */
+  private void saw(StoreEvent.Kind event) {
+    if (awaited.equals(Optional.of(event)) && !stopped) {
+      awaited = Optional.empty();
+      advanceIn(0);
+    }
+  }
+
+  private void advanceIn(long nanos) {
+    if (timer != null) {
+      timer.cancel();
+    }
+    timer = time.after(nanos, this::advance);
   }
 
   /** Performs the next action of the schedule, as soon as its time has come. */
@@ -70,15 +95,20 @@ final class NemesisProcess {
     if (timer != null) {
       timer.cancel();
     }
+    awaited = Optional.empty();
     long now = recorder.nanos();
     Next next = schedule.next(now);
     switch (next) {
-      case Next.Begin(FaultAction action, boolean awaited, boolean mayWait, FaultSchedule rest) -> {
+      case Next.Begin(
+              FaultAction action,
+              boolean isAwaited,
+              boolean mayWait,
+              FaultSchedule rest) -> {
         if (mustWait(action)) {
           return; // the completion of a running call calls this again
         }
         schedule.take(next, now);
-        if (!awaited) {
+        if (!isAwaited) {
           // In simulated time, a call returns only after it has completed.
           Time.Timer ignored = time.after(1, this::startBesides);
         }
@@ -87,7 +117,12 @@ final class NemesisProcess {
       case Next.Wait(long until, FaultSchedule rest) -> {
         schedule.take(next, now);
         surges.expectChangeIn(until - now);
-        timer = time.after(Math.max(1, until - now), this::advance);
+        advanceIn(Math.max(1, until - now));
+      }
+      case Next.Await(StoreEvent.Kind event, long until, FaultSchedule rest) -> {
+        schedule.take(next, now);
+        awaited = Optional.of(event);
+        advanceIn(Math.max(1, until - now));
       }
       case Next.Done done -> stopped = true;
     }
@@ -214,6 +249,9 @@ final class NemesisProcess {
       }
       if (action instanceof FaultAction.Heal) {
         observer.guard().healingEnded(recorder.nanos());
+        StoreEvent.Kind event =
+            action.family() == Fault.Family.KILL ? StoreEvent.Kind.RESTART : StoreEvent.Kind.HEAL;
+        observer.events().add(new StoreEvent(event, ""), recorder.nanos());
       }
       onChange.run();
       surges.changeCompleted();

@@ -10,6 +10,7 @@ import minos.cluster.Client;
 import minos.cluster.Cluster;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
+import minos.cluster.StoreEvent;
 import minos.fault.inject.ActiveFaultJournal;
 import minos.fault.inject.Nemesis;
 import minos.generate.Generator;
@@ -86,9 +87,12 @@ public final class Runner {
     List<Client> clients = PreparedClients.open(connections, plan, time);
     this.nodes = cluster.nodes().stream().map(Node::name).toList();
     this.recorder = new HistoryRecorder(time, sink, new FaultObserver(cluster));
+    Optional<RunPlan.Adaptive> adaptive = plan.clients().adaptive();
+    Optional<AdaptiveRate> rate = adaptive.map(it -> new AdaptiveRate(it.rateMax(), it.seed()));
+    Optional<Rereads> rereads = adaptive.filter(RunPlan.Adaptive::rereads).map(it -> new Rereads());
     Optional<ClientRouter> router =
         plan.clients().areRouted()
-            ? Optional.of(new ClientRouter(nodes, time::nanos))
+            ? Optional.of(new ClientRouter(nodes, time::nanos, rate, clients.size()))
             : Optional.empty();
     this.nemesis = new Nemesis(cluster, time, recorder, journal, plan.faults().seed());
     this.processes =
@@ -98,17 +102,48 @@ public final class Runner {
             .script()
             .<OperationStarter>map(
                 script -> new ScriptedOperationStarter(script.load(), processes, time, recorder))
-            .orElseGet(this::generatedLoad);
+            .orElseGet(() -> generatedLoad().at(rate).with(rereads));
     this.clocks = new ClockOffsetRecorder(cluster, time, nemesis, recorder);
     this.leaders = new LeaderRecorder(cluster, time, recorder);
     LoadSurges surges = new LoadSurges(load, plan.clients().surge(), time);
     FaultPacer pacer = new FaultPacer(plan, cluster, nemesis, recorder.observer(), leaders);
-    Runnable visitAll = () -> router.ifPresent(ClientRouter::visitAll);
+    Runnable onChange =
+        () -> {
+          router.ifPresent(ClientRouter::visitAll);
+          rereads.ifPresent(Rereads::afterFault);
+        };
     this.faults =
-        new NemesisProcess(nemesis, pacer, visitAll, time, recorder, surges, plan.limits());
+        new NemesisProcess(nemesis, pacer, onChange, time, recorder, surges, plan.limits());
+    if (plan.faults().schedule().isReactive()) {
+      watchStore(() -> {
+        router.ifPresent(ClientRouter::visitAll);
+        rereads.ifPresent(it -> it.afterElection(recorder.nanos(), leaders.former()));
+      });
+    }
   }
 
-  private OperationStarter generatedLoad() {
+  private void watchStore(Runnable onElection) {
+    StoreEvents events = recorder.observer().events();
+    events.listen(event -> {
+      // A store that names no leader may have elected one whenever nodes come back.
+      boolean isBack = event == StoreEvent.Kind.HEAL || event == StoreEvent.Kind.RESTART;
+      if (event == StoreEvent.Kind.LEADER || (isBack && !leaders.areExpected())) {
+        onElection.run();
+      }
+    });
+    cluster.watch(event ->
+        time.after(
+            0,
+            () -> {
+              if (event.kind() == StoreEvent.Kind.LEADER) {
+                leaders.readChange();
+              } else {
+                events.add(event, recorder.nanos());
+              }
+            }));
+  }
+
+  private GeneratedOperationStarter generatedLoad() {
     GeneratedOperationStarter generated =
         new GeneratedOperationStarter(
             plan.operations().load(), processes, time, recorder, (asked, said) -> {});

@@ -31,7 +31,7 @@ final class FaultScriptDeviations {
     List<FaultScript.Entry> asked = script.inOrder();
     List<String> reasons = new ArrayList<>();
     for (int number = 0; number < Math.min(asked.size(), result.faults().size()); number++) {
-      reasons.addAll(of(asked.get(number), result.faults().get(number)));
+      reasons.addAll(of(asked.get(number), result.faults().get(number), !script.hasTriggers()));
     }
     result.faults().forEach(fault -> reasons.addAll(cutShort(fault, result.faults())));
     if (result.faults().size() < asked.size()) {
@@ -40,14 +40,15 @@ final class FaultScriptDeviations {
     return reasons;
   }
 
-  private static List<String> of(FaultScript.Entry asked, FaultRecord fault) {
+  private static List<String> of(
+      FaultScript.Entry asked, FaultRecord fault, boolean hasFixedTimes) {
     if (fault.hitNobody()) {
       return List.of(
           "Fault %s hit no node: %s."
               .formatted(named(asked), String.join("; ", fault.injection().evidence())));
     }
     long end = asked.end().orElse(Long.MAX_VALUE);
-    return end > asked.begin() && fault.askedNanos() >= end
+    return hasFixedTimes && end > asked.begin() && fault.askedNanos() >= end
         ? List.of(
             "Fault %s should have ended at %s but began only at %s: earlier faults took too long."
                 .formatted(named(asked), seconds(end), seconds(fault.askedNanos())))

@@ -11,12 +11,16 @@ import minos.run.RunResult;
 /**
  * Decides whether the faults of a run have tested what was asked for: each must be proven and
  * healed, and of each selected kind at least one must have been effective and observed. Others of
- * the kind need not be, since the last fault may begin only when the load ends.
+ * the kind need not be, since the last fault may begin only when the load ends. If Minos chose the
+ * kinds, one of them is enough: a slow store has no time for all.
  */
 record FaultTrustCheck(RunResult result) {
 
   /** Everything that speaks against that, one sentence each. */
   List<String> doubts() {
+    if (!result.asked().needsEachKind() && withoutTurn().size() < result.asked().kinds().size()) {
+      return result.faults().stream().flatMap(FaultTrustCheck::unproven).distinct().toList();
+    }
     Stream<String> absent =
         result
             .asked()
@@ -29,6 +33,14 @@ record FaultTrustCheck(RunResult result) {
             result.asked().kinds().stream().flatMap(kind -> untested(kind).stream()))
         .flatMap(doubts -> doubts)
         .distinct()
+        .toList();
+  }
+
+  /** The names of the selected kinds of which no fault was effective and observed. */
+  List<String> withoutTurn() {
+    return result.asked().kinds().stream()
+        .filter(kind -> complete(kind).isEmpty() || untested(kind).isPresent())
+        .map(NamedFaults::name)
         .toList();
   }
 

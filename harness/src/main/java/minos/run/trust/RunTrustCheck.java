@@ -55,6 +55,19 @@ public final class RunTrustCheck {
         parts);
   }
 
+  /**
+   * Names the kinds of faults that Minos chose but that have tested nothing; empty if there are
+   * none.
+   */
+  public static Optional<String> remark(RunResult result) {
+    List<String> kinds = new FaultTrustCheck(result).withoutTurn();
+    return kinds.isEmpty() || result.asked().needsEachKind() || result.stopped()
+        ? Optional.empty()
+        : Optional.of(
+            "not tested in this run: %s; a longer --time gives each fault more turns"
+                .formatted(String.join(", ", kinds)));
+  }
+
   /** Whether a verdict names the load of the machine as a possible reason. */
   public static boolean blamesLoad(Verdict verdict) {
     return verdict.reasons().stream().anyMatch(reason -> reason.startsWith(OVERLOADED));

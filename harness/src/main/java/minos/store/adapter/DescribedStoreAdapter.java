@@ -8,13 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import minos.cluster.Capability;
 import minos.cluster.Client;
 import minos.cluster.Cluster;
 import minos.cluster.CustomFaults;
 import minos.cluster.Members;
 import minos.cluster.NodeVersions;
-import minos.cluster.ServerLogFormat;
+import minos.cluster.StoreEvent;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.host.cluster.ServerLocation;
 import minos.host.cluster.Servers;
@@ -48,6 +49,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   private final CustomFaults faults;
   private final RunningVersions versions;
   private final Optional<Members> members;
+  private final ServerOutputWatch output;
   private final Optional<LeaderWatch> leaders;
   private final Optional<ClientProgramPool> clients;
 
@@ -86,6 +88,11 @@ public final class DescribedStoreAdapter implements StoreAdapter {
             .map(calls ->
                 new DescribedStoreMembers(
                     store, calls, sites, started.inside(), sender, probe::serves));
+    this.output =
+        new ServerOutputWatch(
+            store.control().leader().logFormat(),
+            store.control().logLines().triggers(),
+            servers.nodes());
     this.leaders = leaderQuestion().map(question -> new LeaderWatch(setup.nodes(), question, time));
     this.clients =
         programs.map(
@@ -99,13 +106,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
         .request()
         .<LeaderWatch.Question>map(
             call -> node -> probe.term(call, LocalServerShell.server(sites, node)))
-        .or(() ->
-            store
-                .control()
-                .leader()
-                .logFormat()
-                .filter(ServerLogFormat::hasRoles)
-                .map(format -> new LoggedLeadership(format, servers.nodes())));
+        .or(() -> Optional.of(output).filter(ServerOutputWatch::hasRoles));
   }
 
   /** Whether all servers have served, since clients use each of them. */
@@ -214,6 +215,25 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   @Override
   public List<String> primaries() {
     return leaders.map(LeaderWatch::leaders).orElse(List.of());
+  }
+
+  @Override
+  public void watch(Consumer<StoreEvent> listener) {
+    leaders.ifPresent(watch ->
+        watch.onClaim(node -> listener.accept(new StoreEvent(StoreEvent.Kind.LEADER, node))));
+    output.watch(event -> {
+      if (event.kind() == StoreEvent.Kind.LEADER) {
+        leaders.ifPresent(watch -> watch.askNow(event.node()));
+      } else {
+        listener.accept(event);
+      }
+    });
+  }
+
+  /** Needless if the servers log their roles, since each such line makes Minos ask. */
+  @Override
+  public void expectElection() {
+    leaders.filter(any -> !output.hasRoles()).ifPresent(LeaderWatch::hurry);
   }
 
   @Override

@@ -5,8 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import minos.time.Polling;
 import minos.time.Time;
@@ -18,6 +19,7 @@ import minos.time.Time;
  */
 final class LeaderWatch implements AutoCloseable {
   private static final long PAUSE_MIN_NANOS = 100_000_000;
+  private static final long HURRIED_PAUSE_NANOS = 10_000_000;
   private static final long PAUSE_MAX_NANOS = 3_000_000_000L;
 
   /** A claim ends if its server takes longer to repeat it, and three times as long as before. */
@@ -28,7 +30,9 @@ final class LeaderWatch implements AutoCloseable {
   private final List<Server> servers;
   private final Question question;
   private final Time time;
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private volatile boolean closed;
+  private volatile long hurriesUntil;
+  private volatile Consumer<String> onClaim = node -> {};
   private boolean hasBegun;
 
   /** Asks a server whether it leads; may block. */
@@ -73,13 +77,32 @@ final class LeaderWatch implements AutoCloseable {
     }
   }
 
+  /** Sets who hears of each server that begins or ends to lead, on any thread. */
+  void onClaim(Consumer<String> listener) {
+    onClaim = listener;
+  }
+
+  /** Asks a server without waiting for its turn. */
+  void askNow(String node) {
+    servers.stream()
+        .filter(server -> server.node.equals(node))
+        .forEach(server -> server.turn.release());
+  }
+
+  /** Asks the servers that do not lead more often, for the next moment. */
+  void hurry() {
+    hurriesUntil = time.nanos() + PAUSE_MIN_NANOS;
+  }
+
   @Override
   public void close() {
-    closed.countDown();
+    closed = true;
+    servers.forEach(server -> server.turn.release());
   }
 
   private final class Server {
     private final String node;
+    private final Semaphore turn = new Semaphore(0);
     private Optional<Claim> claim = Optional.empty();
     private OptionalLong askedAt = OptionalLong.empty();
     private long answerNanos = -1;
@@ -90,10 +113,17 @@ final class LeaderWatch implements AutoCloseable {
 
     void watch() {
       try {
-        do {
+        while (!closed) {
+          boolean led = claim().isPresent();
           asked();
-          answered(question.term(node));
-        } while (!closed.await(pauseNanos(), TimeUnit.NANOSECONDS));
+          OptionalLong term = question.term(node);
+          answered(term);
+          if (led != term.isPresent()) {
+            onClaim.accept(node);
+          }
+          boolean unused = turn.tryAcquire(pauseNanos(), TimeUnit.NANOSECONDS);
+          turn.drainPermits();
+        }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
@@ -103,6 +133,9 @@ final class LeaderWatch implements AutoCloseable {
      * Slow questions cost the machine much, so followers get fewer of them while a server leads.
      */
     private long pauseNanos() {
+      if (time.nanos() < hurriesUntil && claim().isEmpty()) {
+        return Math.clamp(2 * answerNanos(), HURRIED_PAUSE_NANOS, PAUSE_MAX_NANOS);
+      }
       boolean matters = claim().isPresent() || claims().findAny().isEmpty();
       return Math.clamp(answerNanos() * (matters ? 1 : 5), PAUSE_MIN_NANOS, PAUSE_MAX_NANOS);
     }

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import minos.store.request.RequestDescription;
+import minos.store.request.RequestTemplate;
 import minos.store.request.StoreOperation;
 
 /**
@@ -37,5 +38,12 @@ public record StoreClients(
     return driver
         .map(BuiltInClientDescription::workloads)
         .orElseGet(() -> StoreOperation.workloads(operations()));
+  }
+
+  /** Whether each client, or each operation, is a program of its own. */
+  public boolean arePrograms() {
+    return program.isPresent()
+        || calls.values().stream()
+            .anyMatch(call -> call.request() instanceof RequestTemplate.Command);
   }
 }

@@ -57,7 +57,8 @@ public record StoreDescription(
       Optional<RequestDescription> ready,
       Leader leader,
       Optional<MembershipRequests> members,
-      Map<String, FaultCommand> faults) {}
+      Map<String, FaultCommand> faults,
+      LogLines logLines) {}
 
   /**
    * @param services of a compose file, one for each node; empty without such a file

@@ -8,12 +8,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import minos.cluster.ServerLogFormat;
+import minos.store.description.LogLines;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 
 /** Parses how the servers log their state: {@code events: {line: 'term=(?<term>\d+)'}}. */
 final class ServerLogFormatParser {
   static final String KEY = "events";
+  static final String TRIGGERS = "faults-after";
 
   private static final String LINE = "line";
   private static final String JSON = "json";
@@ -56,6 +58,18 @@ final class ServerLogFormatParser {
             List.copyOf(lines),
             Map.copyOf(fields),
             pattern(part, LEADER, part.text(LEADER).orElse("(?i)^(leader|master|primary)$"))));
+  }
+
+  static LogLines lines(YamlFields root) throws MalformedYamlException {
+    return new LogLines(patterns(root, TRIGGERS));
+  }
+
+  private static List<Pattern> patterns(YamlFields root, String key) throws MalformedYamlException {
+    List<Pattern> patterns = new ArrayList<>();
+    for (String text : root.texts(key)) {
+      patterns.add(pattern(root, key, text));
+    }
+    return List.copyOf(patterns);
   }
 
   private static Pattern pattern(YamlFields part, String key, String text)

@@ -41,6 +41,7 @@ public final class StoreDescriptionParser {
           MembershipRequestsParser.KEY,
           Promises.KEY,
           ServerLogFormatParser.KEY,
+          ServerLogFormatParser.TRIGGERS,
           FaultCommandParser.KEY);
 
   private static final Duration TAKEOVER = Duration.ofSeconds(3);
@@ -129,7 +130,8 @@ public final class StoreDescriptionParser {
             ServerLogFormatParser.format(root),
             ServerDescriptionParser.duration(root, "takeover", TAKEOVER)),
         MembershipRequestsParser.members(root, places),
-        new FaultCommandParser(root, places).faults());
+        new FaultCommandParser(root, places).faults(),
+        ServerLogFormatParser.lines(root));
   }
 
   /** The request {@code ready}, at the top level or below {@code start}. */

@@ -140,7 +140,7 @@ class HuntCommandTest {
         "--fault-schedule rotatoin | unknown --fault-schedule 'rotatoin'; did you mean 'rotation'?"
             + " (known: turns, rotation, in-order, bursts, staggered, known-sequences,"
             + " pause-then-kill, partition-then-kill, partition-then-members, rolling-restart,"
-            + " staggered-kills, crash-loop)",
+            + " staggered-kills, crash-loop, dense)",
         "--fault-schedule pause-then-kill | --fault-schedule pause-then-kill picks its own faults"
             + " (pause-leader, kill-minority); drop --faults",
         "--faults swarm --fault-interval 2s | --faults swarm draws its own schedule; drop"

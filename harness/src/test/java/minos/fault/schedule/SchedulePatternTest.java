@@ -48,14 +48,16 @@ class SchedulePatternTest {
   }
 
   @ParameterizedTest(name = "{0}")
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "STAGGERED_KILLS")
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"STAGGERED_KILLS", "DENSE"})
   void begins_every_kind_and_heals_each_family_before_it_breaks_it_again(SchedulePattern rhythm) {
     for (long seed = 0; seed < 50; seed++) {
       Set<Fault> begun = new HashSet<>();
       Set<Fault.Family> broken = new HashSet<>();
       for (Step step : steps(rhythm, Optional.empty(), new Seed(seed))) {
         switch (step.action()) {
-          case FaultAction.Inject(Fault fault) -> {
+          case FaultAction.Inject(Fault fault, var trigger) -> {
             assertTrue(broken.add(fault.family()), step::toString);
             begun.add(fault);
           }
@@ -137,6 +139,8 @@ class SchedulePatternTest {
     long heals = 0;
     while (heals < 4) {
       switch (schedule.next(now)) {
+        case FaultSchedule.Next.Await await ->
+            throw new AssertionError("waits for " + await.event());
         case Next.Wait(long until, FaultSchedule rest) -> {
           now = until;
           schedule = rest;
@@ -297,7 +301,9 @@ class SchedulePatternTest {
   private static List<Fault> begun(Stream<FaultAction> actions) {
     return actions
         .flatMap(action ->
-            action instanceof FaultAction.Inject(Fault fault) ? Stream.of(fault) : Stream.empty())
+            action instanceof FaultAction.Inject(Fault fault, var trigger)
+                ? Stream.of(fault)
+                : Stream.empty())
         .toList();
   }
 

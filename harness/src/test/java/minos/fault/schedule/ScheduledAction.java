@@ -37,6 +37,10 @@ record ScheduledAction(long nanos, FaultAction action) {
           now = until;
           rest = after;
         }
+        case Next.Await(var event, long until, FaultSchedule after) -> {
+          now = until;
+          rest = after;
+        }
         case Next.Done done -> {
           return begun;
         }

@@ -151,7 +151,7 @@ class StoreDescriptionParserTest {
             + " arguments, ports, member, environment, logs, data, files, start, restart,"
             + " image, build,"
             + " compose, nodes, ready, leads, takeover, client, operations, members, promises,"
-            + " events, faults, versions, downgrade, read, write, cas, delete, add, append,"
+            + " events, faults-after, faults, versions, downgrade, read, write, cas, delete, add, append,"
             + " enqueue, dequeue, acquire, release, txn",
         "command: ./s/client: c | 2: 'client' needs 'operations', the operations that the program"
             + " supports, such as [read, write]",

@@ -1,0 +1,282 @@
+package minos.fault.schedule;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import minos.cluster.StoreEvent.Kind;
+import minos.fault.BuiltInFaultType;
+import minos.fault.Fault;
+import minos.fault.Fault.Family;
+import minos.fault.FaultType;
+import minos.fault.schedule.DenseFaults.Use;
+import minos.fault.schedule.DenseStep.Purpose;
+import minos.generate.Seed;
+
+/**
+ * Draws the steps of one round. Most rounds are a walk of a few moves. Each move takes some nodes
+ * away, may restart others, and only then brings back those of the move before, so that the store
+ * never gets a quiet moment to repair itself.
+ *
+ * <p>For example: cut off the leader; as soon as the next one has acknowledged a write, cut off
+ * that one, restart the third node, and let the first one back. Now only the restarted node knows
+ * the write, and the first one has entries that it must give up.
+ */
+final class DenseRound {
+  private static final int MOVES_MIN = 2;
+
+  /** Percentages. */
+  private static final int RARELY = 12;
+
+  private static final int MOSTLY = 65;
+
+  /** Whom a move takes away. */
+  private enum Side {
+    LEADER,
+    DEAF_LEADER,
+    FOLLOWERS,
+    ANY,
+    NOBODY
+  }
+
+  private static final List<Side> OTHER_SIDES =
+      List.of(
+          Side.DEAF_LEADER,
+          Side.DEAF_LEADER,
+          Side.FOLLOWERS,
+          Side.FOLLOWERS,
+          Side.FOLLOWERS,
+          Side.FOLLOWERS,
+          Side.ANY,
+          Side.NOBODY);
+
+  private final DenseStyle style;
+  private final DenseFaults faults;
+  private final List<String> nodes;
+  private final StoreView view;
+  private final int faultsBefore;
+  private final List<DenseStep> steps = new ArrayList<>();
+  private final List<FaultType> used = new ArrayList<>();
+
+  /** What heals the faults of the latest move, and those that last until the end of the round. */
+  private final List<DenseStep> ofMove = new ArrayList<>();
+
+  private final List<DenseStep> ofRound = new ArrayList<>();
+  private Seed seed;
+
+  /**
+   * @param view tells which kinds of events the store has
+   * @param faultsBefore number of faults in earlier rounds
+   */
+  DenseRound(DenseFaults faults, List<String> nodes, StoreView view, int faultsBefore, Seed seed) {
+    this.faults = faults;
+    this.nodes = nodes;
+    this.view = view;
+    this.faultsBefore = faultsBefore;
+    this.seed = seed;
+    this.style = DenseStyle.draw(seed.child("style"));
+  }
+
+  /** The type of each fault that was drawn. */
+  List<FaultType> used() {
+    return used;
+  }
+
+  boolean canSeparate() {
+    return faults.has(is(Use.SEPARATE));
+  }
+
+  /**
+   * Takes the leader away for longer than a takeover may last: leases and sessions expire only
+   * then.
+   */
+  List<DenseStep> longSeparation() {
+    FaultType type =
+        faults
+            .draw(FaultType::isBetweenNodes)
+            .or(() -> faults.draw(is(Use.SEPARATE)))
+            .orElseThrow();
+    ofMove.add(inject(type, DenseTargets::leader));
+    awaitElection();
+    steps.add(new DenseStep.Pause(0.25, view.takeoverNanos() * 11 / 10));
+    return finish();
+  }
+
+  List<DenseStep> alone() {
+    ofRound.add(inject(faults.draw(is(Use.ALONE)).orElseThrow(), DenseTargets::any));
+    await(Kind.WRITE, Purpose.TRIGGER);
+    steps.add(new DenseStep.Pause(2, 0));
+    return finish();
+  }
+
+  List<DenseStep> walk() {
+    background(Family.PACKETS, style.packets());
+    background(Family.CLOCK, RARELY);
+    background(Family.RESOURCES, RARELY);
+    await(Kind.WRITE, Purpose.TRIGGER);
+    int moves = MOVES_MIN + draw().below(style.movesMax() - MOVES_MIN + 1);
+    for (int move = 0; move < moves; move++) {
+      if (!move(chance(style.leaderMoves()) ? Side.LEADER : draw().pick(OTHER_SIDES))) {
+        break;
+      }
+    }
+    return finish();
+  }
+
+  private void background(Family family, int percent) {
+    Predicate<FaultType> wanted = is(Use.BACKGROUND).and(type -> type.family() == family);
+    if (!faults.isMissing(wanted) && canSeparate() && !chance(percent)) {
+      return;
+    }
+    faults
+        .draw(wanted)
+        .ifPresent(type -> {
+          Seed own = draw();
+          ofRound.add(
+              type == BuiltInFaultType.PACKETS_DELAY
+                  ? inject(
+                      type,
+                      new DenseStep.Inject((now, election) ->
+                          new DenseTargets(nodes, now, own).delayed(type, election)))
+                  : inject(type, DenseTargets::any));
+        });
+  }
+
+  /** Returns whether the round can go on; it cannot if a node may have refused its files. */
+  private boolean move(Side side) {
+    List<DenseStep> back = List.copyOf(ofMove);
+    ofMove.clear();
+    boolean losesLeader = separate(side);
+    boolean damages =
+        faults.has(is(Use.DAMAGE))
+            && (!canSeparate()
+                || (losesLeader
+                    && !back.isEmpty()
+                    && (faults.isMissing(is(Use.DAMAGE)) || chance(style.restarts() / 2))));
+    if (damages) {
+      ofRound.addFirst(inject(faults.draw(is(Use.DAMAGE)).orElseThrow(), DenseTargets::remaining));
+    } else if (side == Side.NOBODY || chance(style.restarts())) {
+
+      boolean unused = restart(chance(MOSTLY) ? DenseTargets::remaining : DenseTargets::any);
+    }
+    steps.addAll(back);
+    if (damages) {
+      awaitElection();
+      pause(1);
+    } else {
+      awaitNextMove(losesLeader);
+    }
+    return !damages;
+  }
+
+  /** Returns whether the others have to elect a leader. */
+  private boolean separate(Side side) {
+    Optional<FaultType> type = side == Side.NOBODY ? Optional.empty() : separator();
+    type.ifPresent(it ->
+        ofMove.add(
+            inject(
+                it,
+                switch (side) {
+                  case LEADER -> DenseTargets::leader;
+                  case DEAF_LEADER -> DenseTargets::deafLeader;
+                  case FOLLOWERS -> DenseTargets::followers;
+                  case ANY, NOBODY -> DenseTargets::any;
+                })));
+    return type.isPresent() && (side == Side.LEADER || side == Side.DEAF_LEADER);
+  }
+
+  private Optional<FaultType> separator() {
+    boolean isPartition =
+        !faults.isMissing(is(Use.SEPARATE).and(type -> !type.isBetweenNodes()))
+            && chance(style.partitions());
+    return faults
+        .draw(is(Use.SEPARATE).and(type -> type.isBetweenNodes() == isPartition))
+        .or(() -> faults.draw(is(Use.SEPARATE)));
+  }
+
+  /** Ends nodes and starts them again at once; returns false if no such fault is selected. */
+  private boolean restart(BiFunction<DenseTargets, FaultType, Fault> target) {
+    Optional<FaultType> type = faults.draw(is(Use.SEPARATE).and(it -> it.family() == Family.KILL));
+    type.ifPresent(it -> steps.add(inject(it, target)));
+    return type.isPresent();
+  }
+
+  private void awaitNextMove(boolean losesLeader) {
+    if (losesLeader && view.events().containsKey(Kind.VOTE) && chance(style.restarts() / 2)) {
+      restartAfter(Kind.VOTE);
+    }
+    if (losesLeader) {
+      awaitElection();
+    }
+    if (view.events().containsKey(Kind.LOG_LINE) && chance(style.restarts())) {
+      restartAfter(Kind.LOG_LINE);
+    }
+    // Otherwise the next move follows the election, or the return of the nodes.
+    if (losesLeader ? draw().flip() : !chance(RARELY)) {
+      await(Kind.WRITE, Purpose.TRIGGER);
+    }
+    if (chance(style.pauses())) {
+      pause(losesLeader ? 1 : 3);
+    }
+  }
+
+  private void restartAfter(Kind event) {
+    await(event, Purpose.TRIGGER);
+    boolean unused = restart((targets, type) -> targets.nodeOf(event, type));
+  }
+
+  private void awaitElection() {
+    await(view.leader().isPresent() ? Kind.LEADER : Kind.WRITE, Purpose.ELECTION);
+  }
+
+  /** Heals everything, and gives clients the time to read what has become of their changes. */
+  private List<DenseStep> finish() {
+    steps.addAll(ofMove);
+    steps.addAll(ofRound);
+    await(Kind.WRITE, Purpose.RECOVERY);
+    pause(1);
+    return List.copyOf(steps);
+  }
+
+  /** Adds a fault, and returns the step that heals it. */
+  private DenseStep inject(FaultType type, BiFunction<DenseTargets, FaultType, Fault> target) {
+    Seed own = draw();
+    return inject(
+        type,
+        new DenseStep.Inject(
+            (now, election) -> target.apply(new DenseTargets(nodes, now, own), type)));
+  }
+
+  private DenseStep inject(FaultType type, DenseStep.Inject step) {
+    if (!steps.isEmpty() && steps.getLast() instanceof DenseStep.Heal(FaultAction.Heal last)) {
+      await(last.family() == Family.KILL ? Kind.RESTART : Kind.HEAL, Purpose.TRIGGER);
+    }
+    steps.add(step);
+    used.add(type);
+    return new DenseStep.Heal(
+        new FaultAction.Heal(type.family(), OptionalLong.of(faultsBefore + (long) used.size())));
+  }
+
+  private void await(Kind event, Purpose purpose) {
+    steps.add(new DenseStep.Await(event, purpose));
+  }
+
+  private void pause(double electionsMax) {
+    steps.add(new DenseStep.Pause(draw().uniform() * electionsMax, 0));
+  }
+
+  private static Predicate<FaultType> is(Use use) {
+    return type -> Use.of(type) == use;
+  }
+
+  private boolean chance(int percent) {
+    return draw().below(100) < percent;
+  }
+
+  private Seed draw() {
+    seed = seed.child("next");
+    return seed;
+  }
+}

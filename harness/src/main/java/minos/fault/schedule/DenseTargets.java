@@ -1,0 +1,162 @@
+package minos.fault.schedule;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import minos.cluster.Grudge;
+import minos.cluster.StoreEvent;
+import minos.fault.Fault;
+import minos.fault.FaultRecord;
+import minos.fault.FaultType;
+import minos.fault.FaultValue;
+import minos.fault.NamedFaults;
+import minos.fault.target.AutomaticTargetNodes;
+import minos.fault.target.ExplicitTargetNodes;
+import minos.fault.target.NamedPartitionShape;
+import minos.fault.target.PartitionShape;
+import minos.generate.Seed;
+
+/** Chooses the nodes of a fault in a {@link DenseRound}, by what they are doing when it begins. */
+record DenseTargets(List<String> nodes, StoreView view, Seed seed) {
+  private static final long DELAY_MAX_NANOS = 100_000_000;
+
+  /**
+   * The leader; for a store that does not name it, the node that has acknowledged a change last.
+   */
+  private String leader() {
+    return view.leader()
+        .or(() -> view.nodeOf(StoreEvent.Kind.WRITE))
+        .filter(nodes::contains)
+        .orElseGet(() -> seed.pick(nodes));
+  }
+
+  /** The other nodes in random order, but those first that no fault keeps away. */
+  private List<String> followers() {
+    Set<String> away = away();
+    String leader = leader();
+    return seed.shuffle(nodes).stream()
+        .filter(node -> !node.equals(leader))
+        .sorted(Comparator.comparing(away::contains))
+        .toList();
+  }
+
+  /** The nodes that are down, paused, or on the smaller side of a partition. */
+  private Set<String> away() {
+    Set<String> away = new HashSet<>();
+    for (FaultRecord fault : view.active()) {
+      if (DenseFaults.Use.of(fault.fault().type()) == DenseFaults.Use.SEPARATE) {
+        away.addAll(
+            fault.fault().family() == Fault.Family.PARTITION
+                ? Collections.min(fault.sides(nodes), Comparator.comparingInt(List::size))
+                : fault.nodes());
+      }
+    }
+    return away;
+  }
+
+  private int minority() {
+    return Math.max(1, (nodes.size() - 1) / 2);
+  }
+
+  /**
+   * Takes the leader away; in a partition, followers that have its latest changes may go with it.
+   */
+  Fault leader(FaultType type) {
+    if (!type.isBetweenNodes()) {
+      return view.leader().isPresent()
+          ? new Fault.OnNodes(type, AutomaticTargetNodes.LEADER)
+          : Fault.on(type, List.of(leader()));
+    }
+    List<String> side =
+        Stream.concat(
+                Stream.of(leader()),
+                followers().stream().limit(seed.child("company").below(minority())))
+            .toList();
+    return separated(type, NamedPartitionShape.LEADER, side);
+  }
+
+  /** Takes as many followers away as the leader can do without. */
+  Fault followers(FaultType type) {
+    List<String> side = followers().stream().limit(minority()).toList();
+    if (side.isEmpty()) {
+      return leader(type);
+    }
+    return type.isBetweenNodes()
+        ? separated(type, NamedPartitionShape.FOLLOWERS, side)
+        : Fault.on(type, side);
+  }
+
+  /**
+   * Lets the leader's messages pass but not the replies, so that it does not know what its
+   * followers have stored.
+   */
+  Fault deafLeader(FaultType type) {
+    if (!type.isBetweenNodes()) {
+      return leader(type);
+    }
+    return partition(
+        type, NamedPartitionShape.ONE_WAY, new Grudge(Map.of(leader(), Set.copyOf(followers()))));
+  }
+
+  /** Any of the usual targets of the type. */
+  Fault any(FaultType type) {
+    return new NamedFaults(
+            type.label(),
+            type.faults().stream()
+                .filter(fault -> fault.weight() > 0 && fault.affects(nodes.size()))
+                .toList())
+        .draw(seed);
+  }
+
+  /**
+   * Hits the nodes that no fault keeps away. When one separation replaces another, these are all
+   * that the old majority and the new one have in common, so only they can pass on what was
+   * acknowledged.
+   */
+  Fault remaining(FaultType type) {
+    Set<String> away = away();
+    List<String> remaining =
+        seed.shuffle(nodes).stream()
+            .filter(node -> !away.contains(node))
+            .limit(type.losesData() ? minority() : nodes.size())
+            .toList();
+    return remaining.isEmpty()
+        ? new Fault.OnNodes(type, AutomaticTargetNodes.ONE)
+        : Fault.on(type, remaining);
+  }
+
+  Fault nodeOf(StoreEvent.Kind event, FaultType type) {
+    return Fault.on(
+        type, List.of(view.nodeOf(event).filter(nodes::contains).orElseGet(this::leader)));
+  }
+
+  /**
+   * Delays all packets, so that messages are under way for a good part of the time, but elections
+   * still succeed.
+   */
+  Fault delayed(FaultType type, long electionNanos) {
+    long most = Math.min(electionNanos / 8, DELAY_MAX_NANOS);
+    long millis = Math.max(1, seed.between(most / 4, most) / 1_000_000);
+    Map<String, Long> delays =
+        nodes.stream().collect(Collectors.toMap(Function.identity(), node -> millis));
+    return new Fault.Resolved(
+        new Fault.OnNodes(type, AutomaticTargetNodes.ALL), new FaultValue.Amounts(delays));
+  }
+
+  private Fault separated(FaultType type, PartitionShape shape, List<String> side) {
+    Grudge grudge =
+        PartitionShape.islands(side, nodes.stream().filter(node -> !side.contains(node)).toList());
+    return partition(
+        type, view.leader().isPresent() ? shape : new ExplicitTargetNodes(side), grudge);
+  }
+
+  private static Fault partition(FaultType type, PartitionShape shape, Grudge grudge) {
+    return new Fault.Resolved(new Fault.Partition(type, shape), new FaultValue.CutLinks(grudge));
+  }
+}

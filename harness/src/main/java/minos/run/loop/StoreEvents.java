@@ -1,0 +1,42 @@
+package minos.run.loop;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import minos.cluster.StoreEvent;
+import minos.fault.schedule.StoreView;
+
+/** Collects the events of a run's store, and passes them on. Used on the run's event loop. */
+final class StoreEvents {
+  private final Map<StoreEvent.Kind, StoreView.Seen> latest = new EnumMap<>(StoreEvent.Kind.class);
+  private final List<Consumer<StoreEvent.Kind>> listeners = new ArrayList<>();
+
+  void listen(Consumer<StoreEvent.Kind> listener) {
+    listeners.add(listener);
+  }
+
+  void add(StoreEvent event, long nanos) {
+    add(event, nanos, nanos);
+  }
+
+  /** See {@link StoreView.Seen}. */
+  void add(StoreEvent event, long nanos, long beganNanos) {
+    latest.merge(
+        event.kind(),
+        new StoreView.Seen(event.node(), nanos, beganNanos),
+        (old, next) ->
+            new StoreView.Seen(next.node(), nanos, Math.max(old.beganNanos(), beganNanos)));
+    listeners.forEach(listener -> listener.accept(event.kind()));
+  }
+
+  /** The latest event of each kind, by a clock that is this much behind that of the run. */
+  Map<StoreEvent.Kind, StoreView.Seen> latest(long behindNanos) {
+    Map<StoreEvent.Kind, StoreView.Seen> shifted = new EnumMap<>(latest);
+    shifted.replaceAll((kind, seen) ->
+        new StoreView.Seen(
+            seen.node(), seen.nanos() - behindNanos, seen.beganNanos() - behindNanos));
+    return shifted;
+  }
+}

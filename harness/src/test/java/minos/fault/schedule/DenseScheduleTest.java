@@ -1,0 +1,186 @@
+package minos.fault.schedule;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import minos.cluster.Capability;
+import minos.cluster.Deployment;
+import minos.cluster.StoreEvent.Kind;
+import minos.fault.Fault;
+import minos.fault.FaultSupport;
+import minos.fault.FaultTrigger;
+import minos.fault.FaultType;
+import minos.fault.NamedFaults;
+import minos.fault.schedule.FaultSchedule.Next;
+import minos.generate.Seed;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@DisplayName("The dense schedule")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class DenseScheduleTest {
+
+  private static final long MILLISECOND = 1_000_000;
+  private static final long MINUTE = 60_000 * MILLISECOND;
+  private static final String FAULTS =
+      "partition,partition-reject,packets-delay,kill,pause,disk-flip-log";
+
+  /**
+   * A store that elects a leader, and acknowledges a write, some time after the schedule has begun
+   * to wait for it.
+   */
+  private static List<FaultAction> actions(
+      String faults, int nodes, long electionNanos, long seed) {
+    List<NamedFaults> kinds = NamedFaults.parse(faults, new FaultSupport(nodes, Map.of()));
+    List<NamedFaults> untested = new ArrayList<>(kinds);
+    FaultSchedule schedule =
+        DenseSchedule.of(kinds, Deployment.nodeNames(nodes), Optional.empty(), new Seed(seed));
+    Map<Kind, StoreView.Seen> events = new EnumMap<>(Kind.class);
+    List<FaultAction> actions = new ArrayList<>();
+    for (long now = 0; now < MINUTE; ) {
+      switch (schedule
+          .seeing(
+              new StoreView(
+                  Optional.of("n2"),
+                  Map.copyOf(events),
+                  List.of(),
+                  List.copyOf(untested),
+                  6 * electionNanos))
+          .next(now)) {
+        case Next.Begin begin -> {
+          actions.add(begin.action());
+          untested.removeIf(kind ->
+              begin.action() instanceof FaultAction.Inject inject && kind.covers(inject.fault()));
+          schedule = begin.rest();
+          now += MILLISECOND;
+        }
+        case Next.Wait wait -> {
+          schedule = wait.rest();
+          now = wait.untilNanos();
+        }
+        case Next.Await await -> {
+          schedule = await.rest();
+          now += await.event() == Kind.LEADER ? electionNanos : electionNanos / 10;
+          events.put(await.event(), new StoreView.Seen("n2", now));
+        }
+        case Next.Done done -> throw new AssertionError("it has ended");
+      }
+    }
+    return actions;
+  }
+
+  private static List<FaultAction.Inject> injections(List<FaultAction> actions) {
+    return actions.stream()
+        .filter(FaultAction.Inject.class::isInstance)
+        .map(FaultAction.Inject.class::cast)
+        .toList();
+  }
+
+  @Test
+  void gives_a_fast_store_many_faults_and_a_slow_one_few() {
+    assertTrue(injections(actions(FAULTS, 3, 250 * MILLISECOND, 1)).size() >= 100);
+    assertTrue(injections(actions(FAULTS, 3, 5_000 * MILLISECOND, 1)).size() <= 20);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3, 4, 5})
+  void overlaps_faults_but_only_those_that_can_be_active_together_and_heals_each_once(int nodes) {
+    int mostActive = 0;
+    for (long seed = 1; seed <= 20; seed++) {
+      Map<Long, Fault> active = new HashMap<>();
+      long number = 0;
+      for (FaultAction action :
+          actions(nodes == 2 ? "partition,kill" : FAULTS, nodes, 250 * MILLISECOND, seed)) {
+        switch (action) {
+          case FaultAction.Inject inject -> active.put(++number, inject.fault());
+          case FaultAction.Heal heal ->
+              assertEquals(
+                  heal.family(),
+                  Objects.requireNonNull(active.remove(heal.number().getAsLong())).family());
+        }
+        assertTrue(
+            active.values().stream()
+                    .map(Fault::type)
+                    .filter(FaultType::isBetweenNodes)
+                    .distinct()
+                    .count()
+                <= 1,
+            active::toString);
+        assertTrue(
+            active.values().stream().filter(fault -> fault.family() == Fault.Family.PACKETS).count()
+                <= 1,
+            active::toString);
+        mostActive = Math.max(mostActive, active.size());
+      }
+    }
+    assertTrue(mostActive >= 3 && mostActive <= 5, "at most " + mostActive + " at once");
+  }
+
+  @Test
+  void injects_all_selected_types_and_no_others_and_names_the_events_that_they_follow() {
+    List<FaultAction.Inject> injected = injections(actions(FAULTS, 3, 250 * MILLISECOND, 1));
+
+    assertEquals(
+        Set.of(FAULTS.split(",", -1)),
+        injected.stream().map(it -> it.fault().type().label()).collect(Collectors.toSet()));
+    assertEquals(
+        Set.of(Kind.LEADER, Kind.WRITE, Kind.RESTART, Kind.HEAL),
+        injected.stream()
+            .flatMap(it -> it.trigger().stream())
+            .map(FaultTrigger::event)
+            .collect(Collectors.toSet()));
+  }
+
+  @Test
+  void refuses_a_fault_that_names_its_nodes() {
+    assertEquals(
+        Optional.of("it chooses the nodes itself; name kill instead of kill-leader"),
+        SchedulePattern.DENSE.conflict(
+            NamedFaults.parse("kill-leader", new FaultSupport(3, Map.of())), 3));
+  }
+
+  @Test
+  void gets_from_available_what_can_be_had_and_is_promised() {
+    FaultSupport support =
+        new FaultSupport(
+            3,
+            Map.of(Capability.REJECT, "no", Capability.POWER_LOSS, "no"),
+            List.of("compact"),
+            Set.of(Fault.Family.PAUSE));
+
+    Set<String> types =
+        NamedFaults.parse("available", support).stream()
+            .flatMap(kind -> kind.faults().stream())
+            .map(fault -> fault.type().label())
+            .collect(Collectors.toSet());
+
+    assertTrue(
+        types.containsAll(List.of("partition", "kill", "disk-flip-log", "packets-hold", "compact")),
+        types::toString);
+    assertTrue(
+        Collections.disjoint(
+            types,
+            List.of(
+                "partition-reject",
+                "power-loss",
+                "pause",
+                "disk-truncate-log",
+                "kill-for-good",
+                "wipe")),
+        types::toString);
+  }
+}

@@ -1,0 +1,72 @@
+package minos.fault.schedule;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import minos.cluster.StoreEvent.Kind;
+import minos.fault.Fault;
+import minos.fault.FaultTrigger;
+import minos.fault.schedule.FaultSchedule.Next;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A script whose fault waits for an event")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class ScriptScheduleTest {
+
+  private static final long SECOND = 1_000_000_000;
+
+  /** The kill has waited from second 4 to 5. */
+  private static final FaultSchedule SCHEDULE =
+      new FaultScript(
+              "test",
+              List.of(
+                  new FaultScript.Entry(
+                      Fault.byLabel("kill-leader").orElseThrow(),
+                      5 * SECOND,
+                      OptionalLong.of(7 * SECOND),
+                      Optional.of(new FaultTrigger(Kind.LEADER, SECOND)))))
+          .schedule();
+
+  private static Next at(long nanos, long electedNanos) {
+    return SCHEDULE
+        .seeing(
+            new StoreView(
+                Optional.empty(),
+                Map.of(Kind.LEADER, new StoreView.Seen("n1", electedNanos)),
+                List.of(),
+                List.of(),
+                SECOND))
+        .next(nanos);
+  }
+
+  @Test
+  void ignores_an_event_from_before_its_wait() {
+    assertInstanceOf(Next.Wait.class, at(3 * SECOND, 3 * SECOND));
+    assertInstanceOf(Next.Await.class, at(6 * SECOND, 3 * SECOND));
+  }
+
+  @Test
+  void begins_with_the_event_and_lasts_as_long_as_before() {
+    Next.Begin begin = assertInstanceOf(Next.Begin.class, at(6 * SECOND, 6 * SECOND));
+
+    assertEquals(
+        Optional.of(new FaultTrigger(Kind.LEADER, 2 * SECOND)),
+        ((FaultAction.Inject) begin.action()).trigger());
+    assertEquals(
+        8 * SECOND, assertInstanceOf(Next.Wait.class, begin.rest().next(6 * SECOND)).untilNanos());
+  }
+
+  @Test
+  void begins_without_the_event_in_the_end_and_does_not_claim_to_have_followed_it() {
+    Next.Begin begin = assertInstanceOf(Next.Begin.class, at(9 * SECOND, 0));
+
+    assertEquals(Optional.empty(), ((FaultAction.Inject) begin.action()).trigger());
+  }
+}

@@ -1,0 +1,77 @@
+package minos.whole;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import minos.local.LocalProgram;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("The default run of a described store")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class ProvingGroundTest {
+
+  private static final Path STORE = Path.of("proving-ground/python").toAbsolutePath();
+
+  @TempDir private Path folder = Path.of(".");
+
+  @BeforeEach
+  void needs_python_and_linux() {
+    assumeTrue(LocalProgram.find("python3").isPresent() && Files.exists(Path.of("/proc/net/tcp")));
+  }
+
+  /** Elections are slower than usual, since other tests keep the machine busy. */
+  private MinosProcess run(String bug, String... options) throws IOException {
+    String description =
+        Files.readString(STORE.resolve("minos.yaml"))
+            .replace(
+                "python3 store.py",
+                "python3 " + STORE.resolve("store.py") + " --election-timeout 0.5 --rpc-timeout 1");
+    Path file =
+        Files.writeString(
+            folder.resolve("store.yaml"),
+            description
+                + "environment: {BUG: '"
+                + bug
+                + "'}\nfaults-after: [became follower]\ntakeover: 5s\n");
+    return MinosProcess.start(
+        folder.resolve("results"),
+        Stream.concat(
+                Stream.of("run", "--system=exec", "--program=" + file, "--nodes=3", "--seed=1"),
+                Stream.of(options))
+            .toArray(String[]::new));
+  }
+
+  @Test
+  void finds_a_leader_that_reads_without_asking() throws Exception {
+    try (MinosProcess run = run("local_read", "--fail-fast", "--time=60s")) {
+      assertEquals(1, run.exit(), run.said());
+      assertTrue(run.said().contains("--fault-schedule dense --faults available"), run.said());
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void finds_no_violation_without_a_bug_and_lets_faults_follow_events() throws Exception {
+    try (MinosProcess run = run("", "--time=30s")) {
+      assertTrue(Set.of(0, 2).contains(run.exit()), run.said());
+      List<String> events = run.json("faults.json").findValuesAsText("after");
+      assertTrue(
+          events.contains("write")
+              && events.stream().anyMatch(Set.of("leader", "vote", "log-line")::contains),
+          events::toString);
+    }
+  }
+}
