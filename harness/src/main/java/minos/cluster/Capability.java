@@ -68,6 +68,8 @@ public enum Capability {
   MEMBERSHIP,
   /** Members lose and regain their votes, and transfer leadership. */
   MEMBER_ROLES,
+  /** Spare nodes are started, and join. */
+  SPARES,
   /** The CPU time of a node is limited. */
   CPU,
   /** The memory of a node is limited to just above current use. */
@@ -86,7 +88,7 @@ public enum Capability {
       case KILL_FOR_GOOD, WIPE, WIPE_RESTART, POWER_LOSS, TORN_WRITES, CRASH_POINT -> true;
       case CLOCK_WALL, CLOCK_RATE, HELD_DATA -> true;
       case DISK_ROT, DISK_SLOW, DISK_TROUBLE -> true;
-      case MEMBERSHIP, MEMBER_ROLES, UPGRADE, CUSTOM_FAULTS -> true;
+      case MEMBERSHIP, MEMBER_ROLES, SPARES, UPGRADE, CUSTOM_FAULTS -> true;
       case PARTITION, REJECT, PARTITION_CLIENT -> false;
       case PACKETS_LOSS, PACKETS_DELAY, PACKETS_DUPLICATE -> false;
       case PACKETS_NETEM, PACKETS_HALF_OPEN, PACKETS_RATE -> false;

@@ -27,6 +27,11 @@ public interface Cluster
   /** The nodes in the order of their names; fixed for the life of the cluster. */
   List<Node> nodes();
 
+  /** The roles of the nodes; one without a name if they are all alike. */
+  default Roles roles() {
+    return Roles.alike(nodes().stream().map(Node::name).toList());
+  }
+
   Network network();
 
   /**

@@ -1,8 +1,10 @@
 package minos.cluster;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import minos.cluster.capability.StoreVariants;
 
 /**
  * The system under test, its nodes, and where they run: containers, the simulation or processes.
@@ -15,6 +17,8 @@ import java.util.stream.IntStream;
  *     local one
  * @param swarm whether the seed also draws the settings of the simulation
  * @param firstNode number in the name of the first node: 1 for {@code n1}
+ * @param roles of the nodes; none if they are all alike
+ * @param variables of the store, by name
  */
 public record Deployment(
     String system,
@@ -25,7 +29,34 @@ public record Deployment(
     List<String> program,
     Optional<Latency> latency,
     boolean swarm,
-    int firstNode) {
+    int firstNode,
+    Roles roles,
+    Map<String, String> variables) {
+
+  /** Creates a deployment without roles and variables. */
+  public Deployment(
+      String system,
+      World world,
+      int nodes,
+      List<String> flaws,
+      String image,
+      List<String> program,
+      Optional<Latency> latency,
+      boolean swarm,
+      int firstNode) {
+    this(
+        system,
+        world,
+        nodes,
+        flaws,
+        image,
+        program,
+        latency,
+        swarm,
+        firstNode,
+        Roles.NONE,
+        Map.of());
+  }
 
   /** Creates a deployment whose nodes are named {@code n1, n2, ...}. */
   public Deployment(
@@ -46,36 +77,77 @@ public record Deployment(
   }
 
   public Deployment in(World other) {
-    return new Deployment(system, other, nodes, flaws, image, program, latency, swarm, firstNode);
+    return new Deployment(
+        system, other, nodes, flaws, image, program, latency, swarm, firstNode, roles, variables);
   }
 
   public Deployment withNodes(int count) {
-    return new Deployment(system, world, count, flaws, image, program, latency, swarm, firstNode);
+    return new Deployment(
+        system, world, count, flaws, image, program, latency, swarm, firstNode, roles, variables);
   }
 
   public Deployment withFlaws(List<String> ids) {
-    return new Deployment(system, world, nodes, ids, image, program, latency, swarm, firstNode);
+    return new Deployment(
+        system, world, nodes, ids, image, program, latency, swarm, firstNode, roles, variables);
   }
 
   /** A copy whose nodes are started by this command. */
   public Deployment running(List<String> words) {
     return new Deployment(
-        system, world, nodes, flaws, image, List.copyOf(words), latency, swarm, firstNode);
+        system,
+        world,
+        nodes,
+        flaws,
+        image,
+        List.copyOf(words),
+        latency,
+        swarm,
+        firstNode,
+        roles,
+        variables);
   }
 
   /** A copy with this latency between nodes. */
   public Deployment apart(Optional<Latency> between) {
-    return new Deployment(system, world, nodes, flaws, image, program, between, swarm, firstNode);
+    return new Deployment(
+        system, world, nodes, flaws, image, program, between, swarm, firstNode, roles, variables);
   }
 
   /** A copy with random or with default settings of the simulation. */
   public Deployment inSwarm(boolean drawn) {
-    return new Deployment(system, world, nodes, flaws, image, program, latency, drawn, firstNode);
+    return new Deployment(
+        system, world, nodes, flaws, image, program, latency, drawn, firstNode, roles, variables);
   }
 
   /** A copy whose first node has this number. */
   public Deployment numberedFrom(int first) {
-    return new Deployment(system, world, nodes, flaws, image, program, latency, swarm, first);
+    return new Deployment(
+        system, world, nodes, flaws, image, program, latency, swarm, first, roles, variables);
+  }
+
+  /** A copy with the roles and the variables of a store. */
+  public Deployment of(StoreVariants store) {
+    return with(store.roles(), store.variables());
+  }
+
+  public Deployment with(Roles others, Map<String, String> values) {
+    return new Deployment(
+        system,
+        world,
+        others.areNamed() ? others.nodeCount() : nodes,
+        flaws,
+        image,
+        program,
+        latency,
+        swarm,
+        firstNode,
+        others,
+        values);
+  }
+
+  /** The choices that give the store of this deployment again. */
+  public StoreChoices choices() {
+    return new StoreChoices(variables, roles.counts());
   }
 
   /** The names of the nodes: {@code n1, n2, ...}, or {@code n0, n1, ...}. */

@@ -24,6 +24,19 @@ public interface Members {
     return false;
   }
 
+  /**
+   * The nodes of a cluster that should be members: those of one role, and its spares that have
+   * joined.
+   */
+  default List<String> expected(List<String> nodes) {
+    return nodes;
+  }
+
+  /** The spare nodes that have not been started; {@link Wish.Add} starts one. */
+  default List<String> spares() {
+    return List.of();
+  }
+
   /** A change that one administrator requests. */
   sealed interface Wish {
     record Add(String node) implements Wish {}

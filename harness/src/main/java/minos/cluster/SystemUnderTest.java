@@ -11,6 +11,7 @@ import minos.cluster.capability.NodeCounts;
 import minos.cluster.capability.PlantableFlaws;
 import minos.cluster.capability.RunDefaults;
 import minos.cluster.capability.StorePromises;
+import minos.cluster.capability.StoreVariants;
 import minos.cluster.capability.WorldSupport;
 import minos.time.Time;
 
@@ -21,7 +22,13 @@ import minos.time.Time;
  * that it created.
  */
 public interface SystemUnderTest
-    extends WorldSupport, NodeCounts, RunDefaults, ClientRouting, StorePromises, PlantableFlaws {
+    extends WorldSupport,
+        NodeCounts,
+        RunDefaults,
+        ClientRouting,
+        StorePromises,
+        StoreVariants,
+        PlantableFlaws {
   /** A description for lists and help, in one sentence. */
   String summary();
 
@@ -45,6 +52,22 @@ public interface SystemUnderTest
    * @throws IllegalArgumentException with one clear line for the user if it is not a valid program
    */
   default SystemUnderTest bringing(List<String> program) {
+    return this;
+  }
+
+  /**
+   * Returns this system with other values of its variables, or other numbers of nodes in its roles.
+   *
+   * @throws IllegalArgumentException with one clear line for the user if it has no such variable or
+   *     role
+   */
+  default SystemUnderTest choosing(StoreChoices choices) {
+    if (!choices.variables().isEmpty()) {
+      throw new IllegalArgumentException("--var: " + name() + " has no variables; drop --var");
+    }
+    if (!Set.of("").containsAll(choices.counts().keySet())) {
+      throw new IllegalArgumentException("--nodes: " + name() + " has no roles; give one number");
+    }
     return this;
   }
 

@@ -65,19 +65,17 @@ final class CheckPhase {
         checked.nanos());
   }
 
-  /** The verdict on the run itself, with that on the servers' logs if their format is known. */
+  /** The verdict on the run itself, with those on the servers' logs. */
   private Verdict ofRun(RunFolder folder, LoadPhase.Result ended, TimedCheck.CheckedHistory checked)
       throws FileAccessException {
     Optional<ServerLogFormat> format = request.system().logFormat();
+    Verdict ofRun =
+        new LogLineCheck(request.system().logLines(), ended.faults())
+            .extend(ended.runVerdict(), folder, ended.info(), checked.history());
     return format.isEmpty()
-        ? ended.runVerdict()
+        ? ofRun
         : ServerLogCheck.extend(
-            ended.runVerdict(),
-            format.get(),
-            folder,
-            ended.info(),
-            checked.history(),
-            ended.faults());
+            ofRun, format.get(), folder, ended.info(), checked.history(), ended.faults());
   }
 
   /**

@@ -5,9 +5,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import minos.check.StoreFailure;
 import minos.check.Verdict;
 import minos.cluster.LogLineState;
+import minos.cluster.NodeRole;
+import minos.cluster.Roles;
 import minos.cluster.ServerLogFormat;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
@@ -57,6 +60,17 @@ final class ServerLogCheck {
       History history,
       List<FaultRecord> faults)
       throws FileAccessException {
+    Roles roles = info.test().deployment().roles();
+    // Each role counts its own terms.
+    Predicate<String> isOfClientRole =
+        node ->
+            !roles.areNamed()
+                || roles.all().stream()
+                    .filter(NodeRole::servesClients)
+                    .findFirst()
+                    .orElseThrow()
+                    .nodes()
+                    .contains(node);
     ServerLogCheck check = new ServerLogCheck(format, faults, StoreFailure.in(ofRun).isPresent());
     return RunVerdicts.and(
         ofRun,
@@ -65,7 +79,9 @@ final class ServerLogCheck {
                 folder,
                 info,
                 ClockOffsetCorrection.of(history),
-                line -> !LogLineState.of(format, line.text()).isEmpty())));
+                line ->
+                    isOfClientRole.test(line.node())
+                        && !LogLineState.of(format, line.text()).isEmpty())));
   }
 
   /**
@@ -144,7 +160,7 @@ final class ServerLogCheck {
     };
   }
 
-  private static String quoted(NodeLogMerger.Line line) {
+  static String quoted(NodeLogMerger.Line line) {
     String text = line.text().strip();
     return String.format(
         Locale.ROOT,

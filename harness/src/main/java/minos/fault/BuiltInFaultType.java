@@ -151,6 +151,11 @@ public enum BuiltInFaultType implements FaultType {
       Capability.MEMBER_ROLES,
       "transfers leadership to the chosen nodes at the same time",
       seed -> NodeChange.Plain.TRANSFER),
+  MEMBERS_JOIN(
+      Family.MEMBERS,
+      Capability.SPARES,
+      "starts a spare node, and adds it to the members for good",
+      seed -> NodeChange.Plain.JOIN),
   CPU_THROTTLE(
       Family.RESOURCES,
       Capability.CPU,
@@ -174,7 +179,6 @@ public enum BuiltInFaultType implements FaultType {
           CPU_THROTTLE, "throttle-cpu",
           MEMORY_LIMIT, "limit-memory");
 
-  /** How partitions treat packets if they do more than drop them silently. */
   private static final Map<BuiltInFaultType, Manner> MANNERS =
       Map.of(
           PARTITION_REJECT,
@@ -314,6 +318,7 @@ public enum BuiltInFaultType implements FaultType {
   public boolean isSelectedWithFamily() {
     return this != WIPE_RESTART
         && this != PACKETS_LATE
+        && this != MEMBERS_JOIN
         && needs != Capability.HELD_DATA
         && !revertsFile();
   }
@@ -368,7 +373,8 @@ public enum BuiltInFaultType implements FaultType {
           case CLOCK, DISK, CRASH, WIPE, MEMBERS, RESOURCES -> false;
         };
     return FaultType.super.faults().stream()
-        .filter(fault -> many || FEW.contains(fault.variant()))
+        .filter(
+            fault -> many || (this == MEMBERS_JOIN ? Set.of("one") : FEW).contains(fault.variant()))
         .toList();
   }
 

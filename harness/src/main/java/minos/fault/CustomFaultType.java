@@ -52,8 +52,9 @@ public record CustomFaultType(String label) implements FaultType {
 
   /** Parses the label of a fault that an earlier run recorded; its store may no longer exist. */
   static Optional<Fault> recorded(String label) {
-    return targetOf(label)
-        .map(target -> label.substring(0, label.length() - target.length() - 1))
+    String plain = label.replaceFirst("@.*", "");
+    return targetOf(plain)
+        .map(target -> plain.substring(0, plain.length() - target.length() - 1))
         .filter(name -> whyInvalid(name).isEmpty())
         .flatMap(name -> new CustomFaultType(name).labelled(label));
   }

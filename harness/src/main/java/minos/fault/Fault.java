@@ -7,11 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import minos.cluster.Capability;
+import minos.cluster.Roles;
 import minos.fault.target.AutomaticTargetNodes;
 import minos.fault.target.ExplicitTargetNodes;
 import minos.fault.target.FaultTarget;
 import minos.fault.target.NamedPartitionShape;
 import minos.fault.target.PartitionShape;
+import minos.fault.target.RolePair;
 import minos.fault.target.TargetNodes;
 import minos.generate.Generator.Invocation;
 
@@ -35,6 +37,44 @@ public sealed interface Fault {
     @Override
     public boolean losesData() {
       return type.losesData();
+    }
+  }
+
+  /** Partitions the network between the nodes of two roles. */
+  record BetweenRoles(FaultType type, RolePair scope) implements Fault {
+    @Override
+    public boolean affects(int nodes) {
+      return true;
+    }
+  }
+
+  /**
+   * A fault whose nodes, majority and leader are those of one role: {@code kill-leader@storage}.
+   */
+  record InRole(Fault within, String name) implements Fault {
+    @Override
+    public FaultType type() {
+      return within.type();
+    }
+
+    @Override
+    public FaultTarget scope() {
+      return within.scope();
+    }
+
+    @Override
+    public boolean affects(int nodes) {
+      return within.affects(nodes);
+    }
+
+    @Override
+    public boolean losesData() {
+      return within.losesData();
+    }
+
+    @Override
+    public String variant() {
+      return within.variant() + "@" + name;
     }
   }
 
@@ -62,6 +102,11 @@ public sealed interface Fault {
     @Override
     public FaultTarget scope() {
       return original.scope();
+    }
+
+    @Override
+    public String variant() {
+      return original.variant();
     }
 
     @Override
@@ -182,6 +227,18 @@ public sealed interface Fault {
     return type().family();
   }
 
+  /** The role that it is confined to; empty if it may hit any node. */
+  default Optional<String> role() {
+    return unresolved() instanceof InRole confined
+        ? Optional.of(confined.name())
+        : Optional.empty();
+  }
+
+  /** The same fault for any node. */
+  default Fault withoutRole() {
+    return unresolved() instanceof InRole confined ? confined.within() : unresolved();
+  }
+
   /** Returns this fault without the nodes that were chosen for it. */
   default Fault unresolved() {
     return this instanceof Resolved(Fault original, FaultValue value) ? original : this;
@@ -204,6 +261,8 @@ public sealed interface Fault {
                   : NamedPartitionShape.ONE);
       case OnNodes(FaultType type, TargetNodes nodes) ->
           new OnNodes(type, AutomaticTargetNodes.ONE);
+      case InRole(Fault within, String role) -> new InRole(within.withoutLeader(), role);
+      case BetweenRoles between -> between;
       case Resolved chosen -> chosen;
     };
   }
@@ -231,15 +290,23 @@ public sealed interface Fault {
   }
 
   /**
-   * Whether a majority of the nodes is not affected: they run, are fully connected, and have no
-   * one-way link to any other node. False if it only slows them.
+   * Whether a majority of the nodes of each role is not affected: they run, are fully connected,
+   * and have no one-way link to any other node. False if it only slows them.
    *
    * @param value which nodes it hit
    */
-  default boolean leavesMajority(FaultValue value, List<String> nodes) {
+  default boolean leavesMajority(FaultValue value, Roles roles) {
     return switch (family()) {
-      case PARTITION -> type().isBetweenNodes() && value.grudge().leavesMajority(nodes);
-      case KILL, PAUSE -> 2 * (nodes.size() - value.nodes().size()) > nodes.size();
+      // Minos does not know which roles must reach one another.
+      case PARTITION ->
+          type().isBetweenNodes()
+              && roles.hit().size() == 1
+              && value.grudge().leavesMajority(roles.main().nodes());
+      case KILL, PAUSE ->
+          roles.hit().stream()
+              .allMatch(role ->
+                  2 * role.nodes().stream().filter(value.nodes()::contains).count()
+                      < role.nodes().size());
       case PACKETS, CLOCK, DISK, CRASH, WIPE, MEMBERS, RESOURCES, UPGRADE, CUSTOM -> false;
     };
   }

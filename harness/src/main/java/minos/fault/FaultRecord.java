@@ -126,7 +126,7 @@ public record FaultRecord(
       Grudge grudge = hit.grudge();
       side =
           node ->
-              Stream.concat(all.stream(), Stream.of(Grudge.CLIENTS))
+              Stream.concat(nodes().stream(), Stream.of(Grudge.CLIENTS))
                   .filter(other -> grudge.cuts(node, other) || grudge.cuts(other, node))
                   .toList();
     }

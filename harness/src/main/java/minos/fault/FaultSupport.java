@@ -2,6 +2,7 @@ package minos.fault;
 
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cluster.Capability;
 import minos.cluster.Deployment;
+import minos.cluster.NodeRole;
 import minos.cluster.SystemUnderTest;
+import minos.cluster.capability.StoreVariants;
+import minos.fault.target.AutomaticTargetNodes;
+import minos.fault.target.ExplicitTargetNodes;
+import minos.fault.target.FaultTarget;
+import minos.fault.target.PartitionShape;
+import minos.fault.target.RolePair;
+import minos.fault.target.RolePartitions;
+import minos.text.ClosestMatch;
 
 /**
  * Which faults a cluster supports.
@@ -20,12 +30,14 @@ import minos.cluster.SystemUnderTest;
  * @param lacks capabilities that its system lacks, each with the reason
  * @param custom names of the faults that its system defines itself
  * @param unpromised the families under which its system promises nothing
+ * @param roles tells what the roles of the system lack besides
  */
 public record FaultSupport(
     int nodes,
     Map<Capability, String> lacks,
     Collection<String> custom,
-    Set<Fault.Family> unpromised) {
+    Set<Fault.Family> unpromised,
+    StoreVariants roles) {
   private static final Map<FaultType, Capability> FILES =
       Map.of(
           BuiltInFaultType.DISK_FLIP_LOG,
@@ -42,7 +54,7 @@ public record FaultSupport(
           Capability.SNAPSHOT_FILES);
 
   public FaultSupport(int nodes, Map<Capability, String> lacks, Collection<String> custom) {
-    this(nodes, lacks, custom, Set.of());
+    this(nodes, lacks, custom, Set.of(), new StoreVariants() {});
   }
 
   public FaultSupport(int nodes, Map<Capability, String> lacks) {
@@ -53,20 +65,25 @@ public record FaultSupport(
    * Finds out which faults a system supports in the {@link minos.cluster.World} of a deployment.
    */
   public static FaultSupport of(SystemUnderTest system, Deployment deployment) {
+    return of(system, deployment.nodes(), system.lacks(deployment.world()));
+  }
+
+  public static FaultSupport of(SystemUnderTest system, int nodes, Map<Capability, String> lacks) {
     return new FaultSupport(
-        deployment.nodes(),
-        system.lacks(deployment.world()),
+        nodes,
+        lacks,
         system.customFaults().keySet(),
         Stream.of(Fault.Family.values())
             .filter(family -> system.promisesNothingUnder(family.label()).isPresent())
-            .collect(Collectors.toSet()));
+            .collect(Collectors.toSet()),
+        system);
   }
 
   /** A copy that also lacks these capabilities, each with the reason. */
   public FaultSupport without(Map<Capability, String> more) {
     Map<Capability, String> all = new HashMap<>(lacks);
     all.putAll(more);
-    return new FaultSupport(nodes, all, custom, unpromised);
+    return new FaultSupport(nodes, all, custom, unpromised, roles);
   }
 
   /** All types of faults for this system, including those that it does not support. */
@@ -76,13 +93,97 @@ public record FaultSupport(
         .toList();
   }
 
+  /** The faults that a fault without a role stands for: one in each role that can have it. */
+  Stream<Fault> inEachRole(Fault fault) {
+    if (!roles.roles().areNamed()
+        || !(fault instanceof Fault.Partition || fault instanceof Fault.OnNodes)
+        || fault.scope() instanceof ExplicitTargetNodes) {
+      return Stream.of(fault);
+    }
+    Stream<Fault> confined =
+        roles.roles().hit().stream()
+            .filter(role -> role.hasLeader() || !fault.needsLeader())
+            .map(role -> new Fault.InRole(fault, role.name()));
+    boolean isOfAll =
+        fault.scope() == AutomaticTargetNodes.ALL
+            && fault.family() == Fault.Family.KILL
+            && roles.roles().hit().size() > 1;
+    return isOfAll ? Stream.concat(Stream.of(fault), confined) : confined;
+  }
+
+  /** The partitions of a type between any two roles. */
+  Stream<Fault> betweenRoles(FaultType type) {
+    List<NodeRole> hit = type.isBetweenNodes() ? roles.roles().hit() : List.of();
+    return hit.stream()
+        .flatMap(one ->
+            hit.stream()
+                .skip(hit.indexOf(one) + 1L)
+                .map(
+                    other -> new Fault.BetweenRoles(type, new RolePair(one.name(), other.name()))));
+  }
+
+  /** The number of nodes that a fault chooses from. */
+  int nodesOf(Fault fault) {
+    return fault
+        .role()
+        .flatMap(roles.roles()::named)
+        .map(role -> role.nodes().size())
+        .orElse(nodes);
+  }
+
   boolean supports(Fault fault) {
-    return fault.affects(nodes) && whyUnsupported(fault).isEmpty();
+    boolean isolatesOne =
+        fault.role().isPresent()
+            && fault.scope() instanceof PartitionShape shape
+            && RolePartitions.isolatesOne(shape)
+            && roles.roles().nodes(NodeRole::isHit).size() > 1;
+    return (fault.affects(nodesOf(fault)) || isolatesOne) && whyUnsupported(fault).isEmpty();
   }
 
   /** Why the system does not support this fault; empty if it does. */
   Optional<String> whyUnsupported(Fault fault) {
+    return lacking(fault, lacks)
+        .or(() -> fault.role().flatMap(role -> whyNotIn(role, fault)))
+        .or(() -> namedRoles(fault).flatMap(role -> whySpared(role).stream()).findFirst());
+  }
+
+  private static Optional<String> lacking(Fault fault, Map<Capability, String> lacks) {
     return Optional.ofNullable(lacks.get(fault.needs()))
         .or(() -> Optional.ofNullable(FILES.get(fault.type())).map(lacks::get));
+  }
+
+  private Optional<String> whyNotIn(String role, Fault fault) {
+    if (roles.roles().named(role).isEmpty()) {
+      return Optional.empty();
+    }
+    if (fault.type() instanceof CustomFaultType
+        && !roles.customFaultsOfRole(role).contains(fault.type().label())) {
+      return Optional.of("the role " + role + " does not define it");
+    }
+    return fault.needsLeader() && !roles.roles().named(role).orElseThrow().hasLeader()
+        ? Optional.of("the role " + role + " has no 'leads'")
+        : lacking(fault, roles.lacksInRole(role));
+  }
+
+  private Stream<String> namedRoles(Fault fault) {
+    return switch (fault.scope()) {
+      case RolePair(String one, String other) -> Stream.of(one, other);
+      case ExplicitTargetNodes(List<String> named) ->
+          roles.roles().all().stream()
+              .filter(role -> !Collections.disjoint(role.nodes(), named))
+              .map(NodeRole::name);
+      case FaultTarget any -> fault.role().stream();
+    };
+  }
+
+  private Optional<String> whySpared(String name) {
+    Optional<NodeRole> role = roles.roles().named(name);
+    if (role.isEmpty()) {
+      return Optional.of(
+          roles.roles().areNamed()
+              ? ClosestMatch.unknownMessage("role", name, roles.roles().counts().keySet())
+              : "the store has no roles");
+    }
+    return role.get().isHit() ? Optional.empty() : Optional.of("faults never hit the role " + name);
   }
 }

@@ -12,6 +12,7 @@ import minos.fault.target.AutomaticTargetNodes;
 import minos.fault.target.ExplicitTargetNodes;
 import minos.fault.target.FaultTarget;
 import minos.fault.target.NamedPartitionShape;
+import minos.fault.target.RolePair;
 import minos.fault.target.TargetChooser.RequiredState;
 import minos.generate.Seed;
 
@@ -93,8 +94,22 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     return named().toList();
   }
 
-  /** Finds the fault of this type with these targets: {@code leader}, {@code n1+n3}. */
+  /**
+   * Finds the fault of this type with these targets: {@code leader}, {@code n1+n3}, {@code
+   * leader@storage}.
+   */
   default Optional<Fault> variant(String variant) {
+    Optional<RolePair> pair = RolePair.parse(variant).filter(any -> isBetweenNodes());
+    if (pair.isPresent()) {
+      return Optional.of(new Fault.BetweenRoles(this, pair.get()));
+    }
+    String[] parts = variant.split("@", 2);
+    if (parts.length == 2) {
+      return named()
+          .filter(fault -> fault.variant().equals(parts[0]))
+          .findFirst()
+          .map(fault -> new Fault.InRole(fault, parts[1]));
+    }
     return Stream.concat(
             named().filter(fault -> fault.variant().equals(variant)),
             ExplicitTargetNodes.parse(variant).stream().map(this::listed))

@@ -58,6 +58,7 @@ public record NamedFaults(String name, List<Fault> faults) {
           BuiltInFaultType.DISK_TRUNCATE_SNAPSHOT,
           BuiltInFaultType.MEMBERS_REMOVE,
           BuiltInFaultType.MEMBERS_TRANSFER,
+          BuiltInFaultType.MEMBERS_JOIN,
           BuiltInFaultType.UPGRADE);
 
   /** The names that do not stand for a type of fault: {@code none} and {@code all}. */
@@ -104,7 +105,10 @@ public record NamedFaults(String name, List<Fault> faults) {
   }
 
   private static Stream<Fault> faults(FaultSupport support) {
-    return support.types().stream().flatMap(type -> type.faults().stream());
+    return support.types().stream()
+        .flatMap(type ->
+            Stream.concat(
+                type.faults().stream().flatMap(support::inEachRole), support.betweenRoles(type)));
   }
 
   /**
@@ -176,7 +180,7 @@ public record NamedFaults(String name, List<Fault> faults) {
   public Fault draw(Seed seed) {
     List<Fault> lots =
         faults.stream()
-            .flatMap(fault -> Collections.nCopies(fault.weight(), fault).stream())
+            .flatMap(fault -> Collections.nCopies(Math.max(1, fault.weight()), fault).stream())
             .toList();
     return faults.size() == 1 ? faults.getFirst() : seed.pick(lots);
   }
@@ -189,9 +193,15 @@ public record NamedFaults(String name, List<Fault> faults) {
 
   /** Whether the name asks for the leader or a follower, as {@code kill-leader} does. */
   public boolean isAimedByLeader() {
-    return faults.size() == 1
-        && faults.getFirst().needsLeader()
-        && faults.getFirst().label().equals(name);
+    return faults.getFirst().needsLeader() && namesTarget();
+  }
+
+  /**
+   * Whether the name says which nodes are hit, as {@code kill-one} and {@code kill-one@storage} do.
+   */
+  public boolean namesTarget() {
+    return faults.getFirst().label().equals(name)
+        || faults.getFirst().withoutRole().label().equals(name);
   }
 
   /** The family of all selected faults. */
@@ -206,7 +216,8 @@ public record NamedFaults(String name, List<Fault> faults) {
   public boolean covers(Fault fault) {
     return faults.contains(fault.unresolved())
         || fault.type().label().equals(name)
-        || (fault.scope() instanceof ExplicitTargetNodes
+        || ((fault.scope() instanceof ExplicitTargetNodes
+                || (fault.role().isEmpty() && faults.getFirst().role().isPresent()))
             && faults.stream()
                 .filter(selected -> !isOfLeader(selected.scope()))
                 .anyMatch(selected -> selected.type().equals(fault.type())));
@@ -248,7 +259,18 @@ public record NamedFaults(String name, List<Fault> faults) {
     Optional<Fault> exactly =
         support.types().stream().flatMap(type -> type.labelled(name).stream()).findFirst();
     if (exactly.isPresent()) {
-      return List.of(exactly.get());
+      List<Fault> inRoles = support.inEachRole(exactly.get()).toList();
+      return inRoles.isEmpty() || inRoles.contains(exactly.get())
+          ? List.of(exactly.get())
+          : inRoles;
+    }
+    String[] parts = name.split("@", 2);
+    if (parts.length == 2) {
+      return meantBy(parts[0], new FaultSupport(support.nodes(), support.lacks(), support.custom()))
+          .stream()
+          .filter(fault -> fault.weight() > 0)
+          .<Fault>map(fault -> new Fault.InRole(fault, parts[1]))
+          .toList();
     }
     List<Fault> ofType =
         byChance(support).filter(fault -> fault.type().label().equals(name)).toList();
@@ -265,7 +287,8 @@ public record NamedFaults(String name, List<Fault> faults) {
         .flatMap(fault -> support.whyUnsupported(fault).stream())
         .findFirst()
         .map(reason -> UNAVAILABLE + reason)
-        .orElseGet(() -> "has no effect on " + count(support.nodes()) + ": " + advice(meant));
+        .orElseGet(() ->
+            "has no effect on " + count(support.nodesOf(meant.getFirst())) + ": " + advice(meant));
   }
 
   private static String count(int nodes) {

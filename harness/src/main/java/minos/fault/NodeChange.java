@@ -94,7 +94,8 @@ public sealed interface NodeChange {
     REMOVE,
     REPLACE,
     DEMOTE,
-    TRANSFER;
+    TRANSFER,
+    JOIN;
 
     @Override
     public String label() {

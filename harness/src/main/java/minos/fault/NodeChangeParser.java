@@ -35,9 +35,11 @@ record NodeChangeParser(String text) {
               .orElse(unknown("a crash point is a name such as before-log-force"));
       case WIPE -> among(Stream.of(Plain.WIPE_AND_RESTART)).orElse(Plain.WIPE);
       case MEMBERS ->
-          among(Stream.of(Plain.REMOVE, Plain.REPLACE, Plain.DEMOTE, Plain.TRANSFER))
+          among(Stream.of(Plain.REMOVE, Plain.REPLACE, Plain.DEMOTE, Plain.TRANSFER, Plain.JOIN))
               .orElse(
-                  unknown("a membership change is 'remove', 'replace', 'demote' or 'transfer'"));
+                  unknown(
+                      "a membership change is 'remove', 'replace', 'demote', 'transfer' or"
+                          + " 'join'"));
       case RESOURCES -> limit().orElse(unknown("a limit is 'cpu 0.1' or 'memory +4194304 bytes'"));
       case UPGRADE ->
           as("(.*?) to (.*)", it -> new NodeChange.Upgrade(it.group(1), it.group(2)))

@@ -3,8 +3,10 @@ package minos.results;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import minos.check.Limits;
@@ -96,7 +98,18 @@ public final class RepeatCommandBuilder {
     addNaming("system", deployment.system(), RunOptionDefaults.SYSTEM);
     addNaming("workload", test.clients().workload(), ofUsualSystem(RunOptionDefaults.WORKLOAD));
     addNaming(
-        "nodes", Integer.toString(deployment.nodes()), ofUsualSystem(RunOptionDefaults.NODES));
+        "nodes",
+        deployment.roles().areNamed()
+            ? pairs(deployment.roles().counts())
+            : Integer.toString(deployment.nodes()),
+        ofUsualSystem(RunOptionDefaults.NODES));
+    add("var", pairs(new TreeMap<>(deployment.variables())), "");
+  }
+
+  private static String pairs(Map<String, ?> values) {
+    return values.entrySet().stream()
+        .map(each -> each.getKey() + "=" + each.getValue())
+        .collect(Collectors.joining(","));
   }
 
   private void addFaults(Test test) {

@@ -14,6 +14,8 @@ import minos.check.anomaly.Isolation;
 import minos.cluster.Deployment;
 import minos.cluster.Latency;
 import minos.cluster.Mishap;
+import minos.cluster.NodeRole;
+import minos.cluster.Roles;
 import minos.cluster.World;
 import minos.fault.schedule.FaultScript;
 import minos.fault.schedule.FaultTiming;
@@ -41,6 +43,8 @@ final class TestJson {
   private static final String MISHAPS = "mishaps";
   private static final String SCRIPT_SOURCE = "scriptSource";
   private static final String ISOLATION = "isolation";
+  private static final String VARIABLES = "variables";
+  private static final String ROLES = "roles";
 
   private TestJson() {}
 
@@ -86,6 +90,13 @@ final class TestJson {
           ArrayNode mishaps = options.putArray(MISHAPS);
           latency.mishaps().forEach(mishap -> mishaps.add(mishap.label()));
         });
+    if (!test.deployment().variables().isEmpty()) {
+      test.deployment().variables().forEach(options.putObject(VARIABLES)::put);
+    }
+    test.deployment()
+        .roles()
+        .all()
+        .forEach(role -> put(role, options.withArray(ROLES).addObject()));
     test.clients().ops().ifPresent(ops -> OpScriptJson.write(ops, options.putObject(OPS)));
   }
 
@@ -139,7 +150,27 @@ final class TestJson {
                 Latency.parse(text)
                     .but(texts(options.path(MISHAPS)).stream().map(Mishap::parse).toList())),
         options.path(SWARM).asBoolean(),
-        firstNode(options));
+        firstNode(options),
+        new Roles(options.path(ROLES).valueStream().map(TestJson::role).toList()),
+        textFields(options.path(VARIABLES)));
+  }
+
+  private static void put(NodeRole role, ObjectNode fields) {
+    fields
+        .put("name", role.name())
+        .put("use", role.use().label())
+        .put("clients", role.servesClients())
+        .put("leader", role.hasLeader());
+    role.nodes().forEach(fields.putArray("nodes")::add);
+  }
+
+  private static NodeRole role(JsonNode fields) {
+    return new NodeRole(
+        requiredText(fields, "name"),
+        texts(fields.path("nodes")),
+        NodeRole.Use.valueOf(requiredText(fields, "use").toUpperCase(Locale.ROOT)),
+        fields.path("clients").asBoolean(),
+        fields.path("leader").asBoolean());
   }
 
   /** Reads the number of the first node, which is 1 for older runs that did not record it. */

@@ -66,7 +66,7 @@ public record Coverage(
             .anyMatch(fault ->
                 fault.effective()
                     && fault.service().leavesMajority()
-                    && fault.label().endsWith("-leader"));
+                    && fault.label().matches(".*-leader(@.*)?"));
     if (hitLeader && leaderChanges.equals(OptionalInt.of(0))) {
       advice.add(
           "No other node took over from the leader; if the store has a failover, raise"

@@ -20,7 +20,7 @@ public record OperationEffect(boolean reads, boolean changes) {
 
   public static OperationEffect of(String f, @Nullable Object value) {
     return switch (f) {
-      case "read", "get", "read-all", "poll", "poll-all" -> READ;
+      case "read", "get", "read-all", "poll", "poll-all", "assign", "watch", "watch-all" -> READ;
       case "write", "put", "add", "append", "enqueue", "delete", "broadcast", "send" -> CHANGE;
       case "txn" -> ofTransaction(steps(value));
       default -> BOTH;

@@ -91,6 +91,8 @@ public record RunPlan(
   public static RunPlan of(
       Test test, Workload workload, FaultSupport support, ClientRouting system) {
     WorkloadSettings settings = test.clients().settings();
+    RunTimeouts limits =
+        system.clientTimeout().map(RunTimeouts.DEFAULT::afterClients).orElse(RunTimeouts.DEFAULT);
     return new RunPlan(
         operations(test, workload, system.clientsSwitchNodes()),
         new Clients(
@@ -101,7 +103,7 @@ public record RunPlan(
             adaptive(test)),
         faults(test, kinds(test, support), system.tellsWhoLeads()),
         test.time(),
-        test.faults().recovery().map(RunTimeouts.DEFAULT::promising).orElse(RunTimeouts.DEFAULT));
+        test.faults().recovery().map(limits::promising).orElse(limits));
   }
 
   private static Optional<Adaptive> adaptive(Test test) {
@@ -124,7 +126,7 @@ public record RunPlan(
             : load,
         test.clients().ops(),
         areRouted && test.clients().ops().isEmpty()
-            ? NodeSwitches.atEachNode(test.nodeNames(), reads)
+            ? NodeSwitches.atEachNode(test.roles().clientNodes(), reads)
             : reads,
         tried -> NodeSwitches.anywhere(workload.nextAttempt(tried)));
   }
@@ -138,7 +140,7 @@ public record RunPlan(
         script
             .map(FaultScript::schedule)
             .orElseGet(
-                () -> timing.schedule(kinds, test.nodeNames(), test.time(), seed.child("faults"))),
+                () -> timing.schedule(kinds, test.roles(), test.time(), seed.child("faults"))),
         script,
         seed.child("nemesis"),
         tellsWhoLeads,
@@ -150,7 +152,7 @@ public record RunPlan(
     OptionalInt reads = options.settings().readsPerNode();
     return reads.isEmpty()
         ? load
-        : new NodeSwitches(seed, reads.getAsInt(), test.nodeNames(), load);
+        : new NodeSwitches(seed, reads.getAsInt(), test.roles().clientNodes(), load);
   }
 
   private static Generator finalReads(Test test, Workload workload, Workload.Options options) {
@@ -162,7 +164,7 @@ public record RunPlan(
               Generator once = workload.finalGenerator(options);
               return options.settings().readsPerNode().isEmpty()
                   ? once
-                  : NodeSwitches.atEachNode(test.nodeNames(), once);
+                  : NodeSwitches.atEachNode(test.roles().clientNodes(), once);
             });
     long pause = workload.pauseBeforeFinalReads().toNanos();
     return pause == 0 ? reads : Generators.delay(pause, reads);

@@ -1,6 +1,8 @@
 package minos.run;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * Time limits of a run.
@@ -31,6 +33,19 @@ public record RunTimeouts(
           Duration.ofSeconds(30),
           Duration.ofSeconds(5),
           false);
+
+  /**
+   * A copy for clients that give up after this time, but may need twice as long if they connect
+   * first.
+   */
+  public RunTimeouts afterClients(Duration timeout) {
+    return new RunTimeouts(
+        Collections.max(List.of(op, timeout.multipliedBy(2))),
+        faultCall,
+        recovery,
+        recoveryWhenStopped,
+        promisesRecovery);
+  }
 
   /** A copy in which the store must recover within this time. */
   public RunTimeouts promising(Duration promised) {

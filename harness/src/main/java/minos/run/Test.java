@@ -3,6 +3,7 @@ package minos.run;
 import java.time.Duration;
 import java.util.List;
 import minos.cluster.Deployment;
+import minos.cluster.Roles;
 import minos.generate.Seed;
 
 /**
@@ -43,6 +44,11 @@ public record Test(
   /** The names of the nodes: {@code n1, n2, ...}, or {@code n0, n1, ...}. */
   public List<String> nodeNames() {
     return deployment.nodeNames();
+  }
+
+  /** The roles of the nodes; one without a name if they are all alike. */
+  public Roles roles() {
+    return deployment.roles().orAlike(nodeNames());
   }
 
   /** The options of the workload; later checks of the same history use the same ones. */

@@ -42,6 +42,11 @@ public interface Workload {
 
   Checker checker(Options options);
 
+  /** Whether a store that promises this isolation of its transactions must pass. */
+  default boolean appliesTo(Isolation promised) {
+    return true;
+  }
+
   /**
    * How long to wait between the healing of all faults and the final reads, so that the nodes can
    * agree; zero for stores that are always consistent.

@@ -10,17 +10,19 @@ import java.util.Optional;
  *
  * @param options of {@code minos run}, by name without dashes; empty to keep those in the file
  * @param worlds that the store runs in, the preferred one first
- * @param hasPeers whether its servers form a cluster; if not, each case starts one server
+ * @param nodes the value of {@code --nodes} if the store decides it, as one without peers or with
+ *     roles does
  */
-public record StoreOverride(Map<String, String> options, List<String> worlds, boolean hasPeers) {
+public record StoreOverride(
+    Map<String, String> options, List<String> worlds, Optional<String> nodes) {
   /** An override that changes nothing. */
-  public static final StoreOverride NONE = new StoreOverride(Map.of(), List.of(), true);
+  public static final StoreOverride NONE = new StoreOverride(Map.of(), List.of(), Optional.empty());
 
   private static final String FLAW = "flaw";
   private static final String NODES = "nodes";
 
   /** Options that apply only to the store in the file. */
-  private static final List<String> OF_ANOTHER_STORE = List.of(SuiteCase.PROGRAM, "image");
+  private static final List<String> OF_ANOTHER_STORE = List.of(SuiteCase.PROGRAM, "image", "var");
 
   /** Whether this override changes nothing. */
   public boolean isNone() {
@@ -48,9 +50,7 @@ public record StoreOverride(Map<String, String> options, List<String> worlds, bo
     if (!worlds.contains(one.option(SuiteCase.WORLD))) {
       chosen.put(SuiteCase.WORLD, worlds.getFirst());
     }
-    if (!hasPeers) {
-      chosen.put(NODES, "1");
-    }
+    nodes.ifPresent(own -> chosen.put(NODES, own));
     chosen.putAll(options);
     if (!chosen.getOrDefault(SuiteCase.WORLD, "").equals(SuiteCase.SIMULATED)) {
       chosen.remove(SuiteCase.SWARM);

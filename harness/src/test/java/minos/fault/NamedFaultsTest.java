@@ -32,6 +32,7 @@ class NamedFaultsTest {
   private static final Set<FaultType> ONLY_BY_NAME =
       Set.of(
           BuiltInFaultType.PACKETS_LATE,
+          BuiltInFaultType.MEMBERS_JOIN,
           BuiltInFaultType.WIPE_RESTART,
           BuiltInFaultType.PARTITION_DISCARD,
           BuiltInFaultType.PACKETS_HOLD,

@@ -8,6 +8,7 @@ import java.time.LocalDate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -17,7 +18,8 @@ import org.junit.jupiter.api.Test;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class StoreOverrideTest {
   private static final StoreOverride EXEC =
-      new StoreOverride(Map.of("system", "exec", "program", "kv.yaml"), List.of("process"), true);
+      new StoreOverride(
+          Map.of("system", "exec", "program", "kv.yaml"), List.of("process"), Optional.empty());
 
   @Test
   void runs_the_same_tests_there() {
@@ -58,7 +60,7 @@ class StoreOverrideTest {
 
   @Test
   void starts_one_server_if_servers_do_not_know_one_another() {
-    StoreOverride alone = new StoreOverride(EXEC.options(), EXEC.worlds(), false);
+    StoreOverride alone = new StoreOverride(EXEC.options(), EXEC.worlds(), Optional.of("1"));
 
     assertEquals("1", only(plan(kill("sim", 1)).withStore(alone)).option("nodes"));
   }

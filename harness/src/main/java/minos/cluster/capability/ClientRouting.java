@@ -1,6 +1,8 @@
 package minos.cluster.capability;
 
+import java.time.Duration;
 import java.util.Optional;
+import minos.cluster.LogLines;
 import minos.cluster.ServerLogFormat;
 
 /** What a run can decide for the clients of a system, and what it can learn of its servers. */
@@ -26,6 +28,16 @@ public interface ClientRouting {
    */
   default boolean hasCostlyClients() {
     return false;
+  }
+
+  /** How long clients wait for an answer, if the user has chosen that. */
+  default Optional<Duration> clientTimeout() {
+    return Optional.empty();
+  }
+
+  /** The lines that the logs of servers must have, and must not have. */
+  default LogLines logLines() {
+    return LogLines.NONE;
   }
 
   /** Whether Minos can find out the leader, so that faults can target it. */

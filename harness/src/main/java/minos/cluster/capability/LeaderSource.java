@@ -27,4 +27,12 @@ public interface LeaderSource {
 
   /** All nodes that claim to be leader, even wrongly; the one with the highest term first. */
   List<String> primaries();
+
+  /**
+   * The same within a role; {@link #primaries()} are those of the {@linkplain
+   * minos.cluster.Roles#main main} one.
+   */
+  default List<String> primaries(String role) {
+    return primaries();
+  }
 }

@@ -4,13 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import minos.cluster.Roles;
 
 /**
- * Limits the nodes that lose data in a run, by any fault, to a minority: no store survives the loss
- * of a majority. Removed nodes count as well, since fewer voters can bear fewer losses.
+ * Limits the nodes that lose data in a run, by any fault, to a minority of each role: no store
+ * survives the loss of a majority. Removed nodes count as well, since fewer voters can bear fewer
+ * losses.
  */
 final class DataLossLimit {
-  private final int most;
+  private final Roles roles;
 
   /**
    * The nodes that have lost data; they count until the end of the run, since nobody can tell when
@@ -20,11 +22,8 @@ final class DataLossLimit {
 
   private final SortedSet<String> away = new TreeSet<>();
 
-  /**
-   * @param nodes how many the cluster has
-   */
-  DataLossLimit(int nodes) {
-    this.most = (nodes - 1) / 2;
+  DataLossLimit(Roles roles) {
+    this.roles = roles;
   }
 
   /**
@@ -56,11 +55,15 @@ final class DataLossLimit {
     missed.addAll(away);
     List<String> chosen = new ArrayList<>();
     for (String node : wanted) {
-      if (missed.contains(node) || missed.size() < most) {
+      List<String> peers = roles.of(node).nodes();
+      if (missed.contains(node)
+          || peers.stream().filter(missed::contains).count() < (peers.size() - 1) / 2) {
         missed.add(node);
         chosen.add(node);
       }
     }
-    return chosen.isEmpty() ? List.of(missed.first()) : chosen;
+    return chosen.isEmpty()
+        ? missed.stream().filter(roles.of(wanted.getFirst()).nodes()::contains).limit(1).toList()
+        : chosen;
   }
 }

@@ -13,6 +13,7 @@ import minos.fault.Fault.Family;
 import minos.fault.FaultType;
 import minos.fault.FaultValue;
 import minos.fault.target.PartitionShape;
+import minos.fault.target.RolePair;
 import minos.fault.target.TargetChooser;
 import minos.fault.target.TargetNodes;
 import minos.generate.Seed;
@@ -39,7 +40,7 @@ final class FaultInjector {
 
   FaultInjector(Cluster cluster) {
     this.cluster = cluster;
-    DataLossLimit limit = new DataLossLimit(cluster.nodes().size());
+    DataLossLimit limit = new DataLossLimit(cluster.roles());
     MembershipChangeRequester requests = new MembershipChangeRequester(cluster);
     partitions = new PartitionInjector(cluster);
     packets = new PacketFaultInjector(cluster);
@@ -60,28 +61,32 @@ final class FaultInjector {
    * @param active faults that are active and stay so
    */
   FaultOutcome inject(Fault fault, ActiveFaults active, Seed seed) {
+    return inject(fault, new TargetChooser(cluster, active.leaders(), fault.role()), active, seed);
+  }
+
+  private FaultOutcome inject(Fault fault, TargetChooser chooser, ActiveFaults active, Seed seed) {
     return switch (fault) {
       case Fault.Partition(FaultType type, PartitionShape shape) ->
-          partitions.inject(type, shape, active, seed);
+          partitions.drop(chooser.choose(shape, seed).in(type.manner()), active);
+      case Fault.BetweenRoles(FaultType type, RolePair pair) ->
+          partitions.drop(pair.grudge(cluster.roles()).in(type.manner()), active);
+      case Fault.InRole confined -> inject(confined.within(), chooser, active, seed);
       case Fault.OnNodes(FaultType type, TargetNodes targets) ->
-          inject(type, targets, active, seed);
+          inject(type, targets, chooser, active, seed);
       case Fault.Resolved(Fault original, FaultValue value) ->
           injector(original.type()).repeat(original.type(), value, active);
     };
   }
 
-  private FaultOutcome inject(FaultType type, TargetNodes targets, ActiveFaults active, Seed seed) {
+  private FaultOutcome inject(
+      FaultType type, TargetNodes targets, TargetChooser chooser, ActiveFaults active, Seed seed) {
     // Partitions, packet faults and membership changes can add to those that a node already has.
     boolean addsUp =
         Set.of(Family.PARTITION, Family.PACKETS, Family.MEMBERS).contains(type.family());
     try {
       TargetNodes.Choice choice =
-          new TargetChooser(cluster, active.leaders())
-              .choose(
-                  targets,
-                  seed,
-                  type.requiredState(),
-                  addsUp ? Set.of() : active.nodes(type.family()));
+          chooser.choose(
+              targets, seed, type.requiredState(), addsUp ? Set.of() : active.nodes(type.family()));
       return choice.nodes().isEmpty()
           ? FaultOutcome.notApplicable(choice.notes())
           : injector(type).inject(type, choice.nodes(), active, seed).withNotes(choice.notes());

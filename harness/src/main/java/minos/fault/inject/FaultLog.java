@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import minos.cluster.Roles;
 import minos.fault.Fault;
 import minos.fault.FaultExposure;
 import minos.fault.FaultRecord;
@@ -70,7 +71,7 @@ final class FaultLog {
     return place;
   }
 
-  void applied(int number, FaultOutcome outcome, Nemesis.Witness witness, List<String> nodes) {
+  void applied(int number, FaultOutcome outcome, Nemesis.Witness witness, Roles roles) {
     Entry entry = entries.get(number);
     FaultRecord asked = entry.record;
     entry.endedBefore = witness.ended();
@@ -80,7 +81,7 @@ final class FaultLog {
             && entry.okBefore > 0 // else the store has not served anything yet
             && outcome.value() != null
             && !outcome.value().equals(FaultValue.Nodes.NOBODY) // hit no node
-            && entry.fault.leavesMajority(outcome.value(), nodes);
+            && entry.fault.leavesMajority(outcome.value(), roles);
     entry.record =
         new FaultRecord(
             asked.fault(),

@@ -33,8 +33,16 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
   }
 
   @Override
-  public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed) {
+  public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed)
+      throws FaultNotInjected {
     NodeChange change = type.drawChange(seed);
+    if (change == Plain.JOIN) {
+      return requests.members().spares().stream()
+          .findFirst()
+          .map(spare -> ask(Map.of(spare, change)))
+          .orElseGet(() ->
+              FaultOutcome.notApplicable(List.of("not applicable: all spare nodes have joined")));
+    }
     Map<String, NodeChange> value = new TreeMap<>();
     (change == Plain.TRANSFER ? nodes : limit.allowRemoval(nodes))
         .forEach(node -> value.put(node, change));
@@ -91,6 +99,7 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
     return switch (change) {
       case Plain.REMOVE -> Stream.of(new Wish.Remove(List.of(node)));
       case Plain.REPLACE -> Stream.of(new Wish.Remove(List.of(node)), new Wish.Add(node));
+      case Plain.JOIN -> Stream.of(new Wish.Add(node));
       case Plain.TRANSFER -> Stream.of(new Wish.Transfer(node));
       default -> throw change.refusal();
     };
@@ -105,14 +114,13 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
     if (!changed) {
       return FaultOutcome.healed(List.of());
     }
-    List<String> all =
-        cluster.nodes().stream()
-            .map(Node::name)
-            .filter(node -> !away.contains(node))
-            .sorted()
-            .toList();
     List<String> evidence = new ArrayList<>();
     try {
+      List<String> all =
+          requests.members().expected(cluster.nodes().stream().map(Node::name).toList()).stream()
+              .filter(node -> !away.contains(node))
+              .sorted()
+              .toList();
       for (String node : all) {
         String seen = requests.requestUntil(new Wish.Add(node), voters -> voters.contains(node));
         if (node.equals(all.getLast())) {

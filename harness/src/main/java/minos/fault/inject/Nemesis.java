@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import minos.cluster.Client.Completion;
 import minos.cluster.Cluster;
-import minos.cluster.Node;
+import minos.cluster.Roles;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
 import minos.fault.FaultExposure;
@@ -42,7 +42,7 @@ public final class Nemesis {
 
   private final Cluster cluster;
   private final FaultInjector injector;
-  private final List<String> nodes;
+  private final Roles roles;
   private final Time time;
   private final Witness witness;
   private final ActiveFaultJournal journal;
@@ -71,7 +71,7 @@ public final class Nemesis {
       Cluster cluster, Time time, Witness witness, ActiveFaultJournal journal, Seed seed) {
     this.cluster = cluster;
     this.injector = new FaultInjector(cluster);
-    this.nodes = cluster.nodes().stream().map(Node::name).toList();
+    this.roles = cluster.roles();
     this.time = time;
     this.witness = witness;
     this.journal = journal;
@@ -97,7 +97,7 @@ public final class Nemesis {
    * once.
    */
   public int turns(FaultAction action) {
-    return action.family().isNodeByNode() ? nodes.size() : 1;
+    return action.family().isNodeByNode() ? roles.nodeCount() : 1;
   }
 
   /** The nodes and links that an action would affect. */
@@ -193,7 +193,7 @@ public final class Nemesis {
         () -> tooEarly ? TOO_EARLY : inject(fault, open, chance),
         attempt -> {
           FaultOutcome outcome = outcome(attempt);
-          log.applied(number, outcome, witness, nodes);
+          log.applied(number, outcome, witness, roles);
           done.accept(outcome.asCompletion());
         });
   }
@@ -202,7 +202,7 @@ public final class Nemesis {
     if (!fault.needsLeader()) {
       return injector.inject(fault, open, chance);
     }
-    List<String> leaders = cluster.primaries();
+    List<String> leaders = fault.role().map(cluster::primaries).orElseGet(cluster::primaries);
     FaultOutcome outcome = injector.inject(fault, new ActiveFaults(open.all(), leaders), chance);
     FaultValue hit = outcome.value();
     if (hit == null || hit.equals(FaultValue.Nodes.NOBODY) || !outcome.isWhole()) {

@@ -12,20 +12,14 @@ import minos.cluster.Grudge;
 import minos.fault.BuiltInFaultType;
 import minos.fault.FaultType;
 import minos.fault.FaultValue;
-import minos.fault.target.PartitionShape;
-import minos.fault.target.TargetChooser;
 import minos.generate.Seed;
 
 /** Partitions the network and heals it. */
 record PartitionInjector(Cluster cluster) implements TargetedFaultInjector {
-  FaultOutcome inject(FaultType type, PartitionShape shape, ActiveFaults active, Seed seed) {
-    return drop(
-        new TargetChooser(cluster, active.leaders()).choose(shape, seed).in(type.manner()), active);
-  }
 
   /**
-   * Separates clients from the chosen nodes; partitions between nodes have a {@link PartitionShape}
-   * instead.
+   * Separates clients from the chosen nodes; partitions between nodes have a {@link
+   * minos.fault.target.PartitionShape} instead.
    */
   @Override
   public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed) {
@@ -58,7 +52,7 @@ record PartitionInjector(Cluster cluster) implements TargetedFaultInjector {
     }
   }
 
-  private FaultOutcome drop(Grudge grudge, ActiveFaults active) {
+  FaultOutcome drop(Grudge grudge, ActiveFaults active) {
     try {
       Evidence evidence =
           cluster.network().drop(active.partitions().map(grudge::and).orElse(grudge));

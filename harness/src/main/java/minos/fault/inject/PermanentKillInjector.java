@@ -14,17 +14,18 @@ record PermanentKillInjector(Cluster cluster) implements TargetedFaultInjector {
   @Override
   public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed)
       throws FaultNotInjected {
-    int left = living() - nodes.size();
-    return 2 * left <= cluster.nodes().size()
+    List<String> peers = cluster.roles().of(nodes.getFirst()).nodes();
+    int left = living(peers) - nodes.size();
+    return 2 * left <= peers.size()
         ? FaultOutcome.notApplicable(
             List.of("not applicable: only " + left + " nodes would stay up"))
         : repeat(type, new FaultValue.Nodes(nodes), active);
   }
 
-  private int living() throws FaultNotInjected {
+  private int living(List<String> peers) throws FaultNotInjected {
     int living = 0;
     for (Node node : cluster.nodes()) {
-      living += node.state().isGone() ? 0 : 1;
+      living += node.state().isGone() || !peers.contains(node.name()) ? 0 : 1;
     }
     return living;
   }

@@ -31,6 +31,7 @@ final class DenseRound {
   private static final int RARELY = 12;
 
   private static final int MOSTLY = 65;
+  private static final int OTHER_ROLES = 35;
 
   /** Whom a move takes away. */
   private enum Side {
@@ -38,6 +39,7 @@ final class DenseRound {
     DEAF_LEADER,
     FOLLOWERS,
     ANY,
+    OTHER_ROLE,
     NOBODY
   }
 
@@ -54,7 +56,7 @@ final class DenseRound {
 
   private final DenseStyle style;
   private final DenseFaults faults;
-  private final List<String> nodes;
+  private final DenseTargets targets;
   private final StoreView view;
   private final int faultsBefore;
   private final List<DenseStep> steps = new ArrayList<>();
@@ -67,13 +69,13 @@ final class DenseRound {
   private Seed seed;
 
   /**
-   * @param view tells which kinds of events the store has
+   * @param targets whose view tells which kinds of events the store has
    * @param faultsBefore number of faults in earlier rounds
    */
-  DenseRound(DenseFaults faults, List<String> nodes, StoreView view, int faultsBefore, Seed seed) {
+  DenseRound(DenseFaults faults, DenseTargets targets, int faultsBefore, Seed seed) {
     this.faults = faults;
-    this.nodes = nodes;
-    this.view = view;
+    this.targets = targets;
+    this.view = targets.view();
     this.faultsBefore = faultsBefore;
     this.seed = seed;
     this.style = DenseStyle.draw(seed.child("style"));
@@ -118,11 +120,18 @@ final class DenseRound {
     await(Kind.WRITE, Purpose.TRIGGER);
     int moves = MOVES_MIN + draw().below(style.movesMax() - MOVES_MIN + 1);
     for (int move = 0; move < moves; move++) {
-      if (!move(chance(style.leaderMoves()) ? Side.LEADER : draw().pick(OTHER_SIDES))) {
+      if (!move(side())) {
         break;
       }
     }
     return finish();
+  }
+
+  private Side side() {
+    if (targets.roles().hit().size() > 1 && chance(OTHER_ROLES)) {
+      return Side.OTHER_ROLE;
+    }
+    return chance(style.leaderMoves()) ? Side.LEADER : draw().pick(OTHER_SIDES);
   }
 
   private void background(Family family, int percent) {
@@ -138,8 +147,8 @@ final class DenseRound {
               type == BuiltInFaultType.PACKETS_DELAY
                   ? inject(
                       type,
-                      new DenseStep.Inject((now, election) ->
-                          new DenseTargets(nodes, now, own).delayed(type, election)))
+                      new DenseStep.Inject(
+                          (now, election) -> targets.at(now, own).delayed(type, election)))
                   : inject(type, DenseTargets::any));
         });
   }
@@ -182,8 +191,12 @@ final class DenseRound {
                   case LEADER -> DenseTargets::leader;
                   case DEAF_LEADER -> DenseTargets::deafLeader;
                   case FOLLOWERS -> DenseTargets::followers;
+                  case OTHER_ROLE -> DenseTargets::otherRole;
                   case ANY, NOBODY -> DenseTargets::any;
                 })));
+    if (side == Side.OTHER_ROLE) {
+      pause(3); // no event tells when that role has noticed
+    }
     return type.isPresent() && (side == Side.LEADER || side == Side.DEAF_LEADER);
   }
 
@@ -224,7 +237,7 @@ final class DenseRound {
 
   private void restartAfter(Kind event) {
     await(event, Purpose.TRIGGER);
-    boolean unused = restart((targets, type) -> targets.nodeOf(event, type));
+    boolean unused = restart((now, type) -> now.nodeOf(event, type));
   }
 
   private void awaitElection() {
@@ -244,9 +257,7 @@ final class DenseRound {
   private DenseStep inject(FaultType type, BiFunction<DenseTargets, FaultType, Fault> target) {
     Seed own = draw();
     return inject(
-        type,
-        new DenseStep.Inject(
-            (now, election) -> target.apply(new DenseTargets(nodes, now, own), type)));
+        type, new DenseStep.Inject((now, election) -> target.apply(targets.at(now, own), type)));
   }
 
   private DenseStep inject(FaultType type, DenseStep.Inject step) {

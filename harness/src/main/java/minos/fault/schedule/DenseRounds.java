@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import minos.cluster.Roles;
 import minos.fault.Fault;
 import minos.fault.FaultType;
 import minos.fault.NamedFaults;
@@ -13,14 +14,14 @@ import minos.generate.Seed;
 /**
  * Decides what kind of {@link DenseRound} comes next.
  *
- * @param types of all selected faults
- * @param tries for each of them, the number of rounds that have had it
+ * @param selected all faults that may be drawn
+ * @param tries for each of their types, the number of rounds that have had it
  * @param faults how many all rounds so far have
  * @param longRounds how many of the rounds were long
  */
 record DenseRounds(
-    List<FaultType> types,
-    List<String> nodes,
+    List<Fault> selected,
+    Roles roles,
     Seed seed,
     Map<FaultType, Integer> tries,
     int faults,
@@ -35,8 +36,14 @@ record DenseRounds(
 
   record Drawn(List<DenseStep> steps, DenseRounds rest) {}
 
-  static DenseRounds of(List<NamedFaults> kinds, List<String> nodes, Seed seed) {
-    return new DenseRounds(types(kinds), nodes, seed, Map.of(), 0, 0);
+  static DenseRounds of(List<NamedFaults> kinds, Roles roles, Seed seed) {
+    return new DenseRounds(
+        kinds.stream().flatMap(kind -> kind.faults().stream()).toList(),
+        roles,
+        seed,
+        Map.of(),
+        0,
+        0);
   }
 
   private static List<FaultType> types(List<NamedFaults> kinds) {
@@ -50,7 +57,7 @@ record DenseRounds(
   /** Why these faults cannot be combined in rounds, in one line; empty if they can. */
   static Optional<String> conflict(List<NamedFaults> kinds) {
     return kinds.stream()
-        .filter(kind -> kind.faults().getFirst().label().equals(kind.name()))
+        .filter(kind -> kind.namesTarget() || kind.name().contains("@"))
         .findFirst()
         .map(kind ->
             "it chooses the nodes itself; name %s instead of %s"
@@ -72,9 +79,13 @@ record DenseRounds(
    */
   Drawn draw(StoreView view, long nanos) {
     List<FaultType> missing = missing(view);
+    List<FaultType> types = selected.stream().map(Fault::type).distinct().toList();
     DenseRound round =
         new DenseRound(
-            new DenseFaults(types, missing, seed.child("types")), nodes, view, faults, seed);
+            new DenseFaults(types, missing, seed.child("types")),
+            new DenseTargets(roles, selected, view, seed),
+            faults,
+            seed);
     boolean isLong =
         round.canSeparate()
             && (longRounds == 0
@@ -94,8 +105,8 @@ record DenseRounds(
     return new Drawn(
         steps,
         new DenseRounds(
-            types,
-            nodes,
+            selected,
+            roles,
             seed.next(),
             tried,
             faults + round.used().size(),

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import minos.cluster.Roles;
 import minos.cluster.StoreEvent;
 import minos.fault.FaultTrigger;
 import minos.fault.NamedFaults;
@@ -45,10 +46,10 @@ record DenseSchedule(DenseRounds rounds, ElectionTime election, Position positio
    * @param interval mean time between two faults; empty to follow the store
    */
   static FaultSchedule of(
-      List<NamedFaults> kinds, List<String> nodes, Optional<Duration> interval, Seed seed) {
+      List<NamedFaults> kinds, Roles roles, Optional<Duration> interval, Seed seed) {
     OptionalLong fixed = interval.stream().mapToLong(Duration::toNanos).findFirst();
     return new DenseSchedule(
-        DenseRounds.of(kinds, nodes, seed),
+        DenseRounds.of(kinds, roles, seed),
         new ElectionTime(fixed, List.of()),
         new Position(
             List.of(new DenseStep.Await(StoreEvent.Kind.WRITE, DenseStep.Purpose.RECOVERY)),

@@ -5,11 +5,15 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cluster.Grudge;
+import minos.cluster.NodeRole;
+import minos.cluster.Roles;
 import minos.cluster.StoreEvent;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
@@ -20,11 +24,29 @@ import minos.fault.target.AutomaticTargetNodes;
 import minos.fault.target.ExplicitTargetNodes;
 import minos.fault.target.NamedPartitionShape;
 import minos.fault.target.PartitionShape;
+import minos.fault.target.RolePartitions;
 import minos.generate.Seed;
 
-/** Chooses the nodes of a fault in a {@link DenseRound}, by what they are doing when it begins. */
-record DenseTargets(List<String> nodes, StoreView view, Seed seed) {
+/**
+ * Chooses the nodes of a fault in a {@link DenseRound}, by what they are doing when it begins.
+ * Leader and followers are those of the main role.
+ *
+ * @param selected all faults that may be drawn
+ */
+record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed) {
   private static final long DELAY_MAX_NANOS = 100_000_000;
+
+  DenseTargets at(StoreView now, Seed own) {
+    return new DenseTargets(roles, selected, now, own);
+  }
+
+  private List<String> nodes() {
+    return roles.main().nodes();
+  }
+
+  private Fault inMainRole(Fault fault) {
+    return roles.areNamed() ? new Fault.InRole(fault, roles.main().name()) : fault;
+  }
 
   /**
    * The leader; for a store that does not name it, the node that has acknowledged a change last.
@@ -32,15 +54,15 @@ record DenseTargets(List<String> nodes, StoreView view, Seed seed) {
   private String leader() {
     return view.leader()
         .or(() -> view.nodeOf(StoreEvent.Kind.WRITE))
-        .filter(nodes::contains)
-        .orElseGet(() -> seed.pick(nodes));
+        .filter(nodes()::contains)
+        .orElseGet(() -> seed.pick(nodes()));
   }
 
   /** The other nodes in random order, but those first that no fault keeps away. */
   private List<String> followers() {
     Set<String> away = away();
     String leader = leader();
-    return seed.shuffle(nodes).stream()
+    return seed.shuffle(nodes()).stream()
         .filter(node -> !node.equals(leader))
         .sorted(Comparator.comparing(away::contains))
         .toList();
@@ -53,7 +75,7 @@ record DenseTargets(List<String> nodes, StoreView view, Seed seed) {
       if (DenseFaults.Use.of(fault.fault().type()) == DenseFaults.Use.SEPARATE) {
         away.addAll(
             fault.fault().family() == Fault.Family.PARTITION
-                ? Collections.min(fault.sides(nodes), Comparator.comparingInt(List::size))
+                ? Collections.min(fault.sides(nodes()), Comparator.comparingInt(List::size))
                 : fault.nodes());
       }
     }
@@ -61,7 +83,7 @@ record DenseTargets(List<String> nodes, StoreView view, Seed seed) {
   }
 
   private int minority() {
-    return Math.max(1, (nodes.size() - 1) / 2);
+    return Math.max(1, (nodes().size() - 1) / 2);
   }
 
   /**
@@ -70,7 +92,7 @@ record DenseTargets(List<String> nodes, StoreView view, Seed seed) {
   Fault leader(FaultType type) {
     if (!type.isBetweenNodes()) {
       return view.leader().isPresent()
-          ? new Fault.OnNodes(type, AutomaticTargetNodes.LEADER)
+          ? inMainRole(new Fault.OnNodes(type, AutomaticTargetNodes.LEADER))
           : Fault.on(type, List.of(leader()));
     }
     List<String> side =
@@ -100,18 +122,34 @@ record DenseTargets(List<String> nodes, StoreView view, Seed seed) {
     if (!type.isBetweenNodes()) {
       return leader(type);
     }
+    List<String> others = roles.nodes(role -> role.isHit() && !role.equals(roles.main()));
+    if (!others.isEmpty() && (followers().isEmpty() || seed.child("others").flip())) {
+      // It still reaches its followers, but not those that may choose another leader.
+      return partition(
+          type,
+          new ExplicitTargetNodes(List.of(leader())),
+          PartitionShape.islands(List.of(leader()), others));
+    }
     return partition(
         type, NamedPartitionShape.ONE_WAY, new Grudge(Map.of(leader(), Set.copyOf(followers()))));
   }
 
   /** Any of the usual targets of the type. */
   Fault any(FaultType type) {
-    return new NamedFaults(
-            type.label(),
-            type.faults().stream()
-                .filter(fault -> fault.weight() > 0 && fault.affects(nodes.size()))
-                .toList())
-        .draw(seed);
+    return among(type, fault -> true).orElseThrow();
+  }
+
+  /** Any target outside the main role; within it if the type has none there. */
+  Fault otherRole(FaultType type) {
+    return among(type, fault -> !fault.role().equals(Optional.of(roles.main().name())))
+        .orElseGet(() -> any(type));
+  }
+
+  private Optional<Fault> among(FaultType type, Predicate<Fault> wanted) {
+    return Optional.of(
+            selected.stream().filter(fault -> fault.type().equals(type)).filter(wanted).toList())
+        .filter(faults -> !faults.isEmpty())
+        .map(faults -> new NamedFaults(type.label(), faults).draw(seed));
   }
 
   /**
@@ -120,20 +158,24 @@ record DenseTargets(List<String> nodes, StoreView view, Seed seed) {
    * acknowledged.
    */
   Fault remaining(FaultType type) {
+    if (roles.areNamed()
+        && among(type, fault -> fault.role().equals(Optional.of(roles.main().name()))).isEmpty()) {
+      return any(type);
+    }
     Set<String> away = away();
     List<String> remaining =
-        seed.shuffle(nodes).stream()
+        seed.shuffle(nodes()).stream()
             .filter(node -> !away.contains(node))
-            .limit(type.losesData() ? minority() : nodes.size())
+            .limit(type.losesData() ? minority() : nodes().size())
             .toList();
     return remaining.isEmpty()
-        ? new Fault.OnNodes(type, AutomaticTargetNodes.ONE)
+        ? inMainRole(new Fault.OnNodes(type, AutomaticTargetNodes.ONE))
         : Fault.on(type, remaining);
   }
 
   Fault nodeOf(StoreEvent.Kind event, FaultType type) {
     return Fault.on(
-        type, List.of(view.nodeOf(event).filter(nodes::contains).orElseGet(this::leader)));
+        type, List.of(view.nodeOf(event).filter(nodes()::contains).orElseGet(this::leader)));
   }
 
   /**
@@ -144,19 +186,25 @@ record DenseTargets(List<String> nodes, StoreView view, Seed seed) {
     long most = Math.min(electionNanos / 8, DELAY_MAX_NANOS);
     long millis = Math.max(1, seed.between(most / 4, most) / 1_000_000);
     Map<String, Long> delays =
-        nodes.stream().collect(Collectors.toMap(Function.identity(), node -> millis));
+        roles.nodes(NodeRole::isHit).stream()
+            .collect(Collectors.toMap(Function.identity(), node -> millis));
     return new Fault.Resolved(
         new Fault.OnNodes(type, AutomaticTargetNodes.ALL), new FaultValue.Amounts(delays));
   }
 
   private Fault separated(FaultType type, PartitionShape shape, List<String> side) {
     Grudge grudge =
-        PartitionShape.islands(side, nodes.stream().filter(node -> !side.contains(node)).toList());
+        PartitionShape.islands(
+            side,
+            RolePartitions.linked(roles).stream().filter(node -> !side.contains(node)).toList());
     return partition(
         type, view.leader().isPresent() ? shape : new ExplicitTargetNodes(side), grudge);
   }
 
-  private static Fault partition(FaultType type, PartitionShape shape, Grudge grudge) {
-    return new Fault.Resolved(new Fault.Partition(type, shape), new FaultValue.CutLinks(grudge));
+  private Fault partition(FaultType type, PartitionShape shape, Grudge grudge) {
+    Fault fault = new Fault.Partition(type, shape);
+    return new Fault.Resolved(
+        shape instanceof ExplicitTargetNodes ? fault : inMainRole(fault),
+        new FaultValue.CutLinks(grudge));
   }
 }

@@ -78,7 +78,7 @@ public record FaultScript(String source, List<Entry> entries) {
      */
     public Entry byRole() {
       return fault instanceof Fault.Resolved(Fault as, FaultValue value)
-              && as.variant().equals(LEADER)
+              && as.scope().label().equals(LEADER)
           ? with(as)
           : this;
     }

@@ -3,6 +3,7 @@ package minos.fault.schedule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import minos.cluster.Roles;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.SequentialSchedule.Pace;
 import minos.generate.Seed;
@@ -17,13 +18,8 @@ public record FaultTiming(SchedulePattern pattern, Optional<Duration> interval) 
   public static final FaultTiming DEFAULT =
       new FaultTiming(SchedulePattern.TURNS, Optional.empty());
 
-  /**
-   * Creates the schedule of a run.
-   *
-   * @param nodes names of all nodes
-   */
-  public FaultSchedule schedule(
-      List<NamedFaults> kinds, List<String> nodes, Duration time, Seed seed) {
+  /** Creates the schedule of a run. */
+  public FaultSchedule schedule(List<NamedFaults> kinds, Roles roles, Duration time, Seed seed) {
     // A round of several faults takes about twice as long as one fault.
     int turns =
         pattern == SchedulePattern.KNOWN_SEQUENCES || pattern == SchedulePattern.STAGGERED
@@ -31,7 +27,7 @@ public record FaultTiming(SchedulePattern pattern, Optional<Duration> interval) 
             : kinds.size();
     Pace pace =
         interval.map(each -> Pace.every(each, time)).orElseGet(() -> Pace.within(time, turns));
-    return pattern.schedule(kinds, nodes, pace, interval, seed);
+    return pattern.schedule(kinds, roles, pace, interval, seed);
   }
 
   /** Whether faults follow the pace of the store, as the load then does. */

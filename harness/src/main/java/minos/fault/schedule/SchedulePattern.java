@@ -16,6 +16,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import minos.cluster.NodeRole;
+import minos.cluster.Roles;
 import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.NamedFaults;
@@ -128,17 +130,14 @@ public enum SchedulePattern {
    * The schedule of a run; empty if no fault is selected.
    *
    * @param kinds the user's, or those of {@link #faults()}
-   * @param nodes names of all nodes
    */
   FaultSchedule schedule(
-      List<NamedFaults> kinds,
-      List<String> nodes,
-      Pace pace,
-      Optional<Duration> interval,
-      Seed seed) {
+      List<NamedFaults> kinds, Roles roles, Pace pace, Optional<Duration> interval, Seed seed) {
     if (kinds.isEmpty()) {
       return FaultSchedule.NONE;
     }
+    List<String> nodes = roles.main().nodes();
+    List<String> all = roles.nodes(NodeRole::isHit);
     return switch (this) {
       case TURNS -> SequentialSchedule.of(kinds, pace, seed);
       case ROTATION -> {
@@ -152,7 +151,7 @@ public enum SchedulePattern {
             pace,
             seed);
       }
-      case DENSE -> DenseSchedule.of(kinds, nodes, interval, seed);
+      case DENSE -> DenseSchedule.of(kinds, roles, interval, seed);
       case BURSTS -> RoundSchedule.of((n, draw) -> burst(kinds, pace, draw), pace, seed);
       case STAGGERED ->
           RoundSchedule.of((n, draw) -> staggered(n, kinds, pace, draw), pace, seed, kinds.size());
@@ -164,11 +163,11 @@ public enum SchedulePattern {
       }
       case IN_ORDER, PAUSE_THEN_KILL, PARTITION_THEN_KILL, PARTITION_THEN_MEMBERS ->
           RoundSchedule.of((n, draw) -> overlapping(kinds, pace, draw), pace, seed);
-      case ROLLING_RESTART -> RoundSchedule.of((n, draw) -> restarts(nodes, pace), pace, seed);
+      case ROLLING_RESTART -> RoundSchedule.of((n, draw) -> restarts(all, pace), pace, seed);
       case STAGGERED_KILLS ->
           RoundSchedule.of((n, draw) -> StaggeredKills.round(n, nodes, pace, draw), pace, seed);
       case CRASH_LOOP ->
-          RoundSchedule.of((n, draw) -> restarts(sameAgain(nodes, draw), pace), pace, seed);
+          RoundSchedule.of((n, draw) -> restarts(sameAgain(all, draw), pace), pace, seed);
     };
   }
 

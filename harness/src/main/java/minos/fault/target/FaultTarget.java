@@ -1,7 +1,7 @@
 package minos.fault.target;
 
 /** What a fault hits: nodes, or the links that a partition cuts. */
-public sealed interface FaultTarget permits PartitionShape, TargetNodes {
+public sealed interface FaultTarget permits PartitionShape, RolePair, TargetNodes {
   /** The name of the scope in the form that users write. */
   String label();
 

@@ -2,6 +2,7 @@ package minos.fault.target;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import minos.cluster.Cluster;
 import minos.cluster.FaultNotInjected;
@@ -10,8 +11,12 @@ import minos.cluster.Node;
 import minos.cluster.Node.State;
 import minos.generate.Seed;
 
-/** Chooses the nodes that a fault hits from those that are in the required state. */
-public record TargetChooser(Cluster cluster, List<String> leaders) {
+/**
+ * Chooses the nodes that a fault hits from those that are in the required state.
+ *
+ * @param role to which the fault is confined; empty for all roles that faults hit
+ */
+public record TargetChooser(Cluster cluster, List<String> leaders, Optional<String> role) {
   /**
    * Chooses among the nodes that can have the fault. A chosen node that cannot is replaced by one
    * that can, if there is one, and the notes say so. Empty if all are down.
@@ -24,7 +29,7 @@ public record TargetChooser(Cluster cluster, List<String> leaders) {
     TargetNodes.Choice chosen = targets.choose(names(), leaders, seed);
     List<String> unfit = new ArrayList<>();
     List<String> spare = new ArrayList<>();
-    for (Node node : cluster.nodes()) {
+    for (Node node : cluster.nodes().stream().filter(it -> names().contains(it.name())).toList()) {
       boolean fit =
           (required == RequiredState.ANY || required.allows(node.state()))
               && !taken.contains(node.name());
@@ -79,10 +84,19 @@ public record TargetChooser(Cluster cluster, List<String> leaders) {
   }
 
   public Grudge choose(PartitionShape cut, Seed seed) {
-    return cut.grudge(names(), leaders, seed);
+    List<String> linked = RolePartitions.linked(cluster.roles());
+    if (cut instanceof ExplicitTargetNodes) {
+      return cut.grudge(linked, leaders, seed);
+    }
+    if (role.isPresent() && !cut.cuts(names().size())) {
+      return new ExplicitTargetNodes(
+              List.of(leaders.isEmpty() ? seed.pick(names()) : leaders.getFirst()))
+          .grudge(linked, leaders, seed);
+    }
+    return RolePartitions.extended(cut.grudge(names(), leaders, seed), names(), cluster.roles());
   }
 
   private List<String> names() {
-    return cluster.nodes().stream().map(Node::name).toList();
+    return cluster.roles().nodes(it -> role.map(it.name()::equals).orElse(it.isHit()));
   }
 }

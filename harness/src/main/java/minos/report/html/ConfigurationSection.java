@@ -30,6 +30,10 @@ final class ConfigurationSection {
     settings.put("workload", test.clients().workload());
     settings.put("in", test.deployment().world().label());
     settings.put("nodes", Integer.toString(test.deployment().nodes()));
+    if (test.roles().areNamed()) {
+      settings.put("roles", test.roles().inWords());
+    }
+    test.deployment().variables().forEach((name, value) -> settings.put("var " + name, value));
     settings.put(
         "faults",
         test.faults().kinds().isEmpty() ? "none" : String.join(", ", test.faults().kinds()));

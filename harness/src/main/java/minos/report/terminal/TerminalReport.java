@@ -51,6 +51,9 @@ public final class TerminalReport {
         .replication()
         .lines()
         .forEach((label, line) -> lines.addAll(labelled(label, List.of(line), columns)));
+    if (run.test().roles().areNamed()) {
+      lines.addAll(labelled("roles", List.of(run.test().roles().inWords()), columns));
+    }
     lines.addAll(labelled("faults", StatisticsText.faults(run), columns));
     lines.addAll(labelled("tested", CoverageText.of(run), columns));
     lines.addAll(folderAndCommands(run));

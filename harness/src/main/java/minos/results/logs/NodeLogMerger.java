@@ -11,8 +11,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import minos.cluster.LogArrivalTimes;
 import minos.results.FileAccessException;
@@ -30,11 +30,8 @@ public final class NodeLogMerger {
   /** The maximum number of lines from each log, since nobody reads more. */
   private static final int KEPT_MAX = 20_000;
 
-  /**
-   * The names of output files without an extension: see {@code nodes/} in {@code
-   * results/README.md}.
-   */
-  private static final Set<String> OUTPUT = Set.of("stderr", "stdout");
+  /** The files of a node that are no logs: see {@code nodes/} in {@code results/README.md}. */
+  private static final Pattern NO_LOG = Pattern.compile(".*\\.times|events.*\\.jsonl.*");
 
   /** How much earlier than its arrival a line may have been written: programs buffer output. */
   private static final long BUFFERED_NANOS = 10_000_000_000L;
@@ -109,10 +106,10 @@ public final class NodeLogMerger {
     if (!Files.isDirectory(node)) {
       return List.of();
     }
-    try (Stream<Path> files = Files.list(node)) {
+    try (Stream<Path> files = Files.walk(node)) {
       return files
           .filter(file ->
-              file.toString().endsWith(".log") || OUTPUT.contains(file.getFileName().toString()))
+              Files.isRegularFile(file) && !NO_LOG.matcher(file.getFileName().toString()).matches())
           .sorted()
           .toList();
     } catch (IOException e) {

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import minos.cluster.Cluster;
-import minos.cluster.Node;
 import minos.cluster.StoreEvent;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
@@ -57,7 +56,7 @@ final class FaultObserver {
   FaultObserver(Cluster cluster) {
     this.cluster = cluster;
     this.guard = new OverwriteGuard(2 * cluster.takeover().toNanos());
-    this.nodes = cluster.nodes().stream().map(Node::name).toList();
+    this.nodes = cluster.roles().clientNodes();
   }
 
   /**
@@ -77,7 +76,7 @@ final class FaultObserver {
     guard.succeeded(invocation);
     OperationEffect effect = OperationEffect.of(invocation.f(), invocation.value());
     if (effect.reads()
-        && OperationEffect.objects(invocation, true).stream().anyMatch(changed::contains)) {
+        && OperationEffect.objects(invocation, true).stream().anyMatch(this::isChanged)) {
       lastReadBegan = Math.max(lastReadBegan, invocation.time());
     }
     if (effect.changes()) {
@@ -90,6 +89,11 @@ final class FaultObserver {
       }
       events.add(new StoreEvent(StoreEvent.Kind.WRITE, node), nanos, invocation.time());
     }
+  }
+
+  /** A read without a key, such as a watch, is about all objects. */
+  private boolean isChanged(Object object) {
+    return object.equals("") ? !changed.isEmpty() : changed.contains(object);
   }
 
   OverwriteGuard guard() {
@@ -124,7 +128,7 @@ final class FaultObserver {
       silentSince = nanos;
       cluster.nodes().stream()
           .filter(node -> fault.nodes().contains(node.name()))
-          .filter(node -> fault.nodes().size() == nodes.size() || !node.isKnownToServe())
+          .filter(node -> fault.nodes().containsAll(nodes) || !node.isKnownToServe())
           .forEach(node -> silent.put(node.name(), faults.size() - 1));
     }
   }

@@ -85,7 +85,7 @@ public final class Runner {
     this.listener = listener;
     ClientConnections connections = new ClientConnections(cluster, plan.clients().pipeline());
     List<Client> clients = PreparedClients.open(connections, plan, time);
-    this.nodes = cluster.nodes().stream().map(Node::name).toList();
+    this.nodes = cluster.roles().clientNodes();
     this.recorder = new HistoryRecorder(time, sink, new FaultObserver(cluster));
     Optional<RunPlan.Adaptive> adaptive = plan.clients().adaptive();
     Optional<AdaptiveRate> rate = adaptive.map(it -> new AdaptiveRate(it.rateMax(), it.seed()));

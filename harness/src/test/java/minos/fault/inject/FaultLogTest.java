@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import minos.cluster.Roles;
 import minos.fault.Fault;
 import minos.fault.FaultValue;
 import org.junit.jupiter.api.DisplayName;
@@ -33,7 +34,7 @@ class FaultLogTest {
             new FaultValue.Nodes(List.of(killed.split("\\+"))), List.of("GONE"), List.of());
 
     int number = log.begin(Fault.byLabel("kill-one").orElseThrow(), 1, Optional.empty());
-    log.applied(number, outcome, new Seen(2, 9, 9, answers), NODES);
+    log.applied(number, outcome, new Seen(2, 9, 9, answers), Roles.alike(NODES));
 
     assertEquals(expected, log.records().getFirst().service().leavesMajority());
   }
@@ -47,10 +48,11 @@ class FaultLogTest {
         failed,
         new FaultOutcome(FaultValue.Nodes.NOBODY, List.of(), List.of("n1 is RUNNING")),
         now,
-        NODES);
+        Roles.alike(NODES));
     int cut = log.begin(Fault.byLabel("partition-client-one").orElseThrow(), 2, Optional.empty());
     FaultValue value = FaultValue.read(Fault.Family.PARTITION, Map.of("n2", List.of("clients")));
-    log.applied(cut, new FaultOutcome(value, List.of("dropped"), List.of()), now, NODES);
+    log.applied(
+        cut, new FaultOutcome(value, List.of("dropped"), List.of()), now, Roles.alike(NODES));
     int next = log.begin(Fault.byLabel("pause-n3").orElseThrow(), 3, Optional.empty());
 
     assertEquals(

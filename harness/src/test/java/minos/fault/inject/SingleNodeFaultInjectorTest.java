@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import minos.cluster.Capability;
+import minos.cluster.Deployment;
+import minos.cluster.Roles;
 import minos.fault.Fault;
 import minos.fault.FaultSupport;
 import minos.fault.FaultValue;
@@ -44,7 +46,7 @@ class SingleNodeFaultInjectorTest {
 
   @Test
   void takes_it_from_the_same_minority_all_over_the_run() {
-    DataLossLimit promises = new DataLossLimit(5);
+    DataLossLimit promises = new DataLossLimit(Roles.alike(Deployment.nodeNames(5)));
 
     assertEquals(List.of("n4"), promises.allowLoss(List.of("n4")));
     assertEquals(List.of("n2"), promises.allowLoss(List.of("n2", "n3")));
@@ -54,7 +56,7 @@ class SingleNodeFaultInjectorTest {
 
   @Test
   void takes_it_from_no_more_than_a_minority_of_the_voters_that_are_left() {
-    DataLossLimit promises = new DataLossLimit(5);
+    DataLossLimit promises = new DataLossLimit(Roles.alike(Deployment.nodeNames(5)));
     assertEquals(
         List.of("n1", "n5"), promises.allowRemoval(List.of("n1", "n5")), "nothing is lost yet");
     assertEquals(
@@ -71,8 +73,8 @@ class SingleNodeFaultInjectorTest {
     List<String> nodes = List.of("n1", "n2", "n3", "n4");
     Fault stop = Fault.byLabel("stop-one").orElseThrow();
 
-    assertTrue(stop.leavesMajority(new FaultValue.Nodes(List.of("n1")), nodes));
-    assertFalse(stop.leavesMajority(new FaultValue.Nodes(List.of("n1", "n2")), nodes));
+    assertTrue(stop.leavesMajority(new FaultValue.Nodes(List.of("n1")), Roles.alike(nodes)));
+    assertFalse(stop.leavesMajority(new FaultValue.Nodes(List.of("n1", "n2")), Roles.alike(nodes)));
   }
 
   @Test

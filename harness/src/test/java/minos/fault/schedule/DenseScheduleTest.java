@@ -15,7 +15,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import minos.cluster.Capability;
 import minos.cluster.Deployment;
+import minos.cluster.Roles;
 import minos.cluster.StoreEvent.Kind;
+import minos.cluster.capability.StoreVariants;
 import minos.fault.Fault;
 import minos.fault.FaultSupport;
 import minos.fault.FaultTrigger;
@@ -48,7 +50,8 @@ class DenseScheduleTest {
     List<NamedFaults> kinds = NamedFaults.parse(faults, new FaultSupport(nodes, Map.of()));
     List<NamedFaults> untested = new ArrayList<>(kinds);
     FaultSchedule schedule =
-        DenseSchedule.of(kinds, Deployment.nodeNames(nodes), Optional.empty(), new Seed(seed));
+        DenseSchedule.of(
+            kinds, Roles.alike(Deployment.nodeNames(nodes)), Optional.empty(), new Seed(seed));
     Map<Kind, StoreView.Seen> events = new EnumMap<>(Kind.class);
     List<FaultAction> actions = new ArrayList<>();
     for (long now = 0; now < MINUTE; ) {
@@ -160,7 +163,8 @@ class DenseScheduleTest {
             3,
             Map.of(Capability.REJECT, "no", Capability.POWER_LOSS, "no"),
             List.of("compact"),
-            Set.of(Fault.Family.PAUSE));
+            Set.of(Fault.Family.PAUSE),
+            new StoreVariants() {});
 
     Set<String> types =
         NamedFaults.parse("available", support).stream()

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import minos.cluster.Capability;
 import minos.cluster.Deployment;
 import minos.cluster.Grudge;
+import minos.cluster.Roles;
 import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.FaultSupport;
@@ -191,7 +192,7 @@ class KnownSequencesTest {
   private static List<Fault> faults(List<NamedFaults> selected, List<String> nodes, Seed seed) {
     FaultSchedule schedule =
         new FaultTiming(SchedulePattern.KNOWN_SEQUENCES, Optional.of(Duration.ofSeconds(4)))
-            .schedule(selected, nodes, Duration.ofMinutes(10), seed);
+            .schedule(selected, Roles.alike(nodes), Duration.ofMinutes(10), seed);
     return ScheduledAction.of(schedule, Long.MAX_VALUE).stream()
         .map(ScheduledAction::action)
         .filter(FaultAction.Inject.class::isInstance)

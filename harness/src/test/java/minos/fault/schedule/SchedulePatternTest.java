@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cluster.Deployment;
+import minos.cluster.Roles;
 import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.FaultSupport;
@@ -119,7 +120,11 @@ class SchedulePatternTest {
     for (long seed = 0; seed < 20; seed++) {
       FaultSchedule schedule =
           new FaultTiming(SchedulePattern.STAGGERED, Optional.empty())
-              .schedule(all, Deployment.nodeNames(5), Duration.ofNanos(time), new Seed(seed));
+              .schedule(
+                  all,
+                  Roles.alike(Deployment.nodeNames(5)),
+                  Duration.ofNanos(time),
+                  new Seed(seed));
 
       List<Fault> begun =
           begun(ScheduledAction.of(schedule, time * 3 / 2).stream().map(ScheduledAction::action));
@@ -133,7 +138,7 @@ class SchedulePatternTest {
     List<NamedFaults> kinds = NamedFaults.parse("kill-one,pause-one", FIVE);
     FaultSchedule schedule =
         new FaultTiming(SchedulePattern.BURSTS, Optional.of(Duration.ofSeconds(4)))
-            .schedule(kinds, Deployment.nodeNames(5), MINUTE, new Seed(3));
+            .schedule(kinds, Roles.alike(Deployment.nodeNames(5)), MINUTE, new Seed(3));
     long now = 0;
     long broken = 0;
     long heals = 0;
@@ -320,7 +325,8 @@ class SchedulePatternTest {
   private static List<Step> steps(
       SchedulePattern rhythm, List<NamedFaults> kinds, Optional<Duration> interval, Seed seed) {
     FaultSchedule schedule =
-        new FaultTiming(rhythm, interval).schedule(kinds, Deployment.nodeNames(5), MINUTE, seed);
+        new FaultTiming(rhythm, interval)
+            .schedule(kinds, Roles.alike(Deployment.nodeNames(5)), MINUTE, seed);
     List<Step> steps = new ArrayList<>();
     int inForce = 0;
     for (ScheduledAction begun : ScheduledAction.of(schedule, MINUTE.toNanos())) {

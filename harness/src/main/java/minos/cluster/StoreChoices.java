@@ -1,0 +1,14 @@
+package minos.cluster;
+
+import java.util.Map;
+
+/**
+ * What the user has chosen among the possibilities of a store.
+ *
+ * @param variables values by name, as in {@code --var sync=never}
+ * @param counts numbers of nodes by role; the empty name stands for the first role that clients
+ *     talk to
+ */
+public record StoreChoices(Map<String, String> variables, Map<String, Integer> counts) {
+  public static final StoreChoices NONE = new StoreChoices(Map.of(), Map.of());
+}

@@ -1,0 +1,32 @@
+package minos.cluster.capability;
+
+import java.util.Map;
+import java.util.Set;
+import minos.cluster.Capability;
+import minos.cluster.Roles;
+
+/** The roles and the variables of a store. */
+public interface StoreVariants {
+  /** The roles with their nodes; none if all nodes are alike. */
+  default Roles roles() {
+    return Roles.NONE;
+  }
+
+  /** The value of each variable. */
+  default Map<String, String> variables() {
+    return Map.of();
+  }
+
+  /**
+   * The capabilities that the nodes of a role lack although other nodes may have them, with the
+   * reasons.
+   */
+  default Map<Capability, String> lacksInRole(String role) {
+    return Map.of();
+  }
+
+  /** The names of those {@linkplain WorldSupport#customFaults custom faults} that a role has. */
+  default Set<String> customFaultsOfRole(String role) {
+    return Set.of();
+  }
+}

@@ -1,0 +1,46 @@
+package minos.fault.target;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import minos.cluster.Grudge;
+import minos.cluster.Roles;
+
+/** Two roles whose nodes a partition separates. */
+public record RolePair(String one, String other) implements FaultTarget {
+  private static final Pattern LABEL =
+      Pattern.compile("between@([a-z][a-z0-9-]*)\\+([a-z][a-z0-9-]*)");
+
+  /** Parses {@code between@coordinator+storage}; empty if the text has another form. */
+  public static Optional<RolePair> parse(String text) {
+    return Optional.of(LABEL.matcher(text))
+        .filter(Matcher::matches)
+        .map(match -> new RolePair(match.group(1), match.group(2)));
+  }
+
+  @Override
+  public String label() {
+    return "between@" + one + "+" + other;
+  }
+
+  @Override
+  public String summary() {
+    return "separates the nodes of two roles";
+  }
+
+  @Override
+  public int weight() {
+    return 1;
+  }
+
+  @Override
+  public boolean needsLeader() {
+    return false;
+  }
+
+  public Grudge grudge(Roles roles) {
+    return PartitionShape.islands(
+        roles.nodes(role -> role.name().equals(one)),
+        roles.nodes(role -> role.name().equals(other)));
+  }
+}
