@@ -12,6 +12,7 @@ import minos.docker.engine.EngineRequirements;
 import minos.docker.engine.LeftoverRemover;
 import minos.docker.image.ImagePuller;
 import minos.docker.network.ContainerReachability;
+import minos.docker.node.ContainerLayout;
 import minos.docker.node.KeptClusterHealer;
 import minos.host.cluster.ServerCluster;
 import minos.host.cluster.StoreAdapter;
@@ -108,9 +109,11 @@ public final class ContainerCluster extends ServerCluster {
       StartProgress progress)
       throws ClusterFailed {
     Containers.Preparation preparation =
-        engine -> spec.apply(asked.isEmpty() ? own.ensure(engine) : present(engine, asked));
+        engine ->
+            ContainerLayout.of(
+                spec.apply(asked.isEmpty() ? own.ensure(engine) : present(engine, asked)));
     return new ContainerCluster(
-        Containers.start(preparation, time, progress), service, time, progress);
+        Containers.create(preparation, time).startAll(progress), service, time, progress);
   }
 
   /** Checks the image before anything is created. */

@@ -21,6 +21,7 @@ import minos.docker.network.ContainerReachability;
 import minos.docker.network.PublishedPorts;
 import minos.docker.network.Subnet;
 import minos.docker.node.Cgroup;
+import minos.docker.node.ContainerLayout;
 import minos.docker.node.ContainerNode;
 import minos.docker.node.DockerObjectManager;
 import minos.docker.node.NodeShell;
@@ -40,6 +41,7 @@ public final class Containers extends HostServers<ContainerNode> {
   private final Engine engine;
   private final ContainerReachability reach;
   private final ContainerSpec spec;
+  private final int portsPerNode;
   private final DockerObjectManager construction;
   private final Thread onExit;
 
@@ -47,12 +49,17 @@ public final class Containers extends HostServers<ContainerNode> {
   private boolean ownsEngine;
 
   private Containers(
-      Engine engine, ContainerSpec spec, DockerObjectManager construction, Thread onExit, Time time)
+      Engine engine,
+      ContainerLayout layout,
+      DockerObjectManager construction,
+      Thread onExit,
+      Time time)
       throws ClusterFailed {
     super(construction.make(), time);
     this.engine = engine;
     this.reach = ContainerReachability.of(engine);
-    this.spec = spec;
+    this.spec = layout.spec();
+    this.portsPerNode = layout.portsPerNode();
     this.construction = construction;
     this.onExit = onExit;
     nodes.stream()
@@ -62,18 +69,18 @@ public final class Containers extends HostServers<ContainerNode> {
 
   /** Prepares the images of a cluster. */
   public interface Preparation {
-    ContainerSpec specIn(Engine engine) throws ClusterFailed;
+    ContainerLayout layoutIn(Engine engine) throws ClusterFailed;
   }
 
   /**
-   * Connects to the engine, and starts containers that close the connection when they are closed.
+   * Connects to the engine, and creates containers that close the connection when they are closed;
+   * starts none of them.
    */
-  public static Containers start(Preparation preparation, Time time, StartProgress progress)
-      throws ClusterFailed {
+  public static Containers create(Preparation preparation, Time time) throws ClusterFailed {
     Engine engine = Engine.connect();
     try {
       Containers containers =
-          start(engine, new NodeShell(engine), preparation.specIn(engine), time, progress);
+          create(engine, new NodeShell(engine), preparation.layoutIn(engine), time);
       containers.ownsEngine = true;
       return containers;
     } catch (ClusterFailed | RuntimeException e) {
@@ -97,27 +104,47 @@ public final class Containers extends HostServers<ContainerNode> {
   static Containers start(
       Engine engine, NodeShell shell, ContainerSpec spec, Time time, StartProgress progress)
       throws ClusterFailed {
+    return create(engine, shell, ContainerLayout.of(spec), time).startAll(progress);
+  }
+
+  private static Containers create(
+      Engine engine, NodeShell shell, ContainerLayout layout, Time time) throws ClusterFailed {
     LeftoverRemover.remove(engine);
-    ContainerReachability reach = ContainerReachability.of(engine);
-    DockerObjectManager construction = new DockerObjectManager(engine, reach, shell, spec);
+    DockerObjectManager construction =
+        new DockerObjectManager(engine, ContainerReachability.of(engine), shell, layout);
     Thread onExit = new Thread(construction::remove, "minos-docker-exit");
     Runtime.getRuntime().addShutdownHook(onExit);
     try {
-      Containers containers = new Containers(engine, spec, construction, onExit, time);
-      containers.startAll(progress);
-      for (ContainerNode node : containers.nodes) {
-        node.takeOwnDisks();
-      }
-      if (spec.keep()) {
-        containers.forgetExit();
-      }
-      return containers;
-    } catch (FaultNotInjected e) {
-      construction.remove();
-      throw new ClusterFailed(EngineErrorExplainer.explain(String.valueOf(e.getMessage())), e);
+      return new Containers(engine, layout, construction, onExit, time);
     } catch (ClusterFailed | RuntimeException e) {
       construction.remove();
       throw e;
+    }
+  }
+
+  /** Starts all nodes; removes everything if that fails. */
+  Containers startAll(StartProgress progress) throws ClusterFailed {
+    try {
+      start(nodes.stream().map(ContainerNode::name).toList(), progress);
+      return this;
+    } catch (ClusterFailed | RuntimeException e) {
+      remove();
+      throw e;
+    }
+  }
+
+  @Override
+  public void start(List<String> names, StartProgress progress) throws ClusterFailed {
+    try {
+      super.start(names, progress);
+      for (String name : names) {
+        node(name).takeOwnDisks();
+      }
+    } catch (ClusterFailed | FaultNotInjected e) {
+      throw new ClusterFailed(EngineErrorExplainer.explain(String.valueOf(e.getMessage())), e);
+    }
+    if (spec.keep()) {
+      forgetExit();
     }
   }
 
@@ -172,7 +199,9 @@ public final class Containers extends HostServers<ContainerNode> {
     return reach.isDirect()
         ? new InetSocketAddress(Subnet.inetAddress(found.host().address()), port)
         : new InetSocketAddress(
-            reach.host(), PublishedPorts.of(found.host().address(), found.spec().ports(), port));
+            reach.host(),
+            PublishedPorts.of(
+                found.host().address(), portsPerNode, found.spec().ports().indexOf(port)));
   }
 
   /** The addresses of a port on all nodes, by node name; see {@link #address}. */
@@ -213,8 +242,14 @@ public final class Containers extends HostServers<ContainerNode> {
    * keeps its address and data.
    */
   public void replace(ContainerSpec.NodeSpec next) throws FaultNotInjected {
+    replace(new ContainerLayout.Container(next, List.of()));
+  }
+
+  /** The same for a container that gets files. */
+  public void replace(ContainerLayout.Container next) throws FaultNotInjected {
     try {
-      construction.replace(node(next.name()), next);
+      construction.replace(node(next.spec().name()), next.spec());
+      node(next.spec().name()).give(next.files());
     } catch (ClusterFailed e) {
       throw new FaultNotInjected(String.valueOf(e.getMessage()), e);
     }

@@ -9,7 +9,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import minos.cluster.DiskUse;
 import minos.cluster.FaultNotInjected;
-import minos.cluster.Node;
 import minos.cluster.Node.State;
 import minos.cluster.NodeClock;
 import minos.cluster.Saboteur;
@@ -20,7 +19,7 @@ import minos.time.Polling;
 /**
  * A node that is a server on a {@link Host}; it keeps its address and data when it is restarted.
  */
-public class HostNode implements Node {
+public class HostNode implements ServerNode {
   private static final Duration LIMIT = Duration.ofSeconds(10);
 
   private final Host host;
@@ -35,6 +34,7 @@ public class HostNode implements Node {
   private boolean deathNoted;
   private volatile boolean mayEnd;
   private volatile boolean lost;
+  private volatile boolean mayFinish;
 
   /** What a kill leaves on its disk; empty until known. */
   private volatile String disk = "";
@@ -107,6 +107,17 @@ public class HostNode implements Node {
     }
   }
 
+  /** Starts it while the cluster starts, when it may be allowed to exit at once. */
+  public void startFirst() throws FaultNotInjected {
+    try {
+      start();
+    } catch (FaultNotInjected e) {
+      if (!mayEnd || !started) {
+        throw e;
+      }
+    }
+  }
+
   @Override
   public synchronized void kill() throws FaultNotInjected {
     noteDeath();
@@ -143,7 +154,25 @@ public class HostNode implements Node {
 
   @Override
   public State state() throws FaultNotInjected {
-    return lost ? State.LOST : process.state();
+    if (lost) {
+      return State.LOST;
+    }
+    State now = process.state();
+    if (now == State.GONE && started && mayFinish) {
+      requireGone();
+      lost = process.hasSucceeded();
+    }
+    return lost ? State.LOST : now;
+  }
+
+  @Override
+  public void keepDown(boolean down) {
+    lost = down;
+  }
+
+  @Override
+  public void allowToFinish() {
+    mayFinish = true;
   }
 
   @Override

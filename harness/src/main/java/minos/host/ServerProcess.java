@@ -33,6 +33,11 @@ public interface ServerProcess {
   /** How it ended: {@code exited with code 1}. */
   String fate();
 
+  /** Whether it has ended with the exit code 0. */
+  default boolean hasSucceeded() {
+    return false;
+  }
+
   /** See {@link Node#program()}. */
   String program() throws FaultNotInjected;
 

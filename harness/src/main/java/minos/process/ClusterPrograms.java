@@ -14,6 +14,7 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.host.ParallelTasks;
+import minos.host.ServerNode;
 import minos.host.clock.VdsoClock;
 import minos.host.cluster.ClusterReadiness;
 import minos.local.Folders;
@@ -33,7 +34,8 @@ public final class ClusterPrograms implements AutoCloseable {
   private final Time time;
   private final CleanupWatchdog watch;
   private final Optional<Path> logs;
-  private final Duration startLimit;
+  private final RunningProgram.Launcher launcher;
+  private boolean isLooking;
 
   /**
    * @param folder for their output, removed at the end
@@ -48,8 +50,7 @@ public final class ClusterPrograms implements AutoCloseable {
     this.time = time;
     this.watch = new CleanupWatchdog(folder);
     ProgramOutput writings = new ProgramOutput(folder);
-    RunningProgram.Launcher launcher = launchers.apply(writings);
-    this.startLimit = launcher.startLimit();
+    this.launcher = launchers.apply(writings);
     this.arrivals = new OutputArrivalRecorder(writings, setup.nodes());
     this.nodes =
         setup.nodes().stream()
@@ -67,32 +68,36 @@ public final class ClusterPrograms implements AutoCloseable {
   }
 
   /**
-   * Starts all programs and waits until they are ready.
+   * Starts some programs and waits until they are ready.
    *
    * @throws ClusterFailed with the last output of the first program that is not ready
    */
-  public void start() throws ClusterFailed {
+  public void start(List<String> names) throws ClusterFailed {
+    List<ProcessNode> begun = nodes.stream().filter(node -> names.contains(node.name())).toList();
     try {
-      for (ProcessNode node : nodes) {
+      for (ProcessNode node : begun) {
         node.begin();
       }
     } catch (FaultNotInjected e) {
       throw new ClusterFailed(String.valueOf(e.getMessage()), e);
     }
-    look(); // Also wakes the loop below if a program ends.
-    lookAtOutput();
+    if (!isLooking) {
+      isLooking = true;
+      look(); // Also wakes the loop below if a program ends.
+      lookAtOutput();
+    }
+    Duration longest =
+        names.stream().map(launcher::startLimit).max(Duration::compareTo).orElse(Duration.ZERO);
     Optional<String> late =
-        ClusterReadiness.lateness(startLimit, MachineLoad::here, this::areReadyWithin);
-    for (ProcessNode node : nodes) {
-      if (!node.isReady()) {
+        ClusterReadiness.lateness(
+            longest,
+            MachineLoad::here,
+            limit -> time.await(limit, () -> begun.stream().allMatch(ProcessNode::isReadyOrGone)));
+    for (ProcessNode node : begun) {
+      if (!node.isReady() && node.state() != Node.State.LOST) {
         throw failure(node.name(), node.whyNotReady(late.orElse("after its start")));
       }
     }
-  }
-
-  /** Waits until each is ready or has ended; returns false if that takes longer. */
-  private boolean areReadyWithin(Duration limit) {
-    return time.await(limit, () -> nodes.stream().allMatch(ProcessNode::isReadyOrGone));
   }
 
   /**
@@ -140,14 +145,22 @@ public final class ClusterPrograms implements AutoCloseable {
     return List.copyOf(nodes);
   }
 
+  public ServerNode node(String name) {
+    return processNode(name);
+  }
+
+  private ProcessNode processNode(String name) {
+    return nodes.stream().filter(node -> node.name().equals(name)).findFirst().orElseThrow();
+  }
+
   /** See {@link VdsoClock#selfTest()}. */
-  public void testClocks() throws FaultNotInjected {
+  public void testClocks(List<String> names) throws FaultNotInjected {
     ParallelTasks.each(
-        nodes,
+        names,
         FaultNotInjected.class,
-        node -> {
-          node.clock().selfTest();
-          return node;
+        name -> {
+          processNode(name).clock().selfTest();
+          return name;
         });
   }
 

@@ -9,14 +9,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import minos.cluster.FaultNotInjected;
-import minos.cluster.Node;
+import minos.cluster.Node.State;
 import minos.cluster.StoredFiles;
+import minos.host.ServerNode;
 import minos.host.clock.VdsoClock;
 import minos.time.Polling;
 import org.jspecify.annotations.Nullable;
 
 /** A node that runs a program of the user, and can restart it. */
-final class ProcessNode implements Node {
+final class ProcessNode implements ServerNode {
   private static final Duration SIGNAL_LIMIT = Duration.ofSeconds(2);
 
   /**
@@ -39,6 +40,7 @@ final class ProcessNode implements Node {
 
   private boolean shouldRun;
   private boolean mayEnd;
+  private boolean mayFinish;
   private int crashes;
   private volatile boolean lost;
 
@@ -69,12 +71,12 @@ final class ProcessNode implements Node {
     }
     rememberCrash();
     try {
-      if (!begin().ready().get(launcher.startLimit().toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!begin().ready().get(launcher.startLimit(name).toMillis(), TimeUnit.MILLISECONDS)) {
         throw new FaultNotInjected(name + " was killed before it was ready");
       }
     } catch (TimeoutException e) {
       throw new FaultNotInjected(
-          whyNotReady(launcher.startLimit().toSeconds() + " s after the start"), e);
+          whyNotReady(launcher.startLimit(name).toSeconds() + " s after the start"), e);
     } catch (ExecutionException e) {
       throw new IllegalStateException(e);
     } catch (InterruptedException e) {
@@ -194,7 +196,18 @@ final class ProcessNode implements Node {
   @Override
   public synchronized State state() {
     State now = life == null ? State.GONE : life.program().state();
-    return lost && now == State.GONE ? State.LOST : now;
+    boolean hasFinished = mayFinish && life != null && life.program().hasSucceeded();
+    return now == State.GONE && (lost || hasFinished) ? State.LOST : now;
+  }
+
+  @Override
+  public void keepDown(boolean down) {
+    lost = down;
+  }
+
+  @Override
+  public synchronized void allowToFinish() {
+    mayFinish = true;
   }
 
   /** The ids of the program's processes; empty if it has ended. */
@@ -244,7 +257,7 @@ final class ProcessNode implements Node {
 
   /** Restarts the program if it has exited and should be restarted; its exit is still reported. */
   synchronized void restartIfDied() {
-    if (!launcher.restarts() || !isDead() || crashes >= RESTARTS_MAX) {
+    if (!launcher.restarts(name) || !isDead() || crashes >= RESTARTS_MAX) {
       return;
     }
     rememberCrash();
@@ -264,7 +277,7 @@ final class ProcessNode implements Node {
 
   /** Whether it has ended without an injected fault, and will not be restarted. */
   synchronized boolean isGoneForGood() {
-    return isDead() && !launcher.restarts();
+    return isDead() && !launcher.restarts(name);
   }
 
   private boolean isDead() {

@@ -195,4 +195,8 @@ public final class ProcessTree {
   String fate() {
     return process.isAlive() ? "is still running" : "exited with code " + process.exitValue();
   }
+
+  boolean hasSucceeded() {
+    return !process.isAlive() && process.exitValue() == 0;
+  }
 }

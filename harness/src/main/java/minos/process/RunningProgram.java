@@ -48,12 +48,12 @@ public interface RunningProgram {
     }
 
     /** The time limit for a program to become ready. */
-    default Duration startLimit() {
+    default Duration startLimit(String node) {
       return START_LIMIT;
     }
 
     /** Whether Minos restarts a program that ends by itself. */
-    default boolean restarts() {
+    default boolean restarts(String node) {
       return false;
     }
   }

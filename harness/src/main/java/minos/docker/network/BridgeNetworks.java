@@ -4,9 +4,13 @@ import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Network;
 import java.net.NetworkInterface;
 import java.net.SocketException;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cluster.ClusterFailed;
 import minos.docker.Engine;
@@ -23,8 +27,17 @@ public final class BridgeNetworks {
 
   /** Creates a network with the first subnet that the engine accepts. */
   public static Subnet make(Engine engine, Making making) throws ClusterFailed {
+    return make(engine, List.of(), making);
+  }
+
+  /**
+   * @param fixed addresses that it must have
+   */
+  public static Subnet make(Engine engine, Collection<String> fixed, Making making)
+      throws ClusterFailed {
     String refusal = "all subnets of Minos are in use; remove unused Docker networks";
-    for (Subnet subnet : Subnet.free(taken(engine))) {
+    for (Subnet subnet :
+        fixed.isEmpty() ? Subnet.free(taken(engine)) : List.of(around(fixed, taken(engine)))) {
       try {
         making.in(subnet);
         return subnet;
@@ -37,6 +50,22 @@ public final class BridgeNetworks {
       }
     }
     throw new ClusterFailed("Docker cannot create a network: " + refusal);
+  }
+
+  private static Subnet around(Collection<String> fixed, List<Subnet> taken) throws ClusterFailed {
+    Set<String> gateways = fixed.stream().map(Subnet::gatewayOf).collect(Collectors.toSet());
+    if (gateways.size() > 1 || !Collections.disjoint(gateways, fixed)) {
+      throw new ClusterFailed(
+          "fixed addresses must differ only in their last number, which must not be 1: "
+              + String.join(", ", fixed));
+    }
+    Subnet subnet = Subnet.of(fixed.iterator().next());
+    if (taken.stream().anyMatch(subnet::overlaps)) {
+      throw new ClusterFailed(
+          "the fixed addresses are in %s, which another network of this machine uses; remove that, as with 'docker compose down'"
+              .formatted(subnet));
+    }
+    return subnet;
   }
 
   public static void create(Engine engine, String name, Subnet subnet, Map<String, String> labels) {

@@ -15,16 +15,16 @@ public final class PublishedPorts {
 
   /**
    * @param address address of the node, in a subnet of {@link minos.docker.network.Subnet#free}
-   * @param ports all ports for clients
-   * @param port one of them
+   * @param perNode the largest number of ports for clients that a node of the cluster has
+   * @param position of a port among those of this node
    */
-  public static int of(String address, List<Integer> ports, int port) {
+  public static int of(String address, int perNode, int position) {
     List<String> octets = List.of(address.split("\\.", -1));
     int network = Integer.parseInt(octets.get(2));
     int node = Integer.parseInt(octets.get(3)) - FIRST_NODE;
-    int place = node * ports.size() + ports.indexOf(port);
-    if (!ports.contains(port) || place >= PER_NETWORK) {
-      throw new IllegalArgumentException("no port to publish for port " + port + " of " + address);
+    int place = node * perNode + position;
+    if (position < 0 || place >= PER_NETWORK) {
+      throw new IllegalArgumentException("no port to publish for " + address);
     }
     return FIRST + network * PER_NETWORK + place;
   }

@@ -66,9 +66,12 @@ public record Subnet(long bits, int prefix) {
 
   /** The gateway of the subnet that contains this address. */
   public static String gatewayOf(String nodeAddress) {
+    return of(nodeAddress).gateway();
+  }
+
+  static Subnet of(String nodeAddress) {
     return parse(nodeAddress + "/" + PREFIX)
-        .orElseThrow(() -> new IllegalArgumentException("not an IPv4 address: " + nodeAddress))
-        .gateway();
+        .orElseThrow(() -> new IllegalArgumentException("not an IPv4 address: " + nodeAddress));
   }
 
   private String address(int host) {

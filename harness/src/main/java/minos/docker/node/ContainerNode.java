@@ -19,11 +19,41 @@ public final class ContainerNode extends HostNode {
   private final ContainerProcesses processes;
   private volatile ContainerSpec.NodeSpec spec;
 
+  private volatile List<ContainerFile> files = List.of();
+  private volatile boolean hasGotFiles;
+
   ContainerNode(Engine engine, ContainerHost host, ContainerSpec.NodeSpec spec) {
     super(host, host.server());
     this.engine = engine;
     this.processes = host.server();
     this.spec = spec;
+  }
+
+  /** Sets the files for its current container. */
+  public void give(List<ContainerFile> others) {
+    files = others;
+  }
+
+  /**
+   * At first, the files replace those of the image; later only those that a fault has deleted are
+   * written again.
+   */
+  @Override
+  public synchronized void start() throws FaultNotInjected {
+    if (!files.isEmpty() && state() == State.GONE) {
+      for (ContainerFile file : files) {
+        try {
+          if (!hasGotFiles || !file.exists(engine, id())) {
+            file.put(engine, id(), ContainerUser.of(engine, id()));
+          }
+        } catch (IOException | DockerException e) {
+          throw new FaultNotInjected(
+              "%s cannot get the file %s: %s".formatted(name(), file.path(), e.getMessage()), e);
+        }
+      }
+      hasGotFiles = true;
+    }
+    super.start();
   }
 
   String id() {

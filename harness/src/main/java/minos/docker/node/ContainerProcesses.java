@@ -143,11 +143,20 @@ final class ContainerProcesses implements ServerProcess {
 
   @Override
   public String fate() {
+    return exitCode().map(code -> "exited with code " + code).orElse("ended");
+  }
+
+  @Override
+  public boolean hasSucceeded() {
+    return exitCode().equals(Optional.of(0L));
+  }
+
+  private Optional<Long> exitCode() {
     try {
-      Long code = engine.client().inspectContainerCmd(id).exec().getState().getExitCodeLong();
-      return code == null ? "ended" : "exited with code " + code;
+      return Optional.ofNullable(
+          engine.client().inspectContainerCmd(id).exec().getState().getExitCodeLong());
     } catch (RuntimeException e) {
-      return "ended";
+      return Optional.empty();
     }
   }
 

@@ -26,7 +26,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.cluster.ClusterFailed;
 import minos.docker.ContainerSpec;
@@ -51,6 +50,7 @@ import minos.host.disk.LoopDisk;
 public final class DockerObjectManager {
   private final Engine engine;
   private final NodeShell shell;
+  private final ContainerLayout layout;
   private final ContainerSpec spec;
   private final ContainerReachability reach;
   private final Map<String, String> labels;
@@ -72,10 +72,11 @@ public final class DockerObjectManager {
   private boolean removed;
 
   public DockerObjectManager(
-      Engine engine, ContainerReachability reach, NodeShell shell, ContainerSpec spec) {
+      Engine engine, ContainerReachability reach, NodeShell shell, ContainerLayout layout) {
     this.engine = engine;
     this.shell = shell;
-    this.spec = spec;
+    this.layout = layout;
+    this.spec = layout.spec();
     this.reach = reach;
     this.removal = new DockerObjectRemover(engine);
     this.labels = new HashMap<>(DockerLabels.of(spec.run()));
@@ -87,10 +88,16 @@ public final class DockerObjectManager {
   /** Creates the network, then all volumes and containers concurrently, without starting them. */
   public List<ContainerNode> make() throws ClusterFailed {
     try {
-      Subnet subnet = network();
-      List<String> addresses = subnet.nodeAddresses(spec.nodes().size());
-      List<Integer> indexes = IntStream.range(0, spec.nodes().size()).boxed().toList();
-      return ParallelTasks.each(indexes, ClusterFailed.class, index -> node(index, addresses));
+      Map<String, String> addresses = layout.addresses(network());
+      return ParallelTasks.each(
+          spec.nodes(),
+          ClusterFailed.class,
+          planned -> {
+            ContainerLayout.Container container = layout.containers().apply(planned, addresses);
+            ContainerNode node = node(container.spec(), addresses);
+            node.give(container.files());
+            return node;
+          });
     } catch (DockerException e) {
       throw new ClusterFailed(EngineErrorExplainer.explain(Engine.reason(e)), e);
     }
@@ -100,6 +107,7 @@ public final class DockerObjectManager {
     String name = spec.runName();
     return BridgeNetworks.make(
         engine,
+        layout.fixedAddresses().values(),
         subnet ->
             make(
                 networks,
@@ -109,15 +117,14 @@ public final class DockerObjectManager {
                 }));
   }
 
-  private ContainerNode node(int index, List<String> addresses) throws ClusterFailed {
-    NodeSpec node = spec.nodes().get(index);
+  private ContainerNode node(NodeSpec node, Map<String, String> addresses) throws ClusterFailed {
     String name = spec.containerName(node);
     Map<String, String> own = new HashMap<>(labels);
     own.put(DockerLabels.NODE, node.name());
     if (node.diskMegabytes() > 0) {
       own.put(DockerLabels.DISK, "1");
     }
-    String address = addresses.get(index);
+    String address = Objects.requireNonNull(addresses.get(node.name()));
     try {
       Optional<String> holder = Optional.empty();
       HostConfig host = network(node, addresses, address);
@@ -207,7 +214,7 @@ public final class DockerObjectManager {
     return new Bind(bind.getPath(), new Volume(path), bind.getAccessMode());
   }
 
-  private HostConfig network(NodeSpec node, List<String> addresses, String address) {
+  private HostConfig network(NodeSpec node, Map<String, String> addresses, String address) {
     return HostConfig.newHostConfig()
         .withNetworkMode(spec.runName())
         .withCapAdd(Capability.NET_ADMIN)
@@ -242,7 +249,8 @@ public final class DockerObjectManager {
     String at = reach.interfaceFor(engine);
     return node.ports().stream()
         .map(port -> {
-          int published = PublishedPorts.of(address, node.ports(), port);
+          int published =
+              PublishedPorts.of(address, layout.portsPerNode(), node.ports().indexOf(port));
           Ports.Binding binding =
               at.isEmpty()
                   ? Ports.Binding.bindPort(published)
@@ -270,15 +278,12 @@ public final class DockerObjectManager {
     return LoopDisk.make(Path.of(folder), node.diskMegabytes());
   }
 
-  private String[] hosts(List<String> addresses) {
-    return IntStream.range(0, addresses.size())
-        .boxed()
-        .flatMap(i -> {
-          NodeSpec node = spec.nodes().get(i);
-          return Stream.concat(Stream.of(node.name()), node.settings().hostNames().stream())
-              .distinct()
-              .map(name -> name + ":" + addresses.get(i));
-        })
+  private String[] hosts(Map<String, String> addresses) {
+    return spec.nodes().stream()
+        .flatMap(node ->
+            Stream.concat(Stream.of(node.name()), node.settings().hostNames().stream())
+                .distinct()
+                .map(name -> name + ":" + addresses.get(node.name())))
         .toArray(String[]::new);
   }
 

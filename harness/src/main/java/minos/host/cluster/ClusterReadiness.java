@@ -16,7 +16,15 @@ import minos.time.Time;
 
 /** Waits until servers that are running serve clients. */
 public final class ClusterReadiness {
-  private ClusterReadiness() {}
+  private final Servers servers;
+  private final Time time;
+  private final StartProgress progress;
+
+  ClusterReadiness(Servers servers, Time time, StartProgress progress) {
+    this.servers = servers;
+    this.time = time;
+    this.progress = progress;
+  }
 
   /** Waits for something during the start. */
   public interface Wait {
@@ -45,16 +53,15 @@ public final class ClusterReadiness {
                     heavy.map(it -> " (the machine is overloaded: " + it + ")").orElse("")));
   }
 
-  /** Fails at once if a server exits, instead of waiting for the others. */
-  static void await(Servers servers, StoreAdapter store, Time time, StartProgress progress)
-      throws ClusterFailed {
-    progress.at("waiting until the nodes serve", "");
+  void await(StoreAdapter store) throws ClusterFailed {
+    store.startServers(this);
     Optional<String> late =
-        lateness(store.startLimit(), servers::load, limit -> isReady(servers, store, time, limit));
+        await("waiting until the nodes serve", store.startLimit(), store::isReady);
     if (late.isPresent()) {
-      throw servers.notReady(store.whyNotReady() + ", " + late.get());
+      throw servers.notReady(
+          servers.nodes().getFirst().name(), store.whyNotReady() + ", " + late.get());
     }
-    servers.ready(store.restarts());
+    servers.ready(store::restarts);
     try {
       store.proveReady();
     } catch (FaultNotInjected e) {
@@ -62,8 +69,21 @@ public final class ClusterReadiness {
     }
   }
 
+  /**
+   * Waits for a step of the start; fails at once if a server exits.
+   *
+   * @param step for the user, who may have to wait long
+   * @param isDone may block
+   * @return see {@link #lateness}
+   */
+  public Optional<String> await(
+      String step, Duration limit, Polling.Condition<ClusterFailed> isDone) throws ClusterFailed {
+    progress.at(step, "");
+    return lateness(limit, servers::load, longest -> holdsWithin(longest, isDone));
+  }
+
   /** Runs the event loop meanwhile, on which servers are watched and restarted. */
-  private static boolean isReady(Servers servers, StoreAdapter store, Time time, Duration limit)
+  private boolean holdsWithin(Duration limit, Polling.Condition<ClusterFailed> isDone)
       throws ClusterFailed {
     AtomicBoolean abandoned = new AtomicBoolean();
     List<Attempt<Boolean>> polled = new ArrayList<>();
@@ -72,7 +92,7 @@ public final class ClusterReadiness {
             Polling.untilAnswered(
                 limit,
                 () -> {
-                  if (abandoned.get() || store.isReady()) {
+                  if (abandoned.get() || isDone.holds()) {
                     return true;
                   }
                   servers.requireRunning();

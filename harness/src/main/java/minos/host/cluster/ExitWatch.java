@@ -3,6 +3,7 @@ package minos.host.cluster;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import minos.cluster.FaultNotInjected;
 import minos.host.HostNode;
 import minos.time.Attempt;
@@ -20,15 +21,15 @@ final class ExitWatch {
 
   private final List<HostNode> nodes;
   private final Time time;
-  private final boolean restarts;
+  private final Predicate<String> restarts;
   private final Map<String, Integer> restarted = new HashMap<>();
   private volatile boolean closed;
   private volatile boolean extinct;
 
   /**
-   * @param restarts whether to restart nodes that have exited
+   * @param restarts the nodes to restart if they have exited
    */
-  ExitWatch(List<HostNode> nodes, Time time, boolean restarts) {
+  ExitWatch(List<HostNode> nodes, Time time, Predicate<String> restarts) {
     this.nodes = nodes;
     this.time = time;
     this.restarts = restarts;
@@ -62,7 +63,8 @@ final class ExitWatch {
       if (!node.hasExited()) {
         return false;
       }
-      if (!restarts || restarted.merge(node.name(), 1, Integer::sum) > RESTARTS_MAX) {
+      if (!restarts.test(node.name())
+          || restarted.merge(node.name(), 1, Integer::sum) > RESTARTS_MAX) {
         return true;
       }
       node.restartIfExited();

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
@@ -48,17 +49,21 @@ public abstract class HostServers<N extends HostNode> implements Servers {
     this.network = new HostNetwork(List.copyOf(nodes), time);
   }
 
-  /** Starts all servers at the same time; they may not serve yet when this returns. */
-  protected void startAll(StartProgress progress) throws FaultNotInjected {
+  @Override
+  public void start(List<String> names, StartProgress progress) throws ClusterFailed {
     AtomicInteger up = new AtomicInteger();
-    ParallelTasks.each(
-        nodes,
-        FaultNotInjected.class,
-        node -> {
-          node.start();
-          progress.at("starting nodes", up.incrementAndGet() + " of " + nodes.size());
-          return node;
-        });
+    try {
+      ParallelTasks.each(
+          names,
+          FaultNotInjected.class,
+          name -> {
+            node(name).startFirst();
+            progress.at("starting nodes", up.incrementAndGet() + " of " + names.size());
+            return name;
+          });
+    } catch (FaultNotInjected e) {
+      throw new ClusterFailed(String.valueOf(e.getMessage()), e);
+    }
   }
 
   /** Enables the clock faults of a node that starts with libfaketime. */
@@ -68,7 +73,8 @@ public abstract class HostServers<N extends HostNode> implements Servers {
     node.use(settable);
   }
 
-  protected N node(String name) {
+  @Override
+  public N node(String name) {
     return nodes.stream()
         .filter(node -> node.name().equals(name))
         .findFirst()
@@ -108,7 +114,7 @@ public abstract class HostServers<N extends HostNode> implements Servers {
   }
 
   @Override
-  public void ready(boolean restarts) {
+  public void ready(Predicate<String> restarts) {
     nodes.forEach(node -> node.ownDisk().ifPresent(LoopDiskSaboteur::beginCounting));
     exits = Optional.of(new ExitWatch(List.copyOf(nodes), time, restarts));
     exits.get().begin();
@@ -120,14 +126,15 @@ public abstract class HostServers<N extends HostNode> implements Servers {
   }
 
   @Override
-  public Map<Capability, String> prepareClocks() {
+  public Map<Capability, String> prepareClocks(List<String> names) {
+    List<N> chosen = names.stream().map(this::node).toList();
     Map<Capability, String> lacks = new EnumMap<>(Capability.class);
     try {
-      proveClocks();
+      proveClocks(chosen);
     } catch (FaultNotInjected withoutLibrary) {
       lacks.put(Capability.CLOCK_RATE, String.valueOf(withoutLibrary.getMessage()));
       try {
-        ParallelTasks.each(nodes, FaultNotInjected.class, HostServers::useVdsoClock);
+        ParallelTasks.each(chosen, FaultNotInjected.class, HostServers::useVdsoClock);
       } catch (FaultNotInjected e) {
         lacks.put(Capability.CLOCK_WALL, String.valueOf(e.getMessage()));
       }
@@ -148,7 +155,11 @@ public abstract class HostServers<N extends HostNode> implements Servers {
 
   /** Verifies that libfaketime sets the clocks of all nodes, and that their timers are accurate. */
   public void proveClocks() throws FaultNotInjected {
-    for (HostNode node : nodes) {
+    proveClocks(nodes);
+  }
+
+  private void proveClocks(List<N> chosen) throws FaultNotInjected {
+    for (HostNode node : chosen) {
       NodeClock unused = node.clock(); // fails for a node without settable clocks
     }
     ParallelTasks.each(
@@ -178,7 +189,7 @@ public abstract class HostServers<N extends HostNode> implements Servers {
    */
   public Optional<String> fallen() throws FaultNotInjected {
     for (HostNode node : nodes) {
-      if (node.state() == Node.State.GONE) {
+      if (node.hasExited()) {
         return Optional.of(node.howItEnded());
       }
     }

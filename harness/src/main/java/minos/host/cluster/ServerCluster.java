@@ -18,6 +18,7 @@ import minos.cluster.Members;
 import minos.cluster.Network;
 import minos.cluster.Node;
 import minos.cluster.NodeVersions;
+import minos.cluster.Roles;
 import minos.cluster.StartProgress;
 import minos.cluster.StoreEvent;
 import minos.time.Time;
@@ -41,7 +42,7 @@ public class ServerCluster implements Cluster {
     try {
       store = adapter.get();
       opened = Optional.of(store);
-      ClusterReadiness.await(servers, store, time, progress);
+      new ClusterReadiness(servers, time, progress).await(store);
       lacks = store.lacks();
     } catch (ClusterFailed | RuntimeException e) {
       opened.ifPresent(StoreAdapter::close);
@@ -53,6 +54,11 @@ public class ServerCluster implements Cluster {
   @Override
   public List<Node> nodes() {
     return servers.nodes();
+  }
+
+  @Override
+  public Roles roles() {
+    return store.roles().orAlike(nodes().stream().map(Node::name).toList());
   }
 
   @Override
@@ -93,6 +99,11 @@ public class ServerCluster implements Cluster {
   @Override
   public List<String> primaries() {
     return store.primaries();
+  }
+
+  @Override
+  public List<String> primaries(String role) {
+    return store.primaries(role);
   }
 
   @Override

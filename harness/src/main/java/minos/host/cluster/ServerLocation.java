@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param number from 1, in the order of the nodes
  * @param address loopback address, a different one for each server if the operating system allows
  *     that
+ * @param ip the same as a number, if it is a name
  * @param data its data folder, initially empty; kept over restarts
  * @param ports ports on which it listens, by name; unique to this node
  * @param links ports of this address and of 127.0.0.1 through which other nodes reach these ports,
@@ -30,6 +31,7 @@ public record ServerLocation(
     String node,
     int number,
     String address,
+    String ip,
     Path data,
     Map<String, Integer> ports,
     Map<String, Integer> links,
@@ -46,7 +48,21 @@ public record ServerLocation(
       Map<String, Integer> ports,
       Map<String, Integer> links,
       Set<String> optional) {
-    this(node, number, address, data, ports, links, optional, ConcurrentHashMap.newKeySet());
+    this(
+        node,
+        number,
+        address,
+        address,
+        data,
+        ports,
+        links,
+        optional,
+        ConcurrentHashMap.newKeySet());
+  }
+
+  public ServerLocation withIp(String other) {
+    return new ServerLocation(
+        node, number, address, other, data, ports, links, optional, localPorts);
   }
 
   /**

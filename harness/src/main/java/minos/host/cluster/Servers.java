@@ -5,17 +5,28 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Network;
 import minos.cluster.Node;
+import minos.cluster.StartProgress;
 import minos.cluster.capability.ServerHealth;
 import minos.host.Host;
+import minos.host.ServerNode;
 import minos.local.MachineLoad;
 
-/** The running servers of one cluster: all that a world provides. It knows nothing of the store. */
+/** The servers of one cluster: all that a world provides. It knows nothing of the store. */
 public interface Servers extends ServerHealth, AutoCloseable {
   List<Node> nodes();
+
+  ServerNode node(String name);
+
+  /**
+   * Starts some servers for the first time, all at once; they may not serve yet when this returns.
+   * Called on the event loop.
+   */
+  void start(List<String> nodes, StartProgress progress) throws ClusterFailed;
 
   Network network();
 
@@ -42,25 +53,24 @@ public interface Servers extends ServerHealth, AutoCloseable {
    */
   void requireRunning() throws ClusterFailed;
 
-  /** The error of servers that run but are not ready, with what their output shows. */
-  default ClusterFailed notReady(String why) {
-    Node first = nodes().getFirst();
-    return new ClusterFailed(why + "; last output of " + first.name() + ": " + first.lastWords());
+  /** The error of a server that runs but is not ready, with what its output shows. */
+  default ClusterFailed notReady(String node, String why) {
+    return new ClusterFailed(why + "; last output of " + node + ": " + node(node).lastWords());
   }
 
   /**
    * Called once when the store is ready.
    *
-   * @param restarts whether servers that exit by themselves are restarted from now on
+   * @param restarts the nodes that are restarted from now on if they exit by themselves
    */
-  default void ready(boolean restarts) {}
+  default void ready(Predicate<String> restarts) {}
 
   /**
-   * Tests the clocks of all nodes and their timers, while clients send requests.
+   * Tests the clocks of some nodes and their timers, while clients send requests.
    *
    * @return the clock faults that turn out to be unavailable, with the reasons
    */
-  Map<Capability, String> prepareClocks();
+  Map<Capability, String> prepareClocks(List<String> nodes);
 
   /** Addresses, versions and settings, for run.json. */
   Map<String, String> description();

@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.cluster.Cluster;
+import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Members;
+import minos.cluster.Roles;
 import minos.cluster.capability.ClientSource;
 import minos.cluster.capability.EventSource;
 import minos.cluster.capability.LeaderSource;
@@ -20,6 +22,22 @@ public interface StoreAdapter
   /** Whether a supervisor of the store restarts a server that exits. */
   default boolean restarts() {
     return false;
+  }
+
+  /** The same for one node. */
+  default boolean restarts(String node) {
+    return restarts();
+  }
+
+  /**
+   * Starts the servers that the world has not started, and sets the store up. Called on the event
+   * loop, before {@link #isReady}.
+   */
+  default void startServers(ClusterReadiness readiness) throws ClusterFailed {}
+
+  /** The roles of the nodes; none if they are all alike. */
+  default Roles roles() {
+    return Roles.NONE;
   }
 
   /** Whether clients can begin; may block. */

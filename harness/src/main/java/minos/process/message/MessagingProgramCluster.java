@@ -62,7 +62,7 @@ public final class MessagingProgramCluster implements Cluster {
     MessagingProgramCluster cluster =
         new MessagingProgramCluster(dialect, setup, ClusterPrograms.folder(), time);
     try {
-      cluster.programs.start();
+      cluster.programs.start(setup.nodes());
       return cluster;
     } catch (RuntimeException e) {
       cluster.close();

@@ -12,14 +12,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Network;
 import minos.cluster.Node;
+import minos.cluster.StartProgress;
 import minos.cluster.StoredFiles;
 import minos.cluster.SystemUnderTest.Setup;
+import minos.host.ServerNode;
 import minos.host.cluster.ServerLocation;
 import minos.host.cluster.ServerPort;
 import minos.host.cluster.Servers;
@@ -48,23 +51,23 @@ public final class RelayedServers implements Servers {
   private final TcpRelay relay;
   private final MessageLog log;
   private final RelayedMessageLog messages;
-  private final ServerPlan plan;
+  private final Function<String, ServerPlan> plans;
   private final Time time;
 
   /** Number among the clusters of this process. */
   private final int number = CLUSTERS.getAndIncrement() % RUNS;
 
-  private final Duration startLimit;
+  /** How much longer than usual a start may take on this machine. */
+  private final Duration delay = MachineLoad.here().map(MachineLoad::delay).orElse(Duration.ZERO);
 
-  private RelayedServers(Setup setup, Path folder, Time time, ServerPlan plan) throws IOException {
+  private RelayedServers(Setup setup, Path folder, Time time, Function<String, ServerPlan> plans)
+      throws IOException {
     this.setup = setup;
     this.time = time;
     for (String node : setup.nodes()) {
-      sites.put(node, site(node, folder, plan.ports()));
+      sites.put(node, site(node, folder, plans.apply(node).ports()));
     }
-    this.plan = plan;
-    Duration delay = MachineLoad.here().map(MachineLoad::delay).orElse(Duration.ZERO);
-    this.startLimit = plan.startLimit().plus(delay);
+    this.plans = plans;
     this.programs = new ClusterPrograms(setup, folder, time, ServerLauncher::new);
     this.log = new MessageLog(folder);
     this.messages = new RelayedMessageLog(log, time, setup.nodes());
@@ -89,23 +92,27 @@ public final class RelayedServers implements Servers {
     public RunningProgram launch(String node, ProtocolViolations violations) throws IOException {
       ServerLocation site = Objects.requireNonNull(sites.get(node));
       return new ServerProgram(
-          site, plan.command().apply(site, locations()), startLimit, time, output);
+          site,
+          plans.apply(node).launch().prepare(site, locations()),
+          startLimit(node),
+          time,
+          output);
     }
 
     @Override
     public StoredFiles files(String node) throws FaultNotInjected {
       ServerLocation site = Objects.requireNonNull(sites.get(node));
-      return new VolumeFiles(site.data(), plan.layout().apply(site));
+      return new VolumeFiles(site.data(), plans.apply(node).layout().apply(site));
     }
 
     @Override
-    public Duration startLimit() {
-      return startLimit;
+    public Duration startLimit(String node) {
+      return plans.apply(node).startLimit().plus(delay);
     }
 
     @Override
-    public boolean restarts() {
-      return plan.restarts();
+    public boolean restarts(String node) {
+      return plans.apply(node).restarts();
     }
   }
 
@@ -140,29 +147,37 @@ public final class RelayedServers implements Servers {
   }
 
   /**
-   * Starts all servers and waits until they accept connections.
+   * Allocates ports and folders, and opens the relay; starts no server.
    *
-   * @throws ClusterFailed with the last output of the first server that does not
+   * @param plans by node
    */
-  public static RelayedServers start(Setup setup, Time time, ServerPlan plan) throws ClusterFailed {
+  public static RelayedServers create(Setup setup, Time time, Function<String, ServerPlan> plans)
+      throws ClusterFailed {
     RelayedServers servers;
     try {
-      servers = new RelayedServers(setup, ClusterPrograms.folder(), time, plan);
+      servers = new RelayedServers(setup, ClusterPrograms.folder(), time, plans);
     } catch (IOException e) {
       throw new ClusterFailed(
           "cannot allocate ports or folders for the servers: " + e.getMessage(), e);
     }
     try {
       servers.openLinks();
-      servers.programs.start();
       return servers;
-    } catch (ClusterFailed | RuntimeException e) {
-      servers.close();
-      throw e;
     } catch (IOException e) {
       servers.close();
       throw new ClusterFailed(String.valueOf(e.getMessage()), e);
     }
+  }
+
+  /** Returns when they accept connections. */
+  @Override
+  public void start(List<String> nodes, StartProgress progress) throws ClusterFailed {
+    programs.start(nodes);
+  }
+
+  @Override
+  public ServerNode node(String name) {
+    return programs.node(name);
   }
 
   public List<ServerLocation> locations() {
@@ -175,8 +190,8 @@ public final class RelayedServers implements Servers {
   }
 
   @Override
-  public ClusterFailed notReady(String why) {
-    return programs.failure(setup.nodes().getFirst(), why);
+  public ClusterFailed notReady(String node, String why) {
+    return programs.failure(node, why);
   }
 
   private void openLinks() throws IOException {
@@ -193,9 +208,9 @@ public final class RelayedServers implements Servers {
   }
 
   @Override
-  public Map<Capability, String> prepareClocks() {
+  public Map<Capability, String> prepareClocks(List<String> nodes) {
     try {
-      programs.testClocks();
+      programs.testClocks(nodes);
       return Map.of();
     } catch (FaultNotInjected e) {
       return Map.of(Capability.CLOCK_WALL, String.valueOf(e.getMessage()));
@@ -245,7 +260,8 @@ public final class RelayedServers implements Servers {
     log.copyTo(target);
     programs.copyWritings(target);
     for (ServerLocation site : sites.values()) {
-      ServerLogCollector.copy(plan.logs().apply(site), target.resolve(site.node()));
+      ServerLogCollector.copy(
+          plans.apply(site.node()).logs().apply(site), target.resolve(site.node()));
     }
   }
 

@@ -1,8 +1,8 @@
 package minos.process.relay;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import minos.cluster.StoredFiles;
@@ -12,18 +12,24 @@ import minos.host.cluster.ServerPort;
 import minos.local.LocalProgram;
 
 /**
- * How to run the servers of a store as processes.
+ * How to run one server of a store as a process.
  *
- * @param command of a server among all; asked at each start, since its version may change
- * @param logs the files that a server writes itself
- * @param layout tells which files in the data folder of a server are of which kind
- * @param startLimit for a server to listen on its ports
- * @param restarts whether a server that exits is restarted, as a service manager would do
+ * @param logs the files that it writes itself
+ * @param layout tells which files in its data folder are of which kind
+ * @param startLimit for it to listen on its ports
+ * @param restarts whether it is restarted if it exits, as a service manager would do
  */
 public record ServerPlan(
     List<ServerPort> ports,
-    BiFunction<ServerLocation, List<ServerLocation>, LocalProgram> command,
+    Launch launch,
     Function<ServerLocation, List<FileGlob>> logs,
     Function<ServerLocation, BiPredicate<StoredFiles.Kind, String>> layout,
     Duration startLimit,
-    boolean restarts) {}
+    boolean restarts) {
+
+  /** Called at each start, since the version of a server may change, and its files may be lost. */
+  public interface Launch {
+    /** Writes the files that a server needs, and returns its command. */
+    LocalProgram prepare(ServerLocation server, List<ServerLocation> all) throws IOException;
+  }
+}
