@@ -38,6 +38,9 @@ public final class RaftKv implements SystemUnderTest {
   private static final String ONE_VERSION = "raft-kv has only the version that Minos brings";
 
   /** Workloads that only run with {@code --system maelstrom}. */
+  private static final Set<String> OF_OTHER_STORES =
+      Set.of("bank", "long-fork", "monotonic", "adya-g2", "watch");
+
   private static final Set<String> MAELSTROM = Set.copyOf(new Maelstrom().workloads());
 
   @Override
@@ -82,8 +85,8 @@ public final class RaftKv implements SystemUnderTest {
 
   @Override
   public Optional<String> refuses(String workload) {
-    return MAELSTROM.contains(workload)
-        ? Optional.of("workloads that minos list does not mark (Maelstrom)")
+    return MAELSTROM.contains(workload) || OF_OTHER_STORES.contains(workload)
+        ? Optional.of("workloads of registers, sets, counters, queues, lists and locks")
         : Optional.empty();
   }
 
@@ -97,6 +100,7 @@ public final class RaftKv implements SystemUnderTest {
     Map<Capability, String> lacks = new EnumMap<>(Capability.class);
     lacks.put(Capability.KILL_FOR_GOOD, NO_LOSS);
     lacks.put(Capability.UPGRADE, ONE_VERSION);
+    lacks.put(Capability.SPARES, "raft-kv has no spare nodes");
     lacks.putAll(
         world.runsImages()
             ? EngineFaultLimits.of(RaftKvImage.NAME)

@@ -96,6 +96,17 @@ public final class AggregateChecks {
                       total(options),
                       options.contains(BELOW_ZERO),
                       options.contains(STRICT))),
+          plain(
+              "transfers",
+              Scope.HISTORY,
+              TransfersCheck::of,
+              "as bank, for accounts that begin at 0; one that only receives has each acknowledged"
+                  + " transfer in the end"),
+          plain(
+              "watch",
+              Scope.HISTORY,
+              WatchCheck::of,
+              "every change arrives at each watch, once and in order"),
           strict(
               "long-fork",
               Scope.HISTORY,

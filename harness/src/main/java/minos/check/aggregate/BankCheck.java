@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,7 @@ final class BankCheck {
   private final CheckFindings tally;
   private final boolean belowZero;
 
-  private BankCheck(ObjectHistory part, boolean belowZero, boolean strict) {
+  BankCheck(ObjectHistory part, boolean belowZero, boolean strict) {
     this.part = part;
     this.belowZero = belowZero;
     this.tally = new CheckFindings(part, strict);
@@ -31,26 +32,32 @@ final class BankCheck {
    */
   static CheckFindings of(
       ObjectHistory part, Optional<Long> total, boolean belowZero, boolean strict) {
-    part.each("bank", List.of("transfer", "read"), operation -> {});
     BankCheck bank = new BankCheck(part, belowZero, strict);
+    return bank.check(total, bank::sameAccounts);
+  }
+
+  /**
+   * @param accounts compares the accounts of a read with those of the first one
+   */
+  CheckFindings check(Optional<Long> total, BiConsumer<Integer, Integer> accounts) {
+    part.each("bank", List.of("transfer", "read"), operation -> {});
     List<Integer> reads = part.okByEnd("read");
     Optional<Integer> first =
         reads.stream()
-            .filter(
-                read -> !bank.balances(read).isEmpty() && !bank.balances(read).containsValue(null))
+            .filter(read -> !balances(read).isEmpty() && !balances(read).containsValue(null))
             .findFirst();
     if (reads.isEmpty()) {
-      bank.tally.unsure("Not checked: no read of the balances completed.");
+      tally.unsure("Not checked: no read of the balances completed.");
     }
     for (int read : reads) {
-      if (bank.eachIsRight(read)) {
+      if (eachIsRight(read)) {
         total.ifPresentOrElse(
-            expected -> bank.compare(read, BigDecimal.valueOf(expected)),
-            () -> first.ifPresent(before -> bank.compare(read, before)));
+            expected -> compare(read, BigDecimal.valueOf(expected)),
+            () -> first.ifPresent(before -> compare(read, before)));
       }
-      first.ifPresent(before -> bank.sameAccounts(read, before));
+      first.ifPresent(before -> accounts.accept(read, before));
     }
-    return bank.tally;
+    return tally;
   }
 
   private boolean eachIsRight(int read) {
@@ -100,7 +107,7 @@ final class BankCheck {
     }
   }
 
-  private Map<?, ?> balances(int read) {
+  Map<?, ?> balances(int read) {
     return switch (part.result(read)) {
       case null -> Map.of();
       case Map<?, ?> balances -> balances;

@@ -6,13 +6,14 @@ import minos.check.aggregate.ObjectHistory;
 
 /**
  * Checks Jepsen's test of Adya's anomaly G2: two transactions each {@code insert} a row for a key
- * if they find none, into different tables. At most one of them may succeed.
+ * if they find none, into different tables. At most one of them may succeed, and no {@code read}
+ * returns both rows.
  */
 public final class AdyaG2Check {
   private AdyaG2Check() {}
 
   public static CheckFindings of(ObjectHistory part) {
-    part.each("adya-g2", List.of("insert"), operation -> {});
+    part.each("adya-g2", List.of("insert", "read"), operation -> {});
     if (part.operations()
         .anyMatch(insert -> part.columns().keyAt(part.columns().key(insert)) == null)) {
       throw part.wrong(0, "an insert takes [key, [id, id]], not " + part.argument(0));
@@ -26,6 +27,14 @@ public final class AdyaG2Check {
           inserts.get(1),
           inserts.get(0));
     }
+    part.okByEnd("read").stream()
+        .filter(read -> inserts.size() < 2 && part.list(read).orElse(List.of()).size() > 1)
+        .findFirst()
+        .ifPresent(read ->
+            findings.wrong(
+                "%s found the rows of both inserts, so neither saw that of the other (G2)."
+                    .formatted(part.describe(read)),
+                read));
     return findings;
   }
 }

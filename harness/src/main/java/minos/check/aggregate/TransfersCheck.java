@@ -1,0 +1,100 @@
+package minos.check.aggregate;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Checks a bank whose accounts begin at 0. The total shows transfers that were applied in part, but
+ * not those that were lost or repeated as a whole. An account that only receives shows them.
+ */
+final class TransfersCheck {
+  private final ObjectHistory part;
+  private final BankCheck bank;
+  private final CheckFindings findings;
+
+  private TransfersCheck(ObjectHistory part) {
+    this.part = part;
+    this.bank = new BankCheck(part, true, false);
+    this.findings = bank.check(Optional.of(0L), (read, first) -> {});
+  }
+
+  static CheckFindings of(ObjectHistory part) {
+    TransfersCheck check = new TransfersCheck(part);
+    List<Integer> transfers =
+        part.operations().filter(it -> part.f(it).equals("transfer")).boxed().toList();
+    Map<Long, List<Integer>> received =
+        transfers.stream()
+            .collect(
+                Collectors.groupingBy(
+                    it -> check.field(it, "to"), TreeMap::new, Collectors.toList()));
+    transfers.forEach(it -> received.remove(check.field(it, "from")));
+    List<Integer> last =
+        part.okByEnd("read").stream()
+            .filter(read -> transfers.isEmpty() || read > transfers.getLast())
+            .toList();
+    if (last.isEmpty()) {
+      check.findings.unsure(
+          "Not checked for lost transfers: no read completed after the last one.");
+    } else {
+      for (Map.Entry<Long, List<Integer>> its : received.entrySet()) {
+        if (!check.isRight(its.getKey(), its.getValue(), last)) {
+          break;
+        }
+      }
+    }
+    return check.findings;
+  }
+
+  /** Some servers may lag behind, so the best of the last reads counts. */
+  private boolean isRight(long account, List<Integer> transfers, List<Integer> last) {
+    int read =
+        Collections.max(
+            last,
+            Comparator.<Integer>comparingLong(it -> balance(it, account)).thenComparing(it -> it));
+    List<Integer> acknowledged =
+        transfers.stream()
+            .filter(it -> part.isOk(it) && part.completed(it) < part.invoked(Collections.max(last)))
+            .toList();
+    long least = sum(acknowledged);
+    long most = sum(transfers.stream().filter(it -> !part.isFailed(it)).toList());
+    long found = balance(read, account);
+    if (found < least) {
+      findings.wrong(
+          "%s found %d in account %d, which only receives, but transfers of %d to it were acknowledged: some are lost."
+              .formatted(part.describe(read), found, account, least),
+          read,
+          acknowledged.getLast());
+    } else if (found > most) {
+      findings.wrong(
+          "%s found %d in account %d, but transfers of at most %d to it took effect: one was repeated, or applied although it had failed."
+              .formatted(part.describe(read), found, account, most),
+          read);
+    }
+    return least <= found && found <= most;
+  }
+
+  private long sum(List<Integer> transfers) {
+    return transfers.stream().mapToLong(it -> field(it, "amount")).sum();
+  }
+
+  private long balance(int read, long account) {
+    return bank.balances(read).entrySet().stream()
+        .filter(each -> String.valueOf(each.getKey()).equals(String.valueOf(account)))
+        .mapToLong(each -> each.getValue() instanceof Number number ? number.longValue() : 0)
+        .sum();
+  }
+
+  private long field(int transfer, String name) {
+    if (part.argument(transfer) instanceof Map<?, ?> fields
+        && fields.get(name) instanceof Long number) {
+      return number;
+    }
+    throw part.wrong(
+        transfer, "a transfer has the numbers from, to and amount, not " + part.argument(transfer));
+  }
+}

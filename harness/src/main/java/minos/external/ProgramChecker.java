@@ -1,0 +1,102 @@
+package minos.external;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import minos.check.Budget;
+import minos.check.Checker;
+import minos.check.Counterexample;
+import minos.check.Verdict;
+import minos.check.proof.Certificate;
+import minos.history.Columns;
+import minos.history.Op;
+import minos.history.Operation;
+import minos.history.write.JsonLines;
+
+/** A checker that gives a program the whole history, and reads its verdict. */
+public record ProgramChecker(String name, UserProgram program) implements Checker {
+
+  @Override
+  public Verdict check(Columns history, Budget budget) {
+    try (RunningUserProgram running = program.start()) {
+      return verdict(
+          history,
+          running.within(
+              budget.time(),
+              "the history",
+              it -> {
+                send(history, it);
+                String line = it.readAnswer();
+                Optional<String> more = it.read();
+                if (more.isPresent()) {
+                  throw program.wrongLine(more.get(), "after its verdict; write one line");
+                }
+                it.requireSuccess();
+                return line;
+              }));
+    } catch (IllegalArgumentException e) {
+      return Verdict.unknown(name, "Not checked: " + e.getMessage() + ".");
+    }
+  }
+
+  /** On a thread of its own, since a program may answer before it has read all. */
+  private static void send(Columns history, RunningUserProgram running) {
+    Thread.ofPlatform()
+        .daemon()
+        .start(() -> {
+          try {
+            history.forEachOp(op -> {
+              if (!op.isByNemesis()) {
+                running.write(JsonLines.line(op));
+              }
+            });
+            running.endInput();
+          } catch (IOException e) { // It has ended; its output tells how.
+          }
+        });
+  }
+
+  private Verdict verdict(Columns history, String line) {
+    JsonNode answer = program.json(line);
+    JsonNode valid = answer.path("valid");
+    String reason = answer.path("reason").asText("The checker gave no reason.");
+    if (valid.isBoolean()) {
+      return valid.booleanValue()
+          ? Verdict.valid(name)
+          : invalid(history, reason, answer.path("ops"));
+    }
+    if ("unknown".equals(valid.textValue())) {
+      return Verdict.unknown(name, reason);
+    }
+    throw program.wrongLine(line, "whose \"valid\" must be true, false or \"unknown\"");
+  }
+
+  /**
+   * @param shown indices of invocations or completions
+   */
+  private Verdict invalid(Columns history, String reason, JsonNode shown) {
+    Set<Long> indices =
+        shown
+            .valueStream()
+            .filter(JsonNode::isIntegralNumber)
+            .map(JsonNode::longValue)
+            .collect(Collectors.toSet());
+    List<Operation> core =
+        IntStream.range(0, indices.isEmpty() ? 0 : history.size())
+            .mapToObj(history::operation)
+            .filter(it ->
+                indices.contains(it.invocation().index())
+                    || it.completion().map(Op::index).filter(indices::contains).isPresent())
+            .toList();
+    return core.isEmpty()
+        ? Verdict.invalid(name, reason)
+        : Verdict.invalid(
+            name,
+            new Counterexample(
+                core.getLast(), List.of(), new Certificate.Told("violation", core, reason)));
+  }
+}

@@ -1,0 +1,79 @@
+package minos.external;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import minos.check.Checker;
+import minos.check.linear.Linearizability;
+import minos.cluster.ClientContractViolationException;
+import minos.generate.Generator;
+import minos.generate.Generators;
+import minos.model.Call;
+import minos.model.Model;
+import minos.run.Workload;
+
+/** A workload whose operations come from a program. */
+public final class ProgramWorkload implements Workload {
+  /** How many operations a model gets before the run, so that most of its mistakes show at once. */
+  private static final int TRIED = 20;
+
+  private final String name;
+  private final UserProgram generator;
+  private final Checker checker;
+  private final Map<Options, GeneratedBatches> batches = new ConcurrentHashMap<>();
+
+  public ProgramWorkload(String name, UserProgram generator, Checker checker) {
+    this.name = name;
+    this.generator = generator;
+    this.checker = checker;
+  }
+
+  @Override
+  public String name() {
+    return name;
+  }
+
+  @Override
+  public String summary() {
+    return "the operations of " + String.join(" ", generator.command().words());
+  }
+
+  @Override
+  public Generator generator(Options options) {
+    return batches(options).load();
+  }
+
+  @Override
+  public Generator finalGenerator(Options options) {
+    return Generators.each(batches(options).finalReads());
+  }
+
+  private GeneratedBatches batches(Options options) {
+    return batches.computeIfAbsent(options, any -> new GeneratedBatches(name, generator, options));
+  }
+
+  @Override
+  public Checker checker(Options options) {
+    if (checker instanceof Linearizability linear) {
+      tryOut(linear.model(), generator(options));
+    }
+    return checker;
+  }
+
+  private static <S> void tryOut(Model<S> model, Generator operations) {
+    Generator next = operations;
+    for (int tried = 0;
+        tried < TRIED
+            && next.next(new Generator.Context(0, 0))
+                instanceof Generator.Next.Invoke(Generator.Invocation invocation, Generator rest);
+        tried++) {
+      try {
+        Optional<S> unused =
+            model.step(model.initial(), new Call(invocation.f(), invocation.value(), false, null));
+      } catch (IllegalArgumentException e) {
+        throw new ClientContractViolationException(String.valueOf(e.getMessage()));
+      }
+      next = rest;
+    }
+  }
+}

@@ -1,0 +1,58 @@
+package minos.external;
+
+import static minos.json.JsonTrees.JSON;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import minos.history.JsonValueNormalizer;
+import minos.json.JsonTrees;
+import minos.local.LocalProgram;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A program of the user that reads and writes JSON lines.
+ *
+ * @param title for messages, such as {@code store.yaml:9: the model}
+ */
+public record UserProgram(String title, LocalProgram command) {
+
+  /**
+   * @throws IllegalArgumentException if it does not start
+   */
+  RunningUserProgram start() {
+    try {
+      return new RunningUserProgram(this, command.builder().start());
+    } catch (IOException e) {
+      throw failure("does not start: " + e.getMessage());
+    }
+  }
+
+  IllegalArgumentException failure(String what) {
+    return new IllegalArgumentException(title + " " + what);
+  }
+
+  /**
+   * @throws IllegalArgumentException if the line is no JSON
+   */
+  JsonNode json(String line) {
+    try {
+      return JSON.reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(line);
+    } catch (JsonProcessingException e) {
+      throw wrongLine(line, "which is not JSON; log to standard error");
+    }
+  }
+
+  IllegalArgumentException wrongLine(String line, String why) {
+    return failure("wrote '%s', %s".formatted(quoted(line), why));
+  }
+
+  static String quoted(String line) {
+    return line.replaceFirst("(?s)(.{150}).+", "$1...");
+  }
+
+  static @Nullable Object value(JsonNode node) {
+    return JsonValueNormalizer.canonical(JsonTrees.value(node));
+  }
+}
