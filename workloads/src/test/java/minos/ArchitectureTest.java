@@ -58,10 +58,25 @@ class ArchitectureTest {
         .mayImport("host", "local", "link", "cluster", "history", "text", "time")
         .check(code);
     only("link").mayImport("cluster").check(code);
+    only("external")
+        .mayImport("run", "check", "model", "generate", "cluster", "history", "local", "text")
+        .check(code);
     only("store")
         .mayImport(
-            "docker", "process", "host", "fault", "check", "cluster", "history", "yaml", "local",
-            "text", "time")
+            "docker",
+            "process",
+            "host",
+            "external",
+            "run",
+            "generate",
+            "fault",
+            "check",
+            "cluster",
+            "history",
+            "yaml",
+            "local",
+            "text",
+            "time")
         .check(code);
   }
 

@@ -6,10 +6,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import minos.check.anomaly.Isolation;
+import minos.cluster.Deployment;
+import minos.cluster.StoreChoices;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.VersionedSystems;
+import minos.run.Test;
 import minos.run.Workload;
+import minos.run.WorkloadSource;
 import minos.text.ClosestMatch;
 
 /** Workloads, systems and commands that other modules add. */
@@ -39,6 +44,41 @@ public interface InstalledExtensions {
   default Workload workload(String name) throws BadArguments {
     List<String> known = workloads().stream().map(Workload::name).toList();
     return named("workload", name, workloads(), Workload::name, known);
+  }
+
+  /** The installed workloads, and those that a system brings. */
+  default List<Workload> workloads(SystemUnderTest system) {
+    return system instanceof WorkloadSource source
+        ? Stream.concat(workloads().stream(), source.ownWorkloads().stream()).toList()
+        : workloads();
+  }
+
+  default Workload workload(String name, SystemUnderTest system) throws BadArguments {
+    List<Workload> all = workloads(system);
+    return named("workload", name, all, Workload::name, all.stream().map(Workload::name).toList());
+  }
+
+  /** The workload of a recorded run; needs its store only if that has defined the workload. */
+  default Workload workload(Test test) throws BadArguments {
+    String name = test.clients().workload();
+    boolean isInstalled =
+        test.deployment().program().isEmpty()
+            || workloads().stream().anyMatch(it -> it.name().equals(name));
+    return isInstalled ? workload(name) : workload(name, system(test.deployment()));
+  }
+
+  /** The system of a recorded run. */
+  default SystemUnderTest system(Deployment deployment) throws BadArguments {
+    return chosen(system(deployment.system(), deployment.program()), deployment.choices());
+  }
+
+  /** See {@link SystemUnderTest#choosing}. */
+  static SystemUnderTest chosen(SystemUnderTest system, StoreChoices choices) throws BadArguments {
+    try {
+      return system.choosing(choices);
+    } catch (IllegalArgumentException e) {
+      throw new BadArguments(String.valueOf(e.getMessage()));
+    }
   }
 
   default SystemUnderTest system(String name) throws BadArguments {

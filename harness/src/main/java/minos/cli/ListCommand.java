@@ -89,7 +89,8 @@ final class ListCommand implements Callable<Integer> {
 
   private void printWorkloads(@Nullable SystemUnderTest store) {
     Map<String, String> workloads = new TreeMap<>();
-    for (Workload workload : catalogue.workloads()) {
+    List<Workload> all = store == null ? catalogue.workloads() : catalogue.workloads(store);
+    for (Workload workload : all) {
       if (store == null || store.refuses(workload.name()).isEmpty()) {
         workloads.put(workload.name(), workload.summary());
       }
@@ -99,7 +100,7 @@ final class ListCommand implements Callable<Integer> {
     settings.put(
         WorkloadSettings.AVAILABILITY,
         "share of operations that must succeed: total, or a number from 0 to 1 (all workloads)");
-    for (Workload workload : catalogue.workloads()) {
+    for (Workload workload : all) {
       if (workloads.containsKey(workload.name())) {
         settings.putAll(workload.settings());
       }

@@ -3,6 +3,7 @@ package minos.store;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,22 +17,26 @@ import minos.cluster.BrokenOff;
 import minos.cluster.Capability;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
+import minos.cluster.LogLines;
+import minos.cluster.Roles;
 import minos.cluster.Secrets;
 import minos.cluster.ServerLogFormat;
-import minos.cluster.StoredFiles;
+import minos.cluster.StoreChoices;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.SchedulePattern;
 import minos.host.cluster.ServerCluster;
-import minos.host.cluster.ServerLocation;
 import minos.process.ClientPrograms;
+import minos.run.Workload;
+import minos.run.WorkloadSource;
 import minos.store.adapter.DescribedStoreAdapter;
-import minos.store.description.MembershipRequests;
+import minos.store.description.ClusterPlaceholders;
+import minos.store.description.RoleDescription;
 import minos.store.description.StoreDescription;
+import minos.store.description.StoreWorkloads;
 import minos.store.parse.StoreDescriptionParser;
-import minos.store.request.StoreOperation;
 import minos.store.world.StoreWorld;
 import minos.time.Time;
 import minos.yaml.MalformedYamlException;
@@ -39,7 +44,7 @@ import minos.yaml.MalformedYamlException;
 /**
  * The system for any store that a {@link StoreDescription} describes, in any {@link StoreWorld}.
  */
-public final class DescribedStoreSystem implements SystemUnderTest {
+public class DescribedStoreSystem implements SystemUnderTest, WorkloadSource {
   private static final String DEFAULT_WORKLOAD = "register";
 
   private final Optional<StoreDescription> store;
@@ -61,23 +66,9 @@ public final class DescribedStoreSystem implements SystemUnderTest {
   public static DescribedStoreSystem described(String file, String text) {
     try {
       return new DescribedStoreSystem(
-          Optional.of(StoreDescriptionParser.read(file, text, Path.of(""))));
+          Optional.of(StoreDescriptionParser.read(file, text, Path.of(""), StoreChoices.NONE)));
     } catch (MalformedYamlException e) {
       throw new IllegalStateException(e);
-    }
-  }
-
-  /**
-   * Creates the system for a store whose description is a file of Minos.
-   *
-   * @throws IllegalStateException if it cannot be read
-   */
-  public static DescribedStoreSystem described(Path file) {
-    try {
-      return new DescribedStoreSystem(Optional.of(StoreDescriptionParser.read(file)));
-    } catch (MalformedYamlException | IOException e) {
-      throw new IllegalStateException(
-          file + " comes with Minos but cannot be read: " + e.getMessage(), e);
     }
   }
 
@@ -116,36 +107,39 @@ public final class DescribedStoreSystem implements SystemUnderTest {
     }
   }
 
-  /** The default workload; another one if the store does not support it. */
+  @Override
+  public SystemUnderTest choosing(StoreChoices choices) {
+    return store
+        .<SystemUnderTest>map(
+            it -> new DescribedStoreSystem(Optional.of(StoreDescriptionParser.reread(it, choices))))
+        .orElse(this);
+  }
+
+  /** A workload of the store's own, else the default one, else another that it supports. */
   @Override
   public Optional<String> workload() {
-    List<String> served = workloads();
-    return served.isEmpty() || served.contains(DEFAULT_WORKLOAD)
-        ? Optional.empty()
-        : Optional.of(served.getFirst());
+    return store
+        .map(StoreWorkloads::new)
+        .filter(all -> !ownWorkloads().isEmpty() || !all.has(DEFAULT_WORKLOAD))
+        .flatMap(StoreWorkloads::usual);
   }
 
   @Override
   public Optional<String> refuses(String workload) {
-    if (store.isEmpty()) {
-      return Optional.empty();
-    }
-    List<String> served = workloads();
-    return served.contains(workload)
-        ? Optional.empty()
-        : Optional.of(
-            "%s, because %s defines only %s"
-                .formatted(
-                    String.join(", ", served),
-                    store.get().source().file(),
-                    store.get().clients().operations().stream()
-                        .map(StoreOperation::word)
-                        .collect(Collectors.joining(", "))));
+    return store
+        .map(StoreWorkloads::new)
+        .filter(all -> !all.has(workload))
+        .map(all -> String.join(", ", workloads()) + ", because " + all.whyNot(workload));
   }
 
   /** The workloads that the store supports. */
   public List<String> workloads() {
-    return store.map(it -> it.clients().workloads()).orElse(List.of());
+    return store.map(it -> new StoreWorkloads(it).names().toList()).orElse(List.of());
+  }
+
+  @Override
+  public List<Workload> ownWorkloads() {
+    return store.map(it -> it.clients().ownWorkloads()).orElse(List.of());
   }
 
   @Override
@@ -194,7 +188,8 @@ public final class DescribedStoreSystem implements SystemUnderTest {
   /** The number of nodes, if a compose file defines them by its services. */
   @Override
   public OptionalInt definedNodes() {
-    int services = store.map(it -> it.compose().services().size()).orElse(0);
+    int services =
+        store.filter(it -> !it.hasRoles()).map(it -> it.mainRole().services().size()).orElse(0);
     return services == 0 ? OptionalInt.empty() : OptionalInt.of(services);
   }
 
@@ -215,11 +210,7 @@ public final class DescribedStoreSystem implements SystemUnderTest {
 
   @Override
   public boolean tellsWhoLeads() {
-    return store
-        .map(it ->
-            it.control().leader().request().isPresent()
-                || it.control().leader().logFormat().filter(ServerLogFormat::hasRoles).isPresent())
-        .orElse(true);
+    return store.map(it -> it.mainRole().role().hasLeader()).orElse(true);
   }
 
   /**
@@ -241,52 +232,30 @@ public final class DescribedStoreSystem implements SystemUnderTest {
 
   @Override
   public Optional<ServerLogFormat> logFormat() {
-    return store.flatMap(it -> it.control().leader().logFormat());
+    return store.flatMap(it -> it.control().logFormat());
+  }
+
+  @Override
+  public LogLines logLines() {
+    return store.map(it -> it.control().logLines()).orElse(LogLines.NONE);
+  }
+
+  @Override
+  public Optional<Duration> clientTimeout() {
+    return store.flatMap(it -> it.clients().connection().timeout());
   }
 
   @Override
   public Map<String, String> customFaults() {
     Map<String, String> summaries = new LinkedHashMap<>();
-    store.ifPresent(it ->
-        it.control()
-            .faults()
-            .forEach(
-                (name, fault) -> summaries.put(name, it.source().secrets().mask(fault.summary()))));
+    store.stream()
+        .flatMap(it -> it.hitRoles().stream())
+        .forEach(role ->
+            role.requests()
+                .faults()
+                .forEach(
+                    (name, fault) -> summaries.putIfAbsent(name, secrets().mask(fault.summary()))));
     return summaries;
-  }
-
-  /** Corrects the list of unavailable faults by what the store description defines. */
-  private Map<Capability, String> withDescription(Map<Capability, String> lacks) {
-    if (store.isPresent()) {
-      lacks.remove(Capability.MEMBERSHIP);
-      if (store.get().control().members().map(MembershipRequests::areAutomatic).orElse(true)) {
-        lacks.put(
-            Capability.MEMBERSHIP,
-            store.get().source().file() + " defines no requests in 'members'");
-      }
-      lacks.remove(Capability.CUSTOM_FAULTS);
-      if (store.get().control().faults().isEmpty()) {
-        lacks.put(Capability.CUSTOM_FAULTS, store.get().source().file() + " defines no 'faults'");
-      }
-      lacks.remove(Capability.UPGRADE);
-      if (!store.get().versions().areSeveral()) {
-        lacks.put(Capability.UPGRADE, store.get().source().file() + " defines no 'versions'");
-      }
-      Map.of(
-              StoredFiles.Kind.LOG,
-              Capability.LOG_FILES,
-              StoredFiles.Kind.SNAPSHOT,
-              Capability.SNAPSHOT_FILES)
-          .forEach((kind, files) -> {
-            if (!store.get().server().files().stored().containsKey(kind)) {
-              lacks.put(
-                  files,
-                  "%s names no '%s' in 'files'"
-                      .formatted(store.get().source().file(), kind.label()));
-            }
-          });
-    }
-    return lacks;
   }
 
   @Override
@@ -296,14 +265,41 @@ public final class DescribedStoreSystem implements SystemUnderTest {
 
   @Override
   public Map<Capability, String> lacks(World world) {
-    return withDescription(StoreWorld.of(world).lacks(store));
+    Map<Capability, String> lacks = StoreWorld.of(world).lacks(store);
+    lacks.put(Capability.SPARES, "the store has no spare nodes");
+    return store.map(it -> new DescribedFaultLimits(it).correct(lacks)).orElse(lacks);
+  }
+
+  @Override
+  public Roles roles() {
+    return store
+        .filter(StoreDescription::hasRoles)
+        .map(StoreDescription::nodeRoles)
+        .orElse(Roles.NONE);
+  }
+
+  @Override
+  public Map<String, String> variables() {
+    return store.map(it -> it.source().variables()).orElse(Map.of());
+  }
+
+  @Override
+  public Map<Capability, String> lacksInRole(String role) {
+    return store.map(it -> new DescribedFaultLimits(it).of(it.role(role))).orElse(Map.of());
+  }
+
+  @Override
+  public Set<String> customFaultsOfRole(String role) {
+    return store.map(it -> it.role(role).requests().faults().keySet()).orElse(Set.of());
   }
 
   /** Where the store can run: from its image, or by its command. */
   @Override
   public Set<World> worlds() {
-    boolean hasImage = store.flatMap(StoreDescription::image).isPresent();
-    boolean hasCommand = !hasImage || !store.orElseThrow().server().program().command().isEmpty();
+    boolean hasImage =
+        store.filter(it -> it.roles().stream().allMatch(RoleDescription::hasImage)).isPresent();
+    boolean hasCommand =
+        store.stream().flatMap(it -> it.roles().stream()).allMatch(RoleDescription::hasCommand);
     return StoreWorld.all().stream()
         .map(StoreWorld::world)
         .filter(world -> world.runsImages() ? hasImage : hasCommand)
@@ -330,15 +326,16 @@ public final class DescribedStoreSystem implements SystemUnderTest {
 
   /**
    * @param runsClientPrograms whether the cluster starts the client program of the store
-   * @param reached receives the servers at the addresses at which this machine reaches them
+   * @param reached receives the addresses of the servers
    */
   static Cluster start(
-      StoreDescription store,
+      StoreDescription described,
       boolean runsClientPrograms,
       Setup setup,
       Time time,
-      Consumer<List<ServerLocation>> reached)
+      Consumer<ClusterPlaceholders> reached)
       throws ClusterFailed {
+    StoreDescription store = described.withNodes(setup.nodes());
     if (store.clients().driver().isPresent()) {
       store.clients().driver().get().requireAvailable();
     }
@@ -346,11 +343,11 @@ public final class DescribedStoreSystem implements SystemUnderTest {
     Optional<ClientPrograms> programs =
         runsClientPrograms ? Optional.of(new ClientPrograms()) : Optional.empty();
     try {
-      StoreWorld.Started started = world.start(store, setup, time);
-      reached.accept(started.fromHere());
+      StoreWorld.Prepared prepared = world.prepare(store, setup, time);
+      reached.accept(prepared.cluster());
       return new ServerCluster(
-          started.servers(),
-          () -> new DescribedStoreAdapter(store, setup, started, programs, time),
+          prepared.servers(),
+          () -> new DescribedStoreAdapter(setup, prepared, programs, time),
           time,
           setup.progress());
     } catch (ClusterFailed e) {

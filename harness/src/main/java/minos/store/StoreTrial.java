@@ -5,21 +5,27 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import minos.cluster.Client.Completion;
+import minos.cluster.ClientContractViolationException;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Deployment;
-import minos.cluster.Node;
+import minos.cluster.NodeRole;
 import minos.cluster.StartProgress;
+import minos.cluster.StoreChoices;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
 import minos.history.Op;
 import minos.host.cluster.ServerLocation;
+import minos.run.Workload;
+import minos.store.description.ClusterPlaceholders;
+import minos.store.description.RoleDescription;
 import minos.store.description.StoreDescription;
+import minos.store.description.StoreWorkloads;
 import minos.store.parse.StoreDescriptionParser;
 import minos.store.request.ClientProgramProtocol;
-import minos.store.request.StoreOperation;
 import minos.text.MinosCommandName;
 import minos.time.RealTime;
 import minos.yaml.MalformedYamlException;
@@ -59,11 +65,13 @@ public record StoreTrial(StoreDescription store) {
   }
 
   /**
-   * @throws IllegalArgumentException with one clear line if the file describes no store
+   * @throws IllegalArgumentException with one clear line if the file describes no store, or none
+   *     with these choices
    */
-  public static StoreTrial of(Path file) {
+  public static StoreTrial of(Path file, StoreChoices choices) {
     try {
-      return new StoreTrial(StoreDescriptionParser.read(file));
+      return new StoreTrial(
+          StoreDescriptionParser.reread(StoreDescriptionParser.read(file), choices));
     } catch (MalformedYamlException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     } catch (IOException e) {
@@ -80,7 +88,7 @@ public record StoreTrial(StoreDescription store) {
 
   /** The workloads that the store supports. */
   public List<String> workloads() {
-    return store.clients().workloads();
+    return new StoreWorkloads(store).names().toList();
   }
 
   /**
@@ -108,17 +116,24 @@ public record StoreTrial(StoreDescription store) {
   }
 
   /**
-   * @throws IllegalArgumentException if the store cannot have that many servers
+   * The number of servers to start: all of a store with roles, otherwise one.
+   *
+   * @throws IllegalArgumentException if the store cannot have as many as asked for
    */
-  public void requireNodes(int nodes) {
+  public int nodes(Optional<Integer> asked) {
+    if (store.hasRoles()) {
+      return store.nodeRoles().nodeCount();
+    }
+    int nodes = asked.orElse(1);
+    int defined = store.mainRole().services().size();
     if (nodes < 1) {
       throw new IllegalArgumentException("--nodes " + nodes + ": must be at least 1");
     }
-    if (!store.compose().services().isEmpty() && nodes > store.compose().services().size()) {
+    if (defined > 0 && nodes > defined) {
       throw new IllegalArgumentException(
-          "--nodes %d: %s defines only %d"
-              .formatted(nodes, store.source().file(), store.compose().services().size()));
+          "--nodes %d: %s defines only %d".formatted(nodes, store.source().file(), defined));
     }
+    return nodes;
   }
 
   private static World usualWorld(DescribedStoreSystem system) {
@@ -136,7 +151,7 @@ public record StoreTrial(StoreDescription store) {
   public boolean run(World world, int nodes, Listener listener) throws ClusterFailed {
     try {
       return tryAll(world, nodes, listener);
-    } catch (ClusterFailed e) {
+    } catch (ClusterFailed | ClientContractViolationException | IllegalArgumentException e) {
       throw new ClusterFailed(masked(String.valueOf(e.getMessage())), e);
     }
   }
@@ -147,34 +162,55 @@ public record StoreTrial(StoreDescription store) {
         new Deployment("exec", world, nodes, List.of(), "").running(List.of(store.source().file()));
     Setup setup =
         new Setup("try-" + ProcessHandle.current().pid(), deployment, 1).telling(listener);
-    List<ServerLocation> servers = new ArrayList<>();
+    List<StoreTrialStep> steps = StoreTrialStep.of(new StoreWorkloads(store));
+    store
+        .clients()
+        .ownWorkloads()
+        .forEach(workload -> workload.checker(new Workload.Options(1, 1, 1))); // tries its model
+    store.control().leftOut().forEach(line -> listener.at(line, ""));
+    AtomicReference<ClusterPlaceholders> reached = new AtomicReference<>();
     try (Cluster cluster =
-            DescribedStoreSystem.start(store, false, setup, new RealTime(), servers::addAll);
-        StoreTrialClient client = StoreTrialClient.of(store, servers.getFirst())) {
-      for (ServerLocation server : servers) {
-        listener.started(
-            server.node(),
-            (store.server().program().command().isEmpty() ? "started by its image " : "")
-                + masked(String.join(" ", store.server().command(server, servers).words())),
-            addresses(server));
-      }
+        DescribedStoreSystem.start(store, false, setup, new RealTime(), reached::set)) {
+      ClusterPlaceholders places = reached.get();
+      cluster
+          .roles()
+          .nodes(role -> role.use() != NodeRole.Use.SPARE)
+          .forEach(node -> tell(listener, places, node));
+      // In many stores only the leader takes changes.
+      List<String> ofClients = cluster.roles().clientNodes();
+      String asked =
+          cluster
+              .leader()
+              .filter(ofClients::contains)
+              .filter(any -> store.hasRoles())
+              .orElse(ofClients.getFirst());
       boolean asExpected = true;
-      for (StoreTrialStep step :
-          StoreTrialStep.of(store.clients().workloads(), store.clients().operations())) {
-        Step tried = attempt(client, step);
-        listener.tried(tried);
-        asExpected &= tried.objection().isEmpty();
+      try (StoreTrialClient client = StoreTrialClient.of(places, places.fromHere(asked))) {
+        for (StoreTrialStep step : steps) {
+          Step tried = attempt(client, step);
+          listener.tried(tried);
+          asExpected &= tried.objection().isEmpty();
+        }
       }
       List<String> deaths = new ArrayList<>(cluster.deaths());
       if (!deaths.isEmpty()) {
         throw new ClusterFailed(deaths.getFirst());
       }
       if (!asExpected) {
-        Node asked = cluster.nodes().getFirst();
-        listener.logged(asked.name(), masked(asked.lastWords()));
+        listener.logged(
+            asked, masked(cluster.nodes().get(setup.nodes().indexOf(asked)).lastWords()));
       }
       return asExpected;
     }
+  }
+
+  private void tell(Listener listener, ClusterPlaceholders places, String node) {
+    RoleDescription role = places.store().roleOf(node);
+    listener.started(
+        store.hasRoles() ? node + " (" + role.name() + ")" : node,
+        (role.hasCommand() ? "" : "started by its image ")
+            + masked(String.join(" ", role.initial(node).server().words(places.ofServer(node)))),
+        addresses(places.fromHere(node)));
   }
 
   private static String addresses(ServerLocation server) {
@@ -187,13 +223,13 @@ public record StoreTrial(StoreDescription store) {
   }
 
   private Step attempt(StoreTrialClient client, StoreTrialStep step) throws ClusterFailed {
-    StoreTrialClient.Exchange exchange = client.ask(step.op(0));
+    StoreTrialClient.Exchange exchange = client.ask(step.op());
     Completion completion = exchange.completion();
     return new Step(
         step.toString(),
         masked(exchange.request()),
         masked(exchange.answer()),
-        masked(words(completion, step.operation())),
+        masked(words(completion, step)),
         masked(step.objection(completion)));
   }
 
@@ -201,11 +237,11 @@ public record StoreTrial(StoreDescription store) {
     return store.source().secrets().mask(text);
   }
 
-  private static String words(Completion completion, StoreOperation operation) {
+  private static String words(Completion completion, StoreTrialStep step) {
     if (completion.type() == Op.Type.OK) {
       String value =
           completion.value() == null ? "nil" : ClientProgramProtocol.text(completion.value());
-      return operation.returnsValue() ? "ok " + value : "ok";
+      return step.returnsValue() ? "ok " + value : "ok";
     }
     return completion.type().name().toLowerCase(java.util.Locale.ROOT)
         + ": "

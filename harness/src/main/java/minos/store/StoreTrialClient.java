@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +21,7 @@ import minos.store.client.DescribedStoreClient;
 import minos.store.client.ExternalProgramClient;
 import minos.store.description.BuiltInClientDescription;
 import minos.store.description.ClientProgramDescription;
+import minos.store.description.ClusterPlaceholders;
 import minos.store.description.StoreDescription;
 import minos.store.driver.StoreDriver;
 import minos.store.request.ClientProgramProtocol;
@@ -29,7 +29,7 @@ import minos.store.request.RequestDescription;
 import minos.store.request.RequestResult;
 import minos.store.request.RequestSender;
 import minos.store.request.RequestTemplate;
-import minos.store.request.StoreOperation;
+import minos.store.request.StoreOperations;
 import minos.time.RealTime;
 
 /**
@@ -50,12 +50,14 @@ interface StoreTrialClient extends AutoCloseable {
   @Override
   void close();
 
-  static StoreTrialClient of(StoreDescription store, ServerLocation server) throws ClusterFailed {
+  static StoreTrialClient of(ClusterPlaceholders cluster, ServerLocation server)
+      throws ClusterFailed {
+    StoreDescription store = cluster.store();
     if (store.clients().driver().isPresent()) {
-      return new ByDriver(store, store.clients().driver().get(), server);
+      return new ByDriver(cluster, store.clients().driver().get(), server);
     }
     return store.clients().program().isPresent()
-        ? new ByProgram(store.clients().program().get(), server)
+        ? new ByProgram(store.clients().program().get(), cluster, server)
         : new ByRequest(store, server);
   }
 
@@ -70,15 +72,15 @@ interface StoreTrialClient extends AutoCloseable {
     ByRequest(StoreDescription store, ServerLocation server) {
       this.store = store;
       this.server = server;
-      this.sender = new RequestSender(store.server().program().folder());
+      this.sender = new RequestSender(store.source().folder(), store.clients().connection().tls());
     }
 
     @Override
     public Exchange ask(Op op) {
-      RequestDescription call =
-          Objects.requireNonNull(store.clients().calls().get(StoreOperation.of(op)));
+      RequestDescription call = store.clients().call(op);
       Map<String, String> values = DescribedStoreClient.values(server, call.request(), op);
-      RequestResult result = sender.askWhole(call, values, PATIENCE);
+      RequestResult result =
+          sender.askWhole(call, values, store.clients().connection().timeout().orElse(PATIENCE));
       return new Exchange(
           text(call.request(), values),
           result instanceof RequestResult.Answer answer ? answer.toString() : "",
@@ -114,9 +116,10 @@ interface StoreTrialClient extends AutoCloseable {
     private final StoreDriver driver;
     private final Client client;
 
-    ByDriver(StoreDescription store, BuiltInClientDescription description, ServerLocation server) {
+    ByDriver(
+        ClusterPlaceholders cluster, BuiltInClientDescription description, ServerLocation server) {
       this.name = description.protocol().label();
-      this.driver = description.connect(List.of(server), store.isolation(), time);
+      this.driver = description.connect(cluster, List.of(server), time);
       this.client = driver.open(0);
     }
 
@@ -135,8 +138,7 @@ interface StoreTrialClient extends AutoCloseable {
       boolean ignored = time.await(PATIENCE, done::get);
       Completion completion = result.get();
       return new Exchange(
-          "%s of a %s by the %s client"
-              .formatted(op.f(), op.extra().getOrDefault("object", "register"), name),
+          "%s of a %s by the %s client".formatted(op.f(), StoreOperations.object(op), name),
           String.valueOf(
               completion
                   .extra()
@@ -164,11 +166,12 @@ interface StoreTrialClient extends AutoCloseable {
     private volatile String end = "";
     private long lastId;
 
-    ByProgram(ClientProgramDescription command, ServerLocation server) throws ClusterFailed {
+    ByProgram(ClientProgramDescription command, ClusterPlaceholders cluster, ServerLocation server)
+        throws ClusterFailed {
       this.server = server;
       this.place = command.place();
       try {
-        program = programs.start(NAME, command.command(server), this);
+        program = programs.start(NAME, command.command(server.node(), cluster), this);
       } catch (IOException e) {
         programs.close();
         throw new ClusterFailed(command.place() + ": client does not start: " + e.getMessage(), e);
@@ -204,7 +207,7 @@ interface StoreTrialClient extends AutoCloseable {
         if (result.id() != lastId) {
           throw new ClientProgramProtocol.Malformed("answered request " + result.id());
         }
-        result.requireFits(StoreOperation.of(op));
+        result.requireFits(op);
         return new Exchange(
             request, line, ExternalProgramClient.completion(op, result, server.node()));
       } catch (ClientProgramProtocol.Malformed e) {

@@ -6,121 +6,146 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import minos.cluster.Client.Completion;
 import minos.history.Op;
+import minos.store.description.StoreWorkloads;
 import minos.store.request.ClientProgramProtocol;
-import minos.store.request.StoreOperation;
+import minos.store.request.StoreOperations;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An operation that {@code minos try} performs on a new store, with the expected outcome.
  *
- * @param object that a client program is told, where several kinds have the same operations
- * @param expected outcome
- * @param result expected value of one that is ok and returns any
+ * @param expected outcomes
+ * @param result expected value of one that is ok and returns any; {@link #ANY} if Minos cannot know
+ *     it
  */
-record StoreTrialStep(
-    StoreOperation operation,
-    String object,
-    long key,
-    @Nullable Object value,
-    Op.Type expected,
-    @Nullable Object result) {
+record StoreTrialStep(Op op, Set<Op.Type> expected, @Nullable Object result) {
+  private static final Object ANY = new Object();
 
   private static StoreTrialStep ok(
-      StoreOperation operation, long key, @Nullable Object value, @Nullable Object result) {
-    return new StoreTrialStep(operation, "", key, value, Op.Type.OK, result);
+      String object, String f, long key, @Nullable Object value, @Nullable Object result) {
+    return new StoreTrialStep(op(object, f, key, value), Set.of(Op.Type.OK), result);
   }
 
-  private StoreTrialStep of(String kind) {
-    return new StoreTrialStep(operation, kind, key, value, expected, result);
+  private static Op op(String object, String f, long key, @Nullable Object value) {
+    return new Op(
+        0,
+        0,
+        0,
+        Op.Type.INVOKE,
+        f,
+        f.equals("txn") ? null : key,
+        value,
+        object.isEmpty() ? Map.of() : Map.of("object", object));
   }
 
   /**
    * Returns a list with each operation at least once, and with reads that show the effects of
    * changes.
    */
-  static List<StoreTrialStep> of(List<String> workloads, Set<StoreOperation> operations) {
+  static List<StoreTrialStep> of(StoreWorkloads workloads) {
     List<StoreTrialStep> steps = new ArrayList<>();
-    if (workloads.contains("read-write")) {
-      steps.addAll(register(operations));
+    if (workloads.has("read-write")) {
+      steps.addAll(register(workloads));
     }
-    if (workloads.contains("set")) {
-      steps.add(ok(StoreOperation.ADD, 2, 5L, null).of("set"));
-      steps.add(ok(StoreOperation.READ, 2, null, List.of(5L)).of("set"));
+    if (workloads.has("set")) {
+      steps.add(ok("set", "add", 2, 5L, null));
+      steps.add(ok("set", "read", 2, null, List.of(5L)));
     }
-    if (workloads.contains("list-append")) {
-      steps.add(ok(StoreOperation.APPEND, 3, 5L, null).of("list"));
-      steps.add(ok(StoreOperation.APPEND, 3, 6L, null).of("list"));
-      steps.add(ok(StoreOperation.READ, 3, null, List.of(5L, 6L)).of("list"));
+    if (workloads.has("list-append")) {
+      steps.add(ok("list", "append", 3, 5L, null));
+      steps.add(ok("list", "append", 3, 6L, null));
+      steps.add(ok("list", "read", 3, null, List.of(5L, 6L)));
     }
-    if (workloads.contains("queue")) {
-      steps.add(ok(StoreOperation.DEQUEUE, 4, null, null).of("queue"));
-      steps.add(ok(StoreOperation.ENQUEUE, 4, 5L, null).of("queue"));
-      steps.add(ok(StoreOperation.ENQUEUE, 4, 6L, null).of("queue"));
-      steps.add(ok(StoreOperation.DEQUEUE, 4, null, 5L).of("queue"));
+    if (workloads.has("queue")) {
+      steps.add(ok("queue", "dequeue", 4, null, null));
+      steps.add(ok("queue", "enqueue", 4, 5L, null));
+      steps.add(ok("queue", "enqueue", 4, 6L, null));
+      steps.add(ok("queue", "dequeue", 4, null, 5L));
     }
-    if (workloads.contains("txn-list-append")) {
+    if (workloads.has("txn-list-append")) {
       List<Object> asked = List.of(List.of("append", 6L, 5L), Arrays.asList("r", 6L, null));
       List<Object> done = List.of(List.of("append", 6L, 5L), List.of("r", 6L, List.of(5L)));
-      steps.add(ok(StoreOperation.TXN, 6, asked, done).of("list"));
+      steps.add(ok("list", "txn", 6, asked, done));
     }
-    if (workloads.contains("txn-rw-register")) {
+    if (workloads.has("txn-rw-register")) {
       List<Object> asked = List.of(List.of("w", 7L, 5L), Arrays.asList("r", 7L, null));
       List<Object> done = List.of(List.of("w", 7L, 5L), List.of("r", 7L, 5L));
-      steps.add(ok(StoreOperation.TXN, 7, asked, done).of("register"));
+      steps.add(ok("register", "txn", 7, asked, done));
+    }
+    // The operations of a client of Minos need no trial beyond that.
+    if (workloads.store().clients().driver().isEmpty() || steps.isEmpty()) {
+      workloads.names().forEach(workload -> addSamples(workloads, workload, steps));
     }
     return steps;
   }
 
-  private static List<StoreTrialStep> register(Set<StoreOperation> operations) {
+  /** Adds one of each operation of a workload, if it has any with a name that no step has yet. */
+  private static void addSamples(
+      StoreWorkloads workloads, String workload, List<StoreTrialStep> steps) {
+    List<Op> sample = workloads.operations(workload);
+    Set<String> tried =
+        steps.stream().map(step -> StoreOperations.name(step.op)).collect(Collectors.toSet());
+    if (workloads.own(workload).isPresent()
+        || !sample.stream().map(StoreOperations::name).allMatch(tried::contains)) {
+      sample.forEach(op ->
+          steps.add(
+              new StoreTrialStep(
+                  op,
+                  StoreOperations.changes(op.f())
+                          && (workloads.own(workload).isPresent()
+                              || List.of("acquire", "release").contains(op.f()))
+                      ? Set.of(Op.Type.OK, Op.Type.FAIL)
+                      : Set.of(Op.Type.OK),
+                  ANY)));
+    }
+  }
+
+  private static List<StoreTrialStep> register(StoreWorkloads workloads) {
     List<StoreTrialStep> steps =
         new ArrayList<>(
             List.of(
-                ok(StoreOperation.READ, 1, null, null),
-                ok(StoreOperation.WRITE, 1, 7L, null),
-                ok(StoreOperation.READ, 1, null, 7L)));
-    if (operations.contains(StoreOperation.CAS)) {
-      steps.add(ok(StoreOperation.CAS, 1, List.of(7L, 8L), null));
-      steps.add(new StoreTrialStep(StoreOperation.CAS, "", 1, List.of(7L, 9L), Op.Type.FAIL, null));
-      steps.add(ok(StoreOperation.READ, 1, null, 8L));
+                ok("", "read", 1, null, null),
+                ok("", "write", 1, 7L, null),
+                ok("", "read", 1, null, 7L)));
+    if (workloads.has("register")) {
+      steps.add(ok("", "cas", 1, List.of(7L, 8L), null));
+      steps.add(new StoreTrialStep(op("", "cas", 1, List.of(7L, 9L)), Set.of(Op.Type.FAIL), null));
+      steps.add(ok("", "read", 1, null, 8L));
     }
-    if (operations.contains(StoreOperation.DELETE)) {
-      steps.add(ok(StoreOperation.DELETE, 1, null, null));
-      steps.add(ok(StoreOperation.READ, 1, null, null));
+    if (workloads.has("key-value") || workloads.store().clients().operations().contains("delete")) {
+      steps.add(ok("", "delete", 1, null, null));
+      steps.add(ok("", "read", 1, null, null));
     }
     return steps;
   }
 
-  Op op(long index) {
-    return new Op(
-        index,
-        0,
-        0,
-        Op.Type.INVOKE,
-        operation.word(),
-        operation == StoreOperation.TXN ? null : key,
-        value,
-        object.isEmpty() ? Map.of() : Map.of("object", object));
+  boolean returnsValue() {
+    return StoreOperations.result(op) != StoreOperations.Result.NONE;
   }
 
   /** Describes the expected answer if the actual one differs; otherwise empty. */
   String objection(Completion completion) {
-    boolean returns = expected == Op.Type.OK && operation.returnsValue();
-    if (completion.type() == expected && (!returns || Objects.equals(completion.value(), result))) {
+    boolean returns = expected.contains(Op.Type.OK) && returnsValue() && !ANY.equals(result);
+    if (expected.contains(completion.type())
+        && (!returns || Objects.equals(completion.value(), result))) {
       return "";
     }
     if (returns) {
       return "expected ok " + (result == null ? "nil" : ClientProgramProtocol.text(result));
     }
-    return expected == Op.Type.OK ? "expected ok" : "expected fail: the key has another value";
+    return expected.contains(Op.Type.OK)
+        ? "expected ok"
+        : "expected fail: the key has another value";
   }
 
   /** Formats the operation: {@code cas 1 [7,8]}. */
   @Override
   public String toString() {
-    return operation.word()
-        + (operation == StoreOperation.TXN ? "" : " " + key)
-        + (value == null ? "" : " " + ClientProgramProtocol.text(value));
+    return op.f()
+        + (op.key() == null ? "" : " " + op.key())
+        + (op.value() == null ? "" : " " + ClientProgramProtocol.text(op.value()));
   }
 }

@@ -7,8 +7,15 @@ import java.util.Map;
 public sealed interface YamlNode {
   int line();
 
-  /** A text, number, boolean or empty value, as written. */
-  record Scalar(int line, String text) implements YamlNode {}
+  /**
+   * A text, number, boolean or empty value, as written; it is null if it is empty without quotation
+   * marks.
+   */
+  record Scalar(int line, String text, boolean isNull) implements YamlNode {
+    public Scalar(int line, String text) {
+      this(line, text, false);
+    }
+  }
 
   record Sequence(int line, List<YamlNode> elements) implements YamlNode {}
 

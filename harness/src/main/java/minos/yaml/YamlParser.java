@@ -55,7 +55,7 @@ public final class YamlParser {
     return read(file, text, needs, false);
   }
 
-  /** Reads a file that may contain aliases, as files of other programs do. */
+  /** Reads a file of another program: it may contain aliases, and blanks around a value count. */
   public static YamlNode readWithAliases(String file, String text, String needs)
       throws MalformedYamlException {
     return read(file, text, needs, true);
@@ -112,7 +112,7 @@ public final class YamlParser {
     return switch (parser.currentToken()) {
       case START_OBJECT -> new YamlNode.Mapping(line, mapping());
       case START_ARRAY -> new YamlNode.Sequence(line, elements());
-      case VALUE_NULL -> new YamlNode.Scalar(line, "");
+      case VALUE_NULL -> new YamlNode.Scalar(line, "", true);
       case VALUE_STRING, VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT, VALUE_TRUE, VALUE_FALSE ->
           scalar(line);
       case VALUE_EMBEDDED_OBJECT, END_OBJECT, END_ARRAY, FIELD_NAME, NOT_AVAILABLE ->
@@ -125,7 +125,7 @@ public final class YamlParser {
       return aliased(parser.getText());
     }
     characters += parser.getText().length();
-    return new YamlNode.Scalar(line, parser.getText().strip());
+    return new YamlNode.Scalar(line, hasAliases ? parser.getText() : parser.getText().strip());
   }
 
   private YamlNode aliased(String name) throws MalformedYamlException {

@@ -23,9 +23,11 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import minos.cluster.Client;
 import minos.cluster.Client.Completion;
+import minos.cluster.StoreChoices;
 import minos.history.Op;
 import minos.host.cluster.ServerLocation;
 import minos.store.client.DescribedStoreClient;
+import minos.store.description.ClusterPlaceholders;
 import minos.store.description.StoreDescription;
 import minos.store.driver.StoreDriver;
 import minos.store.parse.StoreDescriptionParser;
@@ -107,7 +109,8 @@ class BrokenExchangeTest {
         StoreDescriptionParser.read(
             "store.yaml",
             "command: x\nports: [client]\n" + kind.keys,
-            Path.of("").toAbsolutePath());
+            Path.of("").toAbsolutePath(),
+            StoreChoices.NONE);
     System.setProperty("h2.bindAddress", "127.0.0.1");
     Server h2 = Server.createTcpServer("-tcpPort", "0", "-ifNotExists").start();
     try (ScriptedRegisterServer scripted = new ScriptedRegisterServer()) {
@@ -205,7 +208,7 @@ class BrokenExchangeTest {
     private static final int ATTEMPTS = 20;
 
     private final RealTime time = new RealTime();
-    private final RequestSender sender = new RequestSender(Path.of(""));
+    private final RequestSender sender = new RequestSender(Path.of(""), Optional.empty());
     private final Optional<StoreDriver> driver;
     private final Client client;
 
@@ -214,7 +217,15 @@ class BrokenExchangeTest {
           new ServerLocation(
               "n1", 1, "127.0.0.1", Path.of("data"), Map.of("client", port), Map.of(), Set.of());
       driver =
-          store.clients().driver().map(it -> it.connect(List.of(server), store.isolation(), time));
+          store
+              .clients()
+              .driver()
+              .map(it ->
+                  it.connect(
+                      new ClusterPlaceholders(
+                          store.withNodes(List.of("n1")), List.of(server), List.of(server)),
+                      List.of(server),
+                      time));
       client =
           driver
               .map(it -> it.open(0))

@@ -135,7 +135,7 @@ record InputCheck(
     LoadedHistory loaded = histories.load(folder.history());
     printer.warn(loaded.warnings());
     String name = folder.path().toString();
-    Workload workload = catalogue.workload(info.test().clients().workload());
+    Workload workload = catalogue.workload(info.test());
     Checker own = RunChecker.of(workload, info.test().workloadOptions());
     ChosenChecker choice = ChosenChecker.ofRun(workload, own);
     CheckResult checkResult;

@@ -120,7 +120,7 @@ public final class FaultOptions {
       throws BadArguments {
     String asked = faults == null ? tested.faults().orElse(RunOptionDefaults.FAULTS) : faults;
     List<String> own = timing().pattern().faults();
-    FaultSupport breakable = new FaultSupport(nodes, lacks, tested.customFaults().keySet());
+    FaultSupport breakable = FaultSupport.of(tested, nodes, lacks);
     List<String> names =
         script.isPresent() ? script.get().labels() : own.isEmpty() ? NamedFaults.names(asked) : own;
     try {

@@ -5,6 +5,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.check.Checker;
 import minos.cli.BadArguments;
+import minos.cluster.ClientContractViolationException;
 import minos.generate.Generator;
 import minos.run.ClientPlan;
 import minos.run.RunChecker;
@@ -33,6 +34,8 @@ public final class SettingsValidator {
       Checker unusedChecker = chosen.checker(options);
     } catch (IllegalArgumentException e) {
       throw new BadArguments("--set: " + e.getMessage());
+    } catch (ClientContractViolationException e) {
+      throw new BadArguments(String.valueOf(e.getMessage()));
     }
     try {
       Checker unused = RunChecker.of(chosen, options);

@@ -28,8 +28,8 @@ final class SystemDefaults {
   private static final Map<String, Set<String>> REFINED =
       Map.of("fault-interval", CHOOSE_FAULTS, "set", Set.of("workload"));
 
-  /** An option with several names and values, of which the user may set some. */
-  private static final String SETTINGS = "set";
+  /** The options with several names and values, of which the user may set some. */
+  private static final Set<String> SETTINGS = Set.of("set", "var");
 
   private SystemDefaults() {}
 
@@ -54,7 +54,7 @@ final class SystemDefaults {
       if (isTimed && CHOOSE_FAULTS.contains(option)) {
         return;
       }
-      String value = option.equals(SETTINGS) ? withoutChosen(all, given) : all;
+      String value = SETTINGS.contains(option) ? withoutChosen(option, all, given) : all;
       if (!value.isEmpty() && !isChosen(option, given) && isPossible(option, given, defaults)) {
         words.add("--" + option + "=" + value);
       }
@@ -67,13 +67,13 @@ final class SystemDefaults {
   private static boolean isChosen(String option, ParseResult given) {
     Set<String> related =
         CHOOSE_FAULTS.contains(option) ? CHOOSE_FAULTS : REFINED.getOrDefault(option, Set.of());
-    return (given.hasMatchedOption("--" + option) && !option.equals(SETTINGS))
+    return (given.hasMatchedOption("--" + option) && !SETTINGS.contains(option))
         || related.stream().anyMatch(other -> given.hasMatchedOption("--" + other));
   }
 
   /** The settings that the user left out, separated by commas. */
-  private static String withoutChosen(String settings, ParseResult given) {
-    Map<String, String> chosen = given.matchedOptionValue("--" + SETTINGS, Map.of());
+  private static String withoutChosen(String option, String settings, ParseResult given) {
+    Map<String, String> chosen = given.matchedOptionValue("--" + option, Map.of());
     return Stream.of(settings.split(",", -1))
         .filter(setting -> !chosen.containsKey(setting.replaceFirst("=.*", "")))
         .collect(Collectors.joining(","));

@@ -13,6 +13,7 @@ import minos.cli.BadArguments;
 import minos.cli.InstalledExtensions;
 import minos.cluster.Deployment;
 import minos.cluster.Latency;
+import minos.cluster.StoreChoices;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.local.CommandSplitter;
@@ -82,11 +83,20 @@ public final class TestOptions {
   @Option(
       names = "--nodes",
       paramLabel = "N",
+      converter = NodeCountChoice.Converter.class,
       description =
           "Number of nodes (default: "
               + RunOptionDefaults.NODES
-              + ", or 1 if the servers have no peers).")
-  private @Nullable Integer nodes;
+              + ", or 1 if the servers have no peers). With roles, of the one that clients talk to,"
+              + " or of any: storage=5.")
+  private @Nullable NodeCountChoice nodes;
+
+  @Option(
+      names = "--var",
+      paramLabel = "NAME=VALUE",
+      split = ",",
+      description = "Value of a variable of the store description (default: its first one).")
+  private Map<String, String> variables = new TreeMap<>();
 
   @Mixin public FaultOptions faults = new FaultOptions();
 
@@ -200,15 +210,16 @@ public final class TestOptions {
     FaultPlan plan = faults.plan(tested, nodes(tested), tested.lacks(chosen));
     Deployment deployment =
         new Deployment(
-            tested.name(),
-            chosen,
-            nodes(tested),
-            List.copyOf(new LinkedHashSet<>(flaws)),
-            image,
-            words(program),
-            Optional.ofNullable(latency),
-            swarm,
-            FirstNodeNumber.first(tested, nodes(tested), plan));
+                tested.name(),
+                chosen,
+                nodes(tested),
+                List.copyOf(new LinkedHashSet<>(flaws)),
+                image,
+                words(program),
+                Optional.ofNullable(latency),
+                swarm,
+                FirstNodeNumber.first(tested, nodes(tested), plan))
+            .of(tested);
     return new Test(
         deployment,
         load.clients(workload(tested))
@@ -245,8 +256,12 @@ public final class TestOptions {
 
   /** The number of nodes that the user chose, or the default of the system. */
   public int nodes(SystemUnderTest tested) {
-    if (nodes != null) {
-      return nodes;
+    if (tested.roles().areNamed()) {
+      return tested.roles().nodeCount();
+    }
+    Integer asked = choices().counts().get("");
+    if (asked != null) {
+      return asked;
     }
     return tested
         .definedNodes()
@@ -259,15 +274,22 @@ public final class TestOptions {
    */
   public SystemUnderTest system(InstalledExtensions catalogue) throws BadArguments {
     SystemUnderTest chosen = catalogue.system(system, words(program));
-    useDefaultsOf(chosen);
-    return chosen;
+    return use(chosen);
   }
 
-  /** Gives options that the user left out the defaults of the system under test. */
-  public void useDefaultsOf(SystemUnderTest tested) {
+  private StoreChoices choices() {
+    return new StoreChoices(variables, nodes == null ? Map.of() : nodes.counts());
+  }
+
+  /**
+   * Gives options that the user left out the defaults of a system, and returns it with the chosen
+   * variables and roles.
+   */
+  public SystemUnderTest use(SystemUnderTest tested) throws BadArguments {
     if (command != null) {
       SystemDefaults.apply(tested.defaultOptions(), command);
     }
+    return InstalledExtensions.chosen(tested, choices());
   }
 
   /** Selects the simulation, for commands that run tests only there. */

@@ -18,7 +18,6 @@ import minos.cli.options.ResultsOption;
 import minos.cli.options.TestOptions;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Deployment;
-import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.execution.RunRequest;
 import minos.fault.FaultSupport;
@@ -154,14 +153,7 @@ public final class ReplayCommand implements Callable<Integer> {
 
   private RunRequest request(Test test) throws BadArguments {
     return RunRequest.of(
-        test,
-        catalogue.workload(test.clients().workload()),
-        system(test.deployment()),
-        results.folder());
-  }
-
-  private SystemUnderTest system(Deployment deployment) throws BadArguments {
-    return catalogue.system(deployment.system(), deployment.program());
+        test, catalogue.workload(test), catalogue.system(test.deployment()), results.folder());
   }
 
   private void printFailureRate(int failed) {
@@ -204,7 +196,7 @@ public final class ReplayCommand implements Callable<Integer> {
     return test.clients().ops().isPresent()
         ? test
         : RunSchedule.of(test, run.history(), run.faults(), true)
-            .byRole(system(test.deployment()))
+            .byRole(catalogue.system(test.deployment()))
             .toTest(test);
   }
 
@@ -231,7 +223,7 @@ public final class ReplayCommand implements Callable<Integer> {
             : Optional.of(new FaultScript(run.folder().faults().toString(), faults));
     List<String> labels = script.map(FaultScript::labels).orElse(List.of());
     try {
-      NamedFaults.of(labels, FaultSupport.of(system(there), there));
+      NamedFaults.of(labels, FaultSupport.of(catalogue.system(there), there));
     } catch (IllegalArgumentException e) {
       throw new BadArguments("in " + chosen.label() + ": " + e.getMessage());
     }

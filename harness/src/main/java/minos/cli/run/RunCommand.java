@@ -106,7 +106,7 @@ public final class RunCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     SystemUnderTest system = options.system(catalogue);
-    Workload workload = catalogue.workload(options.workload(system));
+    Workload workload = catalogue.workload(options.workload(system), system);
     options.validate(system);
     options.load.validateSettings(workload);
     options.addDefaults(system, workload);

@@ -111,10 +111,7 @@ public final class TraceCommand implements Callable<Integer> {
                 status.progress("repeating the run", Duration.ofNanos(nanos).toSeconds() + " s");
     Optional<List<Traced>> events =
         new SimulationTracer(recorded.history().ops(), window, progress)
-            .events(
-                test,
-                catalogue.workload(test.clients().workload()),
-                catalogue.system(test.deployment().system(), test.deployment().program()));
+            .events(test, catalogue.workload(test), catalogue.system(test.deployment()));
     if (events.isPresent()) {
       return TraceWriter.trace(recorded, test.nodeNames(), window, events.get());
     }

@@ -68,7 +68,7 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
       FlakyRunShrinker.Result<Optional<RunOutcome>> result =
           new FlakyRunShrinker<>(
                   whole,
-                  system.definedNodes().isPresent(),
+                  system.definedNodes().isPresent() || system.roles().areNamed(),
                   together,
                   deadline,
                   schedule -> new ShrinkCandidateRun(setting, schedule),

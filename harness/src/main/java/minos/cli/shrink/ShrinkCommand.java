@@ -86,9 +86,8 @@ public final class ShrinkCommand implements Callable<Integer> {
     ShrinkDeadline deadline = new ShrinkDeadline(clock, budget);
     RecordedRun recorded = RecordedRun.in(folder());
     Test test = recorded.info().test();
-    SystemUnderTest system =
-        catalogue.system(test.deployment().system(), test.deployment().program());
-    Workload workload = catalogue.workload(test.clients().workload());
+    SystemUnderTest system = catalogue.system(test.deployment());
+    Workload workload = catalogue.workload(test);
     return test.isSimulated()
         ? new SimulatedRunShrink(console, deadline, results).run(recorded, workload, system)
         : new ProgramRunShrink(console, deadline, results).run(recorded, workload, system);

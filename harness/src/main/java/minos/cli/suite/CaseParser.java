@@ -110,9 +110,9 @@ public final class CaseParser {
     CaseArguments words = new CaseArguments();
     CommandLine line = OptionConverters.readBy(new CommandLine(words));
     CommandLine.ParseResult unused = line.parseArgs(one.arguments().toArray(String[]::new));
-    SystemUnderTest system = system(one.option(SuiteCase.SYSTEM), one.option(SuiteCase.PROGRAM));
-    words.test.useDefaultsOf(system);
-    Workload workload = catalogue.workload(words.test.workload(system));
+    SystemUnderTest system =
+        words.test.use(system(one.option(SuiteCase.SYSTEM), one.option(SuiteCase.PROGRAM)));
+    Workload workload = catalogue.workload(words.test.workload(system), system);
     words.test.validate(system);
     words.test.load.validateSettings(workload);
     words.test.addDefaults(system, workload);

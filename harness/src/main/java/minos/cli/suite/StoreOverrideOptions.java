@@ -4,9 +4,11 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import minos.cli.BadArguments;
 import minos.cli.options.CompletionCandidates;
+import minos.cluster.NodeRole;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.results.RunOptionDefaults;
@@ -61,7 +63,14 @@ final class StoreOverrideOptions {
       names = "--nodes",
       paramLabel = "N",
       description = "Run all cases with this number of nodes instead of the file's.")
-  private @Nullable Integer nodes;
+  private @Nullable String nodes;
+
+  @Option(
+      names = "--var",
+      paramLabel = "NAME=VALUE",
+      description =
+          "Run all cases with these values of the store's variables, separated by commas.")
+  private @Nullable String variables;
 
   /**
    * Combines the options.
@@ -97,7 +106,19 @@ final class StoreOverrideOptions {
             .filter(each -> system == null || tested.worlds().contains(each))
             .map(World::label)
             .toList();
-    return new StoreOverride(given, worlds, system == null || tested.hasPeers());
+    return new StoreOverride(given, worlds, system == null ? Optional.empty() : ownNodes(tested));
+  }
+
+  private static Optional<String> ownNodes(SystemUnderTest tested) {
+    if (tested.roles().areNamed()) {
+      return tested.roles().all().stream()
+          .filter(NodeRole::servesClients)
+          .findFirst()
+          .map(role -> String.valueOf(role.nodes().size()));
+    }
+    return tested.hasPeers()
+        ? tested.definedNodes().stream().mapToObj(String::valueOf).findFirst()
+        : Optional.of("1");
   }
 
   /** Whether any of the options is set. */
@@ -113,6 +134,7 @@ final class StoreOverrideOptions {
     put(given, SuiteCase.WORKLOAD, workload);
     put(given, SuiteCase.WORLD, world == null ? null : world.label());
     put(given, "nodes", nodes);
+    put(given, "var", variables);
     return given;
   }
 

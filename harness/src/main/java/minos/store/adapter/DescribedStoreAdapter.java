@@ -3,27 +3,36 @@ package minos.store.adapter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import minos.cluster.Capability;
 import minos.cluster.Client;
 import minos.cluster.Cluster;
+import minos.cluster.ClusterFailed;
 import minos.cluster.CustomFaults;
+import minos.cluster.FaultNotInjected;
 import minos.cluster.Members;
+import minos.cluster.Node;
+import minos.cluster.NodeRole;
 import minos.cluster.NodeVersions;
+import minos.cluster.Roles;
 import minos.cluster.StoreEvent;
 import minos.cluster.SystemUnderTest.Setup;
-import minos.host.cluster.ServerLocation;
+import minos.host.cluster.ClusterReadiness;
 import minos.host.cluster.Servers;
 import minos.host.cluster.StoreAdapter;
 import minos.process.ClientPrograms;
 import minos.store.client.ClientProgramPool;
 import minos.store.client.DescribedStoreClient;
 import minos.store.client.ExternalProgramClient;
+import minos.store.client.PositionedClient;
+import minos.store.description.ClusterPlaceholders;
+import minos.store.description.RoleDescription;
 import minos.store.description.StoreDescription;
 import minos.store.driver.StoreDriver;
 import minos.store.request.RequestSender;
@@ -42,19 +51,20 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   private final StoreDescription store;
   private final Setup setup;
   private final Servers servers;
-  private final List<ServerLocation> sites;
+  private final ClusterPlaceholders cluster;
   private final Time time;
   private final RequestSender sender;
   private final ServerProbe probe;
-  private final CustomFaults faults;
+  private final ServerShell shell;
   private final RunningVersions versions;
   private final Optional<Members> members;
   private final ServerOutputWatch output;
-  private final Optional<LeaderWatch> leaders;
-  private final Optional<ClientProgramPool> clients;
 
-  /** The servers that have not served yet. */
-  private final List<ServerLocation> late;
+  /** By the name of each role that has a leader. */
+  private final Map<String, LeaderWatch> leaders = new HashMap<>();
+
+  private final Optional<ClientProgramPool> clients;
+  private final UnaryOperator<Client> positions;
 
   /** The driver of the built-in client, which is created for the first client. */
   private Optional<StoreDriver> driver = Optional.empty();
@@ -63,67 +73,85 @@ public final class DescribedStoreAdapter implements StoreAdapter {
    * @param programs runs the client program, if the store has one
    */
   public DescribedStoreAdapter(
-      StoreDescription store,
-      Setup setup,
-      StoreWorld.Started started,
-      Optional<ClientPrograms> programs,
-      Time time) {
-    this.store = store;
+      Setup setup, StoreWorld.Prepared prepared, Optional<ClientPrograms> programs, Time time) {
+    this.cluster = prepared.cluster();
+    this.store = cluster.store();
     this.setup = setup;
-    this.servers = started.servers();
-    this.sites = started.fromHere();
+    this.servers = prepared.servers();
     this.time = time;
-    this.late = new CopyOnWriteArrayList<>(sites);
-    this.sender = new RequestSender(store.server().program().folder());
-    this.probe = new ServerProbe(store, started, sender);
-    this.faults =
-        new FaultCommandInjector(
-            store.control().faults(),
-            new HostShell(servers::host, started.inside(), new LocalServerShell(sender, sites)));
-    this.versions = new RunningVersions(store.versions(), sites, probe::serves, started.upgrade());
+    this.sender = new RequestSender(store.source().folder(), store.clients().connection().tls());
+    this.probe = new ServerProbe(cluster, servers, sender);
+    this.shell =
+        new HostShell(
+            servers::host, cluster.inside(), new LocalServerShell(sender, cluster.fromHere()));
+    this.versions = new RunningVersions(store, probe::serves, prepared.upgrade());
     this.members =
-        store
-            .control()
-            .members()
-            .map(calls ->
-                new DescribedStoreMembers(
-                    store, calls, sites, started.inside(), sender, probe::serves));
+        store.hitRoles().stream()
+            .filter(role -> role.requests().members().isPresent())
+            .findFirst()
+            .map(role ->
+                new DescribedStoreMembers(role, cluster, sender, probe::serves, this::startSpare));
     this.output =
         new ServerOutputWatch(
-            store.control().leader().logFormat(),
+            store.control().logFormat(),
             store.control().logLines().triggers(),
-            servers.nodes());
-    this.leaders = leaderQuestion().map(question -> new LeaderWatch(setup.nodes(), question, time));
+            hitNodes().stream().<Node>map(servers::node).toList());
+    store.hitRoles().stream()
+        .filter(role -> role.role().hasLeader())
+        .forEach(role ->
+            leaders.put(role.name(), new LeaderWatch(role.nodes(), leaderQuestion(role), time)));
     this.clients =
-        programs.map(
-            it -> new ClientProgramPool(store.clients().program().orElseThrow(), sites, it, time));
+        programs.map(it ->
+            new ClientProgramPool(store.clients().program().orElseThrow(), cluster, it, time));
+    this.positions = PositionedClient.of(setup.workload(), time);
   }
 
-  private Optional<LeaderWatch.Question> leaderQuestion() {
-    return store
-        .control()
-        .leader()
-        .request()
-        .<LeaderWatch.Question>map(
-            call -> node -> probe.term(call, LocalServerShell.server(sites, node)))
-        .or(() -> Optional.of(output).filter(ServerOutputWatch::hasRoles));
+  private List<String> hitNodes() {
+    return store.nodeRoles().nodes(NodeRole::isHit);
   }
 
-  /** Whether all servers have served, since clients use each of them. */
+  private LeaderWatch.Question leaderQuestion(RoleDescription role) {
+    return role.requests()
+        .leads()
+        .<LeaderWatch.Question>map(call -> node -> probe.term(call, node))
+        .orElse(output);
+  }
+
+  private void startSpare(String node) throws FaultNotInjected {
+    servers.node(node).keepDown(false);
+    servers.node(node).start();
+  }
+
+  @Override
+  public Roles roles() {
+    return store.nodeRoles();
+  }
+
+  @Override
+  public void startServers(ClusterReadiness readiness) throws ClusterFailed {
+    new ClusterStart(probe, shell, readiness, setup.progress()).run();
+  }
+
   @Override
   public boolean isReady() {
-    late.removeIf(probe::hasStarted);
-    return late.isEmpty()
-        && (store.control().leader().request().isEmpty()
-            || !StoreWorld.of(setup.deployment().world()).waitsForLeader()
-            || !primaries().isEmpty());
+    return withoutLeader().isEmpty();
   }
 
   @Override
   public String whyNotReady() {
-    return late.isEmpty()
-        ? store.source().place("leads") + ": the request 'leads' succeeds on no server"
-        : probe.whyNotStarted(late.getFirst());
+    return withoutLeader().orElse(store.mainRole()).place("leads")
+        + ": the request 'leads' succeeds on no server";
+  }
+
+  private Optional<RoleDescription> withoutLeader() {
+    boolean waits =
+        store.hasRoles()
+            || !store.control().setup().isEmpty()
+            || StoreWorld.of(setup.deployment().world()).waitsForLeader();
+    return store.hitRoles().stream()
+        .filter(role ->
+            waits && role.requests().leads().isPresent() && primaries(role.name()).isEmpty())
+        .findFirst();
   }
 
   /**
@@ -138,7 +166,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     AtomicBoolean proven = new AtomicBoolean();
     Thread ignored = Thread.startVirtualThread(() -> sendRequestsUntil(proven));
     try {
-      return servers.prepareClocks();
+      return servers.prepareClocks(hitNodes());
     } finally {
       proven.set(true);
     }
@@ -149,18 +177,18 @@ public final class DescribedStoreAdapter implements StoreAdapter {
         Polling.until(
             PROOF_LIMIT,
             () -> {
-              sites.forEach(probe::sendAnyRequest);
+              hitNodes().forEach(probe::sendAnyRequest);
               return proven.get();
             });
   }
 
   @Override
   public Optional<CustomFaults> customFaults() {
-    return Optional.of(faults);
+    return Optional.of(new FaultCommandInjector(store, shell));
   }
 
   @Override
-  public Optional<Members> members(Cluster cluster) {
+  public Optional<Members> members(Cluster any) {
     return members;
   }
 
@@ -172,12 +200,14 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   @Override
   public Client open(int process) {
     driver =
-        driver.or(
-            () -> store.clients().driver().map(it -> it.connect(sites, store.isolation(), time)));
-    return driver
-        .map(it -> it.open(process))
-        .or(() -> clients.map(pool -> new ExternalProgramClient(pool, process)))
-        .orElseGet(() -> new DescribedStoreClient(store, sites, sender, process, time));
+        driver.or(() ->
+            store.clients().driver().map(it -> it.connect(cluster, cluster.ofClients(), time)));
+    return positions.apply(
+        driver
+            .map(it -> it.open(process))
+            .or(() -> clients.map(pool -> new ExternalProgramClient(pool, process)))
+            .orElseGet(
+                () -> new DescribedStoreClient(store, cluster.ofClients(), sender, process, time)));
   }
 
   @Override
@@ -189,17 +219,17 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   @Override
   public Duration startLimit() {
-    return store.server().startLimit();
+    return store.mainRole().server().startLimit();
   }
 
   @Override
-  public boolean restarts() {
-    return store.server().restarts();
+  public boolean restarts(String node) {
+    return store.roleOf(node).restarts(node);
   }
 
   @Override
   public Duration takeover() {
-    return store.control().leader().takeover();
+    return store.control().takeover();
   }
 
   @Override
@@ -209,41 +239,51 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   @Override
   public Optional<NodeVersions> versions() {
-    return store.versions().areSeveral() ? Optional.of(versions) : Optional.empty();
+    return versions.names().isEmpty() ? Optional.empty() : Optional.of(versions);
   }
 
   @Override
   public List<String> primaries() {
-    return leaders.map(LeaderWatch::leaders).orElse(List.of());
+    return primaries(store.mainRole().name());
+  }
+
+  @Override
+  public List<String> primaries(String role) {
+    return Optional.ofNullable(leaders.get(role)).map(LeaderWatch::leaders).orElse(List.of());
   }
 
   @Override
   public void watch(Consumer<StoreEvent> listener) {
-    leaders.ifPresent(watch ->
-        watch.onClaim(node -> listener.accept(new StoreEvent(StoreEvent.Kind.LEADER, node))));
+    mainLeader()
+        .ifPresent(watch ->
+            watch.onClaim(node -> listener.accept(new StoreEvent(StoreEvent.Kind.LEADER, node))));
     output.watch(event -> {
       if (event.kind() == StoreEvent.Kind.LEADER) {
-        leaders.ifPresent(watch -> watch.askNow(event.node()));
+        leaders.values().forEach(watch -> watch.askNow(event.node()));
       } else {
         listener.accept(event);
       }
     });
   }
 
+  private Optional<LeaderWatch> mainLeader() {
+    return Optional.ofNullable(leaders.get(store.mainRole().name()));
+  }
+
   /** Needless if the servers log their roles, since each such line makes Minos ask. */
   @Override
   public void expectElection() {
-    leaders.filter(any -> !output.hasRoles()).ifPresent(LeaderWatch::hurry);
+    mainLeader().filter(any -> !output.hasRoles()).ifPresent(LeaderWatch::hurry);
   }
 
   @Override
   public boolean answersWhoLeads() {
-    return store.control().leader().request().isPresent();
+    return store.mainRole().requests().leads().isPresent();
   }
 
   @Override
   public void close() {
-    leaders.ifPresent(LeaderWatch::close);
+    leaders.values().forEach(LeaderWatch::close);
     clients.ifPresent(ClientProgramPool::close);
     driver.ifPresent(StoreDriver::close);
     sender.close();

@@ -12,8 +12,9 @@ import java.util.regex.Pattern;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Members;
 import minos.host.cluster.ServerLocation;
+import minos.store.description.ClusterPlaceholders;
 import minos.store.description.MembershipRequests;
-import minos.store.description.StoreDescription;
+import minos.store.description.RoleDescription;
 import minos.store.request.Placeholders;
 import minos.store.request.RequestDescription;
 import minos.store.request.RequestResult;
@@ -34,28 +35,39 @@ final class DescribedStoreMembers implements Members {
   private final Map<String, String> names = new LinkedHashMap<>();
 
   private final RequestSender sender;
-  private final Predicate<ServerLocation> serves;
+  private final Predicate<String> serves;
+  private final Starter starter;
+
+  /** The spare nodes that have not been started, in their order. */
+  private final List<String> waiting = new ArrayList<>();
 
   /** The members according to the requests that have succeeded. */
   private final SortedSet<String> known = new TreeSet<>();
 
+  /** Starts a spare node for the first time. */
+  interface Starter {
+    void start(String node) throws FaultNotInjected;
+  }
+
   /**
-   * @param inside the same servers at the addresses at which they reach one another
-   * @param serves whether a server answers now
+   * @param serves whether a node answers now
    */
   DescribedStoreMembers(
-      StoreDescription store,
-      MembershipRequests calls,
-      List<ServerLocation> servers,
-      List<ServerLocation> inside,
+      RoleDescription role,
+      ClusterPlaceholders cluster,
       RequestSender sender,
-      Predicate<ServerLocation> serves) {
-    this.calls = calls;
-    this.servers = servers;
+      Predicate<String> serves,
+      Starter starter) {
+    List<String> nodes = cluster.store().withSpares(role);
+    this.calls = role.requests().members().orElseThrow();
+    this.servers = nodes.stream().map(cluster::fromHere).toList();
     this.sender = sender;
     this.serves = serves;
-    servers.forEach(server -> known.add(server.node()));
-    inside.forEach(server -> names.put(server.node(), store.server().member(server)));
+    this.starter = starter;
+    known.addAll(role.nodes());
+    waiting.addAll(nodes);
+    waiting.removeAll(known);
+    nodes.forEach(node -> names.put(node, cluster.member(node)));
   }
 
   /**
@@ -66,7 +78,9 @@ final class DescribedStoreMembers implements Members {
   public synchronized SortedSet<String> voters() throws FaultNotInjected {
     if (calls.areAutomatic()) {
       SortedSet<String> serving = new TreeSet<>();
-      servers.stream().filter(serves).forEach(server -> serving.add(server.node()));
+      servers.stream()
+          .filter(server -> serves.test(server.node()))
+          .forEach(server -> serving.add(server.node()));
       return serving;
     }
     if (calls.list().isEmpty()) {
@@ -80,9 +94,21 @@ final class DescribedStoreMembers implements Members {
       if (calls.list().get().isOk(result) && result instanceof RequestResult.Answer answer) {
         return named(answer.text());
       }
-      last = inWords(result);
+      last = result.inWords();
     }
     throw new FaultNotInjected("no server lists the members: " + last);
+  }
+
+  @Override
+  public synchronized List<String> expected(List<String> nodes) {
+    return nodes.stream()
+        .filter(node -> names.containsKey(node) && !waiting.contains(node))
+        .toList();
+  }
+
+  @Override
+  public synchronized List<String> spares() {
+    return List.copyOf(waiting);
   }
 
   @Override
@@ -114,7 +140,13 @@ final class DescribedStoreMembers implements Members {
     boolean isAnyDone = calls.areAutomatic();
     for (Wish wish : wishes) {
       switch (wish) {
-        case Wish.Add(String node) -> isAnyDone |= change(node, true, outcomes);
+        case Wish.Add(String node) -> {
+          boolean isDone = change(node, true, outcomes);
+          if (isDone && waiting.remove(node)) {
+            starter.start(node);
+          }
+          isAnyDone |= isDone;
+        }
         case Wish.Remove(List<String> nodes) -> {
           for (String node : nodes) {
             isAnyDone |= change(node, false, outcomes);
@@ -157,17 +189,9 @@ final class DescribedStoreMembers implements Members {
         outcomes.add(what + "done by " + server.node());
         return true;
       }
-      last = inWords(result);
+      last = result.inWords();
     }
     outcomes.add(what + last);
     return false;
-  }
-
-  private static String inWords(RequestResult result) {
-    return switch (result) {
-      case RequestResult.NotSent(String why) -> why;
-      case RequestResult.NoAnswer(String why) -> why;
-      case RequestResult.Answer answer -> answer.toString();
-    };
   }
 }

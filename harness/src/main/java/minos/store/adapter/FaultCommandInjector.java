@@ -3,14 +3,13 @@ package minos.store.adapter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import minos.cluster.CustomFaults;
 import minos.cluster.Evidence;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.store.description.FaultCommand;
+import minos.store.description.StoreDescription;
 import minos.store.request.TextTemplate;
 import minos.time.Polling;
 
@@ -18,8 +17,7 @@ import minos.time.Polling;
  * Injects faults with the commands of a store description, and keeps the output of the commands as
  * evidence.
  */
-record FaultCommandInjector(Map<String, FaultCommand> faults, ServerShell shell)
-    implements CustomFaults {
+record FaultCommandInjector(StoreDescription store, ServerShell shell) implements CustomFaults {
   /**
    * The time limit for the proof of a fault, since many stores confirm a request at once and carry
    * it out later.
@@ -28,7 +26,7 @@ record FaultCommandInjector(Map<String, FaultCommand> faults, ServerShell shell)
 
   @Override
   public Evidence inject(String fault, Node node) throws FaultNotInjected {
-    FaultCommand described = Objects.requireNonNull(faults.get(fault));
+    FaultCommand described = described(fault, node);
     if (described.crashes()) {
       node.mayEnd(true);
     }
@@ -42,7 +40,7 @@ record FaultCommandInjector(Map<String, FaultCommand> faults, ServerShell shell)
 
   @Override
   public Evidence heal(String fault, Node node) throws FaultNotInjected {
-    FaultCommand described = Objects.requireNonNull(faults.get(fault));
+    FaultCommand described = described(fault, node);
     List<String> seen = new ArrayList<>();
     if (described.crashes()) {
       node.start();
@@ -55,6 +53,12 @@ record FaultCommandInjector(Map<String, FaultCommand> faults, ServerShell shell)
             ? evidence(shell.run(heal.get(), node.name()), node)
             : node.name() + ": " + fault + " has ended");
     return new Evidence(seen);
+  }
+
+  private FaultCommand described(String fault, Node node) throws FaultNotInjected {
+    return Optional.ofNullable(store.roleOf(node.name()).requests().faults().get(fault))
+        .orElseThrow(
+            () -> new FaultNotInjected("the role of " + node.name() + " does not define " + fault));
   }
 
   private String proven(TextTemplate proof, Node node) throws FaultNotInjected {

@@ -2,13 +2,14 @@ package minos.store.adapter;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.NodeVersions;
-import minos.host.cluster.ServerLocation;
+import minos.store.description.RoleDescription;
+import minos.store.description.StoreDescription;
 import minos.store.description.StoreVersion;
 import minos.store.description.StoreVersions;
 import minos.store.world.StoreWorld;
@@ -16,30 +17,32 @@ import minos.time.Polling;
 
 /** The versions that the servers of one cluster run. */
 final class RunningVersions implements NodeVersions {
-  private final StoreVersions versions;
-  private final List<ServerLocation> servers;
-  private final Predicate<ServerLocation> serves;
+  private final StoreDescription store;
+  private final Predicate<String> serves;
   private final StoreWorld.Upgrade preparation;
-  private final Map<String, StoreVersion> running = new ConcurrentHashMap<>();
+  private final Map<String, StoreVersion> upgraded = new ConcurrentHashMap<>();
 
   /**
-   * @param serves whether a server answers now
+   * @param serves whether a node answers now
    */
   RunningVersions(
-      StoreVersions versions,
-      List<ServerLocation> servers,
-      Predicate<ServerLocation> serves,
-      StoreWorld.Upgrade preparation) {
-    this.versions = versions;
-    this.servers = servers;
+      StoreDescription store, Predicate<String> serves, StoreWorld.Upgrade preparation) {
+    this.store = store;
     this.serves = serves;
     this.preparation = preparation;
-    servers.forEach(server -> running.put(server.node(), versions.initial(server.number())));
   }
 
+  /** All roles that have versions have the same names for them. */
   @Override
   public List<String> names() {
-    return versions.all().stream().map(StoreVersion::name).toList();
+    return several().findFirst().stream()
+        .flatMap(it -> it.all().stream())
+        .map(StoreVersion::name)
+        .toList();
+  }
+
+  private Stream<StoreVersions> several() {
+    return store.roles().stream().map(RoleDescription::versions).filter(StoreVersions::areSeveral);
   }
 
   @Override
@@ -48,23 +51,28 @@ final class RunningVersions implements NodeVersions {
   }
 
   private StoreVersion version(String node) {
-    return Objects.requireNonNull(running.get(node));
+    return upgraded.getOrDefault(node, store.roleOf(node).initial(node));
+  }
+
+  @Override
+  public String describe(List<Node> nodes) {
+    return NodeVersions.super.describe(
+        nodes.stream().filter(node -> !of(node.name()).isEmpty()).toList());
   }
 
   @Override
   public void choose(String node, String version) throws FaultNotInjected {
-    StoreVersion chosen = versions.named(version);
+    StoreVersion chosen = store.roleOf(node).versions().named(version);
     preparation.prepare(node, chosen);
-    running.put(node, chosen);
+    upgraded.put(node, chosen);
   }
 
   @Override
   public void awaitService(Node node) throws FaultNotInjected {
-    ServerLocation server = LocalServerShell.server(servers, node.name());
     boolean ready =
         Polling.until(
             version(node.name()).server().startLimit(),
-            () -> node.state().isGone() || serves.test(server));
+            () -> node.state().isGone() || serves.test(node.name()));
     if (!ready || node.state().isGone()) {
       throw new FaultNotInjected(
           "%s does not serve with version %s: %s"
@@ -74,6 +82,6 @@ final class RunningVersions implements NodeVersions {
 
   @Override
   public boolean canDowngrade() {
-    return versions.canDowngrade();
+    return several().allMatch(StoreVersions::canDowngrade);
   }
 }

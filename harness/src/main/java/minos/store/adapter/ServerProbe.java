@@ -8,22 +8,23 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import minos.cluster.FaultNotInjected;
+import minos.cluster.Node;
+import minos.cluster.NodeRole;
 import minos.host.Host;
 import minos.host.cluster.ServerLocation;
-import minos.store.description.StoreDescription;
-import minos.store.request.Placeholders;
+import minos.host.cluster.Servers;
+import minos.store.description.ClusterPlaceholders;
+import minos.store.description.RoleDescription;
 import minos.store.request.RequestDescription;
 import minos.store.request.RequestResult;
 import minos.store.request.RequestSender;
 import minos.store.request.RequestTemplate;
-import minos.store.request.StoreOperation;
-import minos.store.world.StoreWorld;
 
 /**
  * Asks the servers of a described store whether they serve and whether they lead. Its methods
  * block.
  */
-record ServerProbe(StoreDescription store, StoreWorld.Started started, RequestSender sender) {
+record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender sender) {
   /** A server that takes longer is down or paused. */
   private static final Duration PATIENCE = Duration.ofMillis(400);
 
@@ -33,51 +34,79 @@ record ServerProbe(StoreDescription store, StoreWorld.Started started, RequestSe
   /** The same for a command, which takes long to start on a machine that is starting a cluster. */
   private static final Duration START_COMMAND_PATIENCE = Duration.ofSeconds(30);
 
-  private static final Duration HEALTH_LIMIT = Duration.ofSeconds(5);
+  private static final Duration HEALTH_LIMIT = Duration.ofSeconds(30);
 
   /** Whether a server serves now. */
-  boolean serves(ServerLocation server) {
-    return serves(server, call -> PATIENCE);
+  boolean serves(String node) {
+    return serves(node, call -> PATIENCE);
   }
 
   /** Whether a server has started; its first answer may be slow. */
-  boolean hasStarted(ServerLocation server) {
-    return serves(server, ServerProbe::startPatience);
+  boolean hasStarted(String node) {
+    return hasFinished(node)
+        || (!role(node).start().isJob() && serves(node, ServerProbe::startPatience));
+  }
+
+  /** Whether it has what {@code depends_on} of a compose file waits for. */
+  boolean isHealthy(String node) {
+    return hasFinished(node) || (!role(node).start().isJob() && passesHealthCheck(node));
+  }
+
+  private boolean hasFinished(String node) {
+    try {
+      return role(node).role().use() == NodeRole.Use.HELPER
+          && servers.node(node).state() == Node.State.LOST;
+    } catch (FaultNotInjected e) {
+      return false;
+    }
   }
 
   /** Without the request {@code ready}, it must accept connections and pass its health check. */
-  private boolean serves(ServerLocation server, Function<RequestDescription, Duration> patience) {
-    return store
-        .control()
+  private boolean serves(String node, Function<RequestDescription, Duration> patience) {
+    return role(node)
+        .requests()
         .ready()
-        .map(call -> call.isOk(ask(call, server, patience.apply(call))))
-        .orElseGet(() -> server.silentPorts().isEmpty() && isHealthy(server));
+        .map(call -> call.isOk(ask(call, node, patience.apply(call))))
+        .orElseGet(() -> silentPorts(node).isEmpty() && passesHealthCheck(node));
   }
 
-  private boolean isHealthy(ServerLocation server) {
+  /** A helper need not listen on the ports that only its service names. */
+  private List<String> silentPorts(String node) {
+    return role(node).role().use() == NodeRole.Use.HELPER
+            && role(node).keys().node("ports").isEmpty()
+        ? List.of()
+        : cluster.fromHere(node).silentPorts();
+  }
+
+  private boolean passesHealthCheck(String node) {
     List<String> check =
-        store.compose().services().isEmpty()
-            ? List.of()
-            : store.compose().services().get(server.number() - 1).healthCheck();
+        role(node).service(node).map(it -> it.start().healthCheck()).orElse(List.of());
     return check.isEmpty()
-        || host(server)
+        || servers
+            .host(node)
             .map(host ->
                 host.runBesideServer(HEALTH_LIMIT, check.toArray(String[]::new)).succeeded())
             .orElse(true);
   }
 
   /** Why a server has not started, with the place in the description to correct. */
-  String whyNotStarted(ServerLocation server) {
-    List<String> silent = server.silentPorts();
-    if (silent.isEmpty()) {
-      return "%s: %s accepts connections, but the request 'ready' does not succeed"
-          .formatted(store.source().place("ready"), server.node());
+  String whyNotStarted(String node) {
+    RoleDescription role = role(node);
+    if (role.start().isJob()) {
+      return "%s: %s has not finished".formatted(role.placeOfServer(node), node);
     }
-    return host(server).filter(host -> isLocal(host, inside(server))).isPresent()
+    List<String> silent = silentPorts(node);
+    if (silent.isEmpty()) {
+      return role.requests().ready().isPresent()
+          ? "%s: %s accepts connections, but the request 'ready' does not succeed"
+              .formatted(role.place("ready"), node)
+          : "%s: the health check of %s does not succeed".formatted(role.placeOfServer(node), node);
+    }
+    return servers.host(node).filter(host -> isLocal(host, cluster.inside(node))).isPresent()
         ? "%s: %s listens only at 127.0.0.1, which no other container reaches; let the server listen on 0.0.0.0 or {address}"
-            .formatted(store.placeOfServer(), server.node())
+            .formatted(role.placeOfServer(node), node)
         : "%s: nothing in %s listens on port %s; correct the port"
-            .formatted(store.source().place("ports"), server.node(), silent.getFirst());
+            .formatted(role.place("ports"), node, silent.getFirst());
   }
 
   /** Asks process 1, since the script itself may have no place in the /proc of a container. */
@@ -93,27 +122,28 @@ record ServerProbe(StoreDescription store, StoreWorld.Started started, RequestSe
   }
 
   /** Sends the request {@code leads}; from its own host if a partition keeps Minos from it. */
-  OptionalLong term(RequestDescription leads, ServerLocation server) {
-    Optional<Host> cutOff =
-        host(server).filter(host -> started.servers().keepsClientsFrom(server.node()));
+  OptionalLong term(RequestDescription leads, String node) {
+    Optional<Host> cutOff = servers.host(node).filter(host -> servers.keepsClientsFrom(node));
     return leads.term(
         leads.request() instanceof RequestTemplate.Http request && cutOff.isPresent()
-            ? new RequestFromHost(cutOff.get(), request).ask(inside(server))
-            : ask(leads, server, startPatience(leads)));
+            ? new RequestFromHost(cutOff.get(), request).ask(cluster.inside(node))
+            : ask(leads, node, startPatience(leads)));
   }
 
   /** Sends a request that changes nothing, so that the server does some work. */
-  void sendAnyRequest(ServerLocation server) {
-    Optional<RequestDescription> call =
-        store
-            .control()
-            .ready()
-            .or(() -> Optional.ofNullable(store.clients().calls().get(StoreOperation.READ)));
-    call.ifPresent(it -> {
-      Map<String, String> values = values(it.request(), server);
-      values.put("key", "0");
-      RequestResult ignored = sender.ask(it.request(), values, PATIENCE);
-    });
+  void sendAnyRequest(String node) {
+    Optional<RequestDescription> read =
+        Optional.ofNullable(cluster.store().clients().calls().get("read"))
+            .filter(any -> role(node).role().servesClients());
+    role(node)
+        .requests()
+        .ready()
+        .or(() -> read)
+        .ifPresent(call -> {
+          Map<String, String> values = values(call.request(), node);
+          values.putAll(Map.of("key", "0", "value", "null"));
+          RequestResult ignored = sender.ask(call.request(), values, PATIENCE);
+        });
   }
 
   private static Duration startPatience(RequestDescription call) {
@@ -122,22 +152,15 @@ record ServerProbe(StoreDescription store, StoreWorld.Started started, RequestSe
         : START_PATIENCE;
   }
 
-  private RequestResult ask(RequestDescription call, ServerLocation server, Duration patience) {
-    RequestTemplate request = call.request();
-    return sender.ask(request, values(request, server), patience);
+  RequestResult ask(RequestDescription call, String node, Duration patience) {
+    return sender.ask(call.request(), values(call.request(), node), patience);
   }
 
-  private Map<String, String> values(RequestTemplate request, ServerLocation server) {
-    Map<String, String> values = Placeholders.ofClient(server, request.destination());
-    values.put(Placeholders.MEMBERS, String.join(",", store.server().members(started.inside())));
-    return values;
+  private Map<String, String> values(RequestTemplate request, String node) {
+    return cluster.ofClient(node, request.destination()).texts();
   }
 
-  private Optional<Host> host(ServerLocation server) {
-    return started.servers().host(server.node());
-  }
-
-  private ServerLocation inside(ServerLocation server) {
-    return started.inside().get(server.number() - 1);
+  private RoleDescription role(String node) {
+    return cluster.store().roleOf(node);
   }
 }

@@ -11,7 +11,8 @@ import minos.cluster.Capability;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.store.description.Promises;
 import minos.store.description.StoreDescription;
-import minos.store.request.StoreOperation;
+import minos.store.description.StoreWorkloads;
+import minos.store.request.StoreOperations;
 
 /** Names what a description has, but a run has not tested; one line each. */
 record UntestedParts(StoreDescription store, Setup setup) {
@@ -26,37 +27,46 @@ record UntestedParts(StoreDescription store, Setup setup) {
               Capability.PAUSE));
 
   List<String> lines() {
-    return Stream.of(services(), operations(), faults()).flatMap(Optional::stream).toList();
-  }
-
-  private Optional<String> services() {
-    return store.compose().others().isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "%s: these services were not started, so the store was tested without them: %s; 'nodes' selects services"
-                .formatted(
-                    store.compose().services().getFirst().place().file(),
-                    String.join(", ", store.compose().others())));
+    return Stream.concat(
+            store.control().leftOut().stream(),
+            Stream.of(operations(), faults()).flatMap(Optional::stream))
+        .toList();
   }
 
   /** A built-in client has all operations, whether the store is meant for them or not. */
   private Optional<String> operations() {
-    Set<StoreOperation> sent = StoreOperation.of(List.of(setup.workload()));
-    List<String> others =
-        StoreOperation.of(store.clients().workloads()).stream()
-            .filter(it -> !sent.contains(it))
-            .map(StoreOperation::word)
+    if (store.clients().driver().isPresent()) {
+      return Optional.empty();
+    }
+    StoreWorkloads workloads = new StoreWorkloads(store);
+    Set<String> sent = names(workloads, setup.workload());
+    if (sent.isEmpty() || sent.containsAll(store.clients().operations())) {
+      return Optional.empty();
+    }
+    List<String> more =
+        workloads
+            .names()
+            .filter(workload ->
+                workloads.own(workload).isEmpty() && !sent.containsAll(names(workloads, workload)))
             .toList();
-    return others.isEmpty() || sent.isEmpty() || store.clients().driver().isPresent()
+    List<String> others =
+        store.clients().operations().stream()
+            .filter(name ->
+                !sent.contains(name)
+                    && more.stream()
+                        .anyMatch(workload -> names(workloads, workload).contains(name)))
+            .toList();
+    return others.isEmpty()
         ? Optional.empty()
         : Optional.of(
             "the workload %s has not tested %s; --workload also takes %s"
-                .formatted(
-                    setup.workload(),
-                    String.join(", ", others),
-                    store.clients().workloads().stream()
-                        .filter(workload -> !sent.containsAll(StoreOperation.of(List.of(workload))))
-                        .collect(Collectors.joining(", "))));
+                .formatted(setup.workload(), String.join(", ", others), String.join(", ", more)));
+  }
+
+  private static Set<String> names(StoreWorkloads workloads, String workload) {
+    return workloads.operations(workload).stream()
+        .map(StoreOperations::name)
+        .collect(Collectors.toSet());
   }
 
   private Optional<String> faults() {

@@ -11,6 +11,7 @@ import minos.cluster.ClientContractViolationException;
 import minos.host.cluster.ServerLocation;
 import minos.process.ClientPrograms;
 import minos.store.description.ClientProgramDescription;
+import minos.store.description.ClusterPlaceholders;
 import minos.time.Time;
 
 /**
@@ -26,6 +27,7 @@ public final class ClientProgramPool implements AutoCloseable {
   private static final int FAILED_STARTS_MAX = 3;
 
   private final ClientProgramDescription command;
+  private final ClusterPlaceholders cluster;
   private final List<ServerLocation> servers;
   private final Time time;
   private final ClientPrograms programs;
@@ -37,11 +39,12 @@ public final class ClientProgramPool implements AutoCloseable {
 
   public ClientProgramPool(
       ClientProgramDescription command,
-      List<ServerLocation> servers,
+      ClusterPlaceholders cluster,
       ClientPrograms programs,
       Time time) {
     this.command = command;
-    this.servers = List.copyOf(servers);
+    this.cluster = cluster;
+    this.servers = cluster.ofClients();
     this.time = time;
     this.programs = programs;
   }
@@ -80,7 +83,7 @@ public final class ClientProgramPool implements AutoCloseable {
     ClientProgramSession connection = new ClientProgramSession(place, server.node(), time, this);
     String name = "client-" + started++;
     try {
-      connection.runs(programs.start(name, command.command(server), connection));
+      connection.runs(programs.start(name, command.command(server.node(), cluster), connection));
     } catch (IOException e) {
       reject("does not start: " + e.getMessage());
       requireUsable();

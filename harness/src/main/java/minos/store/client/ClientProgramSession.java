@@ -7,7 +7,6 @@ import java.util.function.Consumer;
 import minos.history.Op;
 import minos.process.ClientProgram;
 import minos.store.request.ClientProgramProtocol;
-import minos.store.request.StoreOperation;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
@@ -128,7 +127,7 @@ final class ClientProgramSession implements ClientProgram.Listener {
       }
       return;
     }
-    result.requireFits(StoreOperation.of(request.op));
+    result.requireFits(request.op);
     unanswered.remove(result.id());
     request.done.accept(result);
     tellIfIdle();

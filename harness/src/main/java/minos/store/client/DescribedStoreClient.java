@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import minos.cluster.Client;
 import minos.history.Op;
@@ -15,7 +14,6 @@ import minos.store.request.Placeholders;
 import minos.store.request.RequestDescription;
 import minos.store.request.RequestSender;
 import minos.store.request.RequestTemplate;
-import minos.store.request.StoreOperation;
 import minos.time.Time;
 
 /**
@@ -68,11 +66,18 @@ public final class DescribedStoreClient implements Client {
 
   private void ask(Op op, int attempt, Consumer<Completion> done) {
     ServerLocation site = sites.get(current);
-    RequestDescription call =
-        Objects.requireNonNull(store.clients().calls().get(StoreOperation.of(op)));
+    RequestDescription call = store.clients().call(op);
     Map<String, String> places = values(site, call.request(), op);
     time.offload(
-        () -> asker.askWhole(call, places, call.changes() ? PATIENCE : READ_PATIENCE),
+        () ->
+            asker.askWhole(
+                call,
+                places,
+                store
+                    .clients()
+                    .connection()
+                    .timeout()
+                    .orElse(call.changes() ? PATIENCE : READ_PATIENCE)),
         said -> {
           Completion completion =
               call.completion(op, said.orThrow(RuntimeException.class), site.node());
@@ -107,7 +112,7 @@ public final class DescribedStoreClient implements Client {
     values.put(Placeholders.REQUEST_ID, String.valueOf(op.index()));
     values.put(
         "owner", String.valueOf(op.extra().getOrDefault("owner", "process " + op.process())));
-    if (StoreOperation.of(op) == StoreOperation.CAS && op.value() instanceof List<?> pair) {
+    if (op.f().equals("cas") && op.value() instanceof List<?> pair) {
       values.put("old", String.valueOf(pair.getFirst()));
       values.put("new", String.valueOf(pair.getLast()));
     } else {

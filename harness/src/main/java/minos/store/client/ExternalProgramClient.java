@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import minos.cluster.Client;
 import minos.history.Op;
 import minos.store.request.ClientProgramProtocol;
-import minos.store.request.StoreOperation;
+import minos.store.request.StoreOperations;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,15 +55,12 @@ public final class ExternalProgramClient implements Client {
   }
 
   public static Completion completion(Op op, ClientProgramProtocol.Result result, String node) {
-    StoreOperation operation = StoreOperation.of(op);
+
     if (result.type() == Op.Type.OK) {
-      return new Completion(
-          Op.Type.OK,
-          operation.returnsValue() ? result.historyValue() : op.value(),
-          Map.of("node", node));
+      return new Completion(Op.Type.OK, result.historyValue(op), Map.of("node", node));
     }
     // A read without an answer changed nothing, whatever became of it.
-    Op.Type type = operation.changes() ? result.type() : Op.Type.FAIL;
+    Op.Type type = StoreOperations.changes(StoreOperations.name(op)) ? result.type() : Op.Type.FAIL;
     String error = result.error().isEmpty() ? "no reason given" : result.error();
     return new Completion(type, op.value(), new TreeMap<>(Map.of("error", error, "node", node)));
   }

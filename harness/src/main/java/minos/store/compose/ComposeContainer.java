@@ -1,6 +1,8 @@
 package minos.store.compose;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,9 +14,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.docker.ContainerSettings;
 import minos.docker.image.ImageDefaults;
+import minos.docker.node.ContainerFile;
 
 /** The container that Docker Compose would create for a service from its image. */
 public record ComposeContainer(ComposeService service, ImageDefaults image) {
+  private static final int COPIES_MAX = 50;
+  private static final long COPIED_BYTES_MAX = 4L << 20;
 
   /**
    * The entry point and the arguments; if the service sets its own entry point, the arguments of
@@ -66,11 +71,13 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
 
   /**
    * @param data the folders that get empty volumes
+   * @param own the files that it gets, which are not mounted
    */
-  public ContainerSettings settings(List<String> data) {
+  public ContainerSettings settings(List<String> data, List<ContainerFile> own) {
     Map<String, String> readOnly = new LinkedHashMap<>();
-    for (ComposeService.Mount mount : service.mounts()) {
-      if (!mount.source().isEmpty() && !data.contains(Path.of(mount.target()).toString())) {
+    for (ComposeService.Mount mount : fromHere(data)) {
+      if (own.stream().noneMatch(file -> Path.of(file.path()).startsWith(mount.target()))
+          || (mount.readOnly() && Files.isDirectory(Path.of(mount.source())))) {
         readOnly.put(mount.target(), mount.source());
       }
     }
@@ -81,5 +88,42 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
         service.program().user().orElse(""),
         service.program().workingFolder().orElse(""),
         "");
+  }
+
+  /**
+   * Copies of the files of this machine that it may write to, so that a run never changes the
+   * user's. Large folders are mounted read-only instead.
+   */
+  public List<ContainerFile> copies(List<String> data) {
+    return fromHere(data).stream()
+        .filter(mount -> !mount.readOnly())
+        .flatMap(mount -> copies(Path.of(mount.source()), Path.of(mount.target())).stream())
+        .toList();
+  }
+
+  private static List<ContainerFile> copies(Path source, Path target) {
+    try (Stream<Path> all = Files.walk(source, FileVisitOption.FOLLOW_LINKS)) {
+      List<Path> files = all.filter(Files::isRegularFile).limit(COPIES_MAX + 1).toList();
+      if (files.size() > COPIES_MAX
+          || files.stream().mapToLong(file -> file.toFile().length()).sum() > COPIED_BYTES_MAX) {
+        return List.of();
+      }
+      return files.stream()
+          .map(file ->
+              new ContainerFile(
+                  target.resolve(source.relativize(file)).toString(),
+                  () -> Files.readAllBytes(file),
+                  Files.isExecutable(file)))
+          .toList();
+    } catch (IOException | UncheckedIOException e) {
+      return List.of(); // The engine may be allowed to read it.
+    }
+  }
+
+  private List<ComposeService.Mount> fromHere(List<String> data) {
+    return service.mounts().stream()
+        .filter(mount ->
+            !mount.source().isEmpty() && !data.contains(Path.of(mount.target()).toString()))
+        .toList();
   }
 }

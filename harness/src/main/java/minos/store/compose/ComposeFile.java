@@ -3,78 +3,266 @@ package minos.store.compose;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import minos.text.ClosestMatch;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 import minos.yaml.YamlNode;
 import minos.yaml.YamlParser;
 
 /**
- * A file of Docker Compose.
+ * A file of Docker Compose, as Compose resolves it. Where that is not installed, Minos reads the
+ * file itself, and names what it has left out.
  *
  * @param file its path, as the user gave it
+ * @param project the first part of the names of its containers
  * @param services in the order of the file
+ * @param profiles those that the environment has chosen
+ * @param ignored what Minos does not apply of the file as a whole
  */
-public record ComposeFile(String file, Map<String, ComposeService> services) {
+public record ComposeFile(
+    String file,
+    String project,
+    Map<String, ComposeService> services,
+    List<String> profiles,
+    List<String> ignored) {
+  /** The names under which Compose finds a file, the preferred one first. */
+  public static final List<String> NAMES =
+      List.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml");
+
+  private static final String SERVICES = "services";
+
   /**
    * @param path of the file; a file {@code .env} beside it may set variables
+   * @param chosen variables that take precedence over those, and over the environment
    * @throws MalformedYamlException with one line that names the mistake and its line
    */
-  public static ComposeFile read(Path path) throws IOException, MalformedYamlException {
-    String file = path.toString();
-    Path folder = Objects.requireNonNullElse(path.toAbsolutePath().getParent(), path);
-    YamlNode tree =
-        YamlParser.readWithAliases(file, Files.readString(path), "a compose file needs 'services'");
-    YamlNode resolved = new ComposeVariables(file, variables(folder)).resolve(tree);
-    YamlFields root = YamlFields.of(file, resolved, "the file", ComposeFile::unknown);
-    if (root.parts("services").isEmpty()) {
-      throw new MalformedYamlException(file, resolved.line(), "has no 'services'");
+  public static ComposeFile read(Path path, Map<String, String> chosen)
+      throws IOException, MalformedYamlException {
+    // First, since it refuses files whose aliases multiply.
+    YamlNode written =
+        YamlParser.readWithAliases(
+            path.toString(), Files.readString(path), "a compose file needs 'services'");
+    String model;
+    try {
+      model =
+          InstalledCompose.resolve(
+              Stream.concat(Stream.of(path), override(path).stream()).toList(), chosen);
+    } catch (IOException e) {
+      return unresolved(path, written, chosen, String.valueOf(e.getMessage()));
     }
-    YamlFields all = root.parts("services").getFirst();
+    YamlNode resolved =
+        new ComposeVariables(path.toString(), Map.of())
+            .resolve(YamlParser.readWithAliases(path.toString(), model, ""));
+    return parse(path, inOrderOf(written, resolved), variables(path, chosen), List.of());
+  }
+
+  /** Reads a file without Compose. */
+  static ComposeFile unresolved(Path path, YamlNode written, Map<String, String> chosen, String why)
+      throws IOException, MalformedYamlException {
+    Map<String, String> variables = variables(path, chosen);
+    YamlFields root = fields(path, written);
+    variables.putIfAbsent("COMPOSE_PROJECT_NAME", project(path, root));
+    YamlFields resolved =
+        fields(path, new ComposeVariables(path.toString(), variables).resolve(written));
+    for (YamlFields all : resolved.parts(SERVICES)) {
+      for (String name : all.mapping().keys().keySet()) {
+        for (YamlFields service : all.parts(name)) {
+          if (service.node("extends").isPresent()) {
+            throw service.error("extends", "needs Docker Compose, but " + why);
+          }
+        }
+      }
+    }
+    List<String> needCompose =
+        new ArrayList<>(
+            override(path).map(file -> String.valueOf(file.getFileName())).stream().toList());
+    root.node("include").ifPresent(any -> needCompose.add("include"));
+    String text = Files.readString(path);
+    Stream.of("!reset", "!override").filter(text::contains).forEach(needCompose::add);
+    if (needCompose.isEmpty() && why.startsWith(InstalledCompose.REFUSAL)) {
+      needCompose.add("whatever Compose would make of it");
+    }
+    List<String> notes = needCompose.stream().map(what -> what + " (" + why + ")").toList();
+    return parse(path, resolved.mapping(), variables, notes);
+  }
+
+  private static ComposeFile parse(
+      Path path, YamlNode tree, Map<String, String> variables, List<String> ignored)
+      throws MalformedYamlException {
+    YamlFields root = fields(path, tree);
+    if (root.parts(SERVICES).isEmpty()) {
+      throw new MalformedYamlException(
+          path.toString(),
+          tree.line(),
+          "has no 'services'"
+              + ignored.stream().map(what -> " without " + what).collect(Collectors.joining()));
+    }
+    YamlFields all = root.parts(SERVICES).getFirst();
     Map<String, ComposeService> services = new LinkedHashMap<>();
+    Set<Set<String>> networks = new HashSet<>();
     for (String name : all.mapping().keys().keySet()) {
-      YamlFields service = all.parts(name).getFirst();
-      services.put(name, new ComposeServiceParser(name, all.line(name), service, folder).parse());
+      ComposeServiceParser parser =
+          new ComposeServiceParser(
+              name, all.line(name), all.parts(name).getFirst(), folder(path), variables);
+      services.put(name, parser.parse());
+      networks.add(parser.networks());
     }
-    return new ComposeFile(file, services);
+    List<ComposeService> built =
+        services.values().stream()
+            .filter(it -> it.image().build().isPresent() && it.image().name().isPresent())
+            .toList();
+    // One service may build the image that others name.
+    services.replaceAll((name, service) ->
+        built.stream()
+            .map(ComposeService::image)
+            .filter(image ->
+                service.image().build().isEmpty() && image.name().equals(service.image().name()))
+            .findFirst()
+            .map(service::with)
+            .orElse(service));
+    boolean areApart =
+        networks.stream()
+            .anyMatch(one -> networks.stream().anyMatch(other -> Collections.disjoint(one, other)));
+    return new ComposeFile(
+        path.toString(),
+        project(path, root),
+        services,
+        List.of(variables.getOrDefault("COMPOSE_PROFILES", "").split(",", -1)),
+        Stream.concat(ignored.stream(), Stream.of("separate networks").filter(any -> areApart))
+            .toList());
   }
 
-  private static String unknown(String key, Collection<String> known) {
-    return "unknown key '%s'; known keys: %s".formatted(key, String.join(", ", known));
+  /** Gives the services of Compose's model the order and the lines that they have in the file. */
+  private static YamlNode inOrderOf(YamlNode written, YamlNode resolved) {
+    Map<String, YamlNode.Entry> model = new LinkedHashMap<>(keys(resolved));
+    Map<String, YamlNode.Entry> unordered = keysBelow(resolved, SERVICES);
+    Map<String, YamlNode.Entry> services = new LinkedHashMap<>();
+    keysBelow(written, SERVICES)
+        .forEach((name, entry) ->
+            Optional.ofNullable(unordered.get(name))
+                .ifPresent(
+                    found -> services.put(name, new YamlNode.Entry(entry.line(), found.value()))));
+    unordered.forEach(
+        (name, entry) -> services.putIfAbsent(name, new YamlNode.Entry(1, entry.value())));
+    model.put(SERVICES, new YamlNode.Entry(1, new YamlNode.Mapping(1, services)));
+    return new YamlNode.Mapping(1, model);
   }
 
-  private static Map<String, String> variables(Path folder) throws IOException {
+  private static Map<String, YamlNode.Entry> keysBelow(YamlNode node, String key) {
+    return Optional.ofNullable(keys(node).get(key))
+        .map(entry -> keys(entry.value()))
+        .orElse(Map.of());
+  }
+
+  private static Map<String, YamlNode.Entry> keys(YamlNode node) {
+    return node instanceof YamlNode.Mapping mapping ? mapping.keys() : Map.of();
+  }
+
+  private static YamlFields fields(Path path, YamlNode tree) throws MalformedYamlException {
+    return YamlFields.of(
+        path.toString(),
+        tree,
+        "the file",
+        (key, known) -> ClosestMatch.unknownMessage("key", key, known));
+  }
+
+  private static Path folder(Path path) {
+    return Objects.requireNonNullElse(path.toAbsolutePath().getParent(), path);
+  }
+
+  private static String project(Path path, YamlFields root) throws MalformedYamlException {
+    return root.text("name")
+        .orElse(String.valueOf(folder(path).normalize().getFileName()))
+        .toLowerCase(Locale.ROOT)
+        .replaceAll("[^a-z0-9_-]", "");
+  }
+
+  /** The file that Compose adds by itself to one with a usual name. */
+  private static Optional<Path> override(Path path) {
+    return NAMES.contains(String.valueOf(path.getFileName()))
+        ? NAMES.stream()
+            .map(name -> folder(path).resolve(name.replace(".y", ".override.y")))
+            .filter(Files::isRegularFile)
+            .findFirst()
+        : Optional.empty();
+  }
+
+  private static Map<String, String> variables(Path path, Map<String, String> chosen)
+      throws IOException {
     Map<String, String> variables = new LinkedHashMap<>();
-    Path defaults = folder.resolve(".env");
+    Path defaults = folder(path).resolve(".env");
     if (Files.isRegularFile(defaults)) {
       variables.putAll(EnvironmentFile.read(defaults));
     }
     variables.putAll(System.getenv());
+    variables.putAll(chosen);
     return variables;
+  }
+
+  /**
+   * The services that {@code docker compose up} starts.
+   *
+   * @param chosen profiles besides those of the environment
+   */
+  public List<ComposeService> started(List<String> chosen) {
+    return services.values().stream()
+        .filter(it -> it.start().replicas() > 0)
+        .filter(it ->
+            it.start().profiles().isEmpty()
+                || it.start().profiles().stream()
+                    .anyMatch(profile -> chosen.contains(profile) || profiles.contains(profile)))
+        .toList();
+  }
+
+  /** What Minos does not apply if it starts these services. */
+  public List<String> ignored(List<ComposeService> started) {
+    return Stream.concat(
+            ignored.stream(), started.stream().flatMap(it -> it.ignored().stream()).sorted())
+        .distinct()
+        .toList();
+  }
+
+  /** Whether another service waits until this one has finished. */
+  public boolean isAwaitedJob(String service) {
+    return services.values().stream()
+        .anyMatch(
+            it -> it.start().dependencies().get(service) == ComposeService.Condition.FINISHED);
   }
 
   /**
    * The services that are most likely the nodes of a cluster: the largest group with the same
    * image. Empty if there are several such groups.
    */
-  public List<String> likelyNodes() {
-    Map<ComposeService.Image, List<String>> groups =
-        services.values().stream()
+  public List<String> likelyNodes(List<String> chosenProfiles) {
+    Collection<List<ComposeService>> groups =
+        started(chosenProfiles).stream()
             .collect(
                 Collectors.groupingBy(
-                    ComposeService::image,
-                    LinkedHashMap::new,
-                    Collectors.mapping(ComposeService::name, Collectors.toList())));
-    int most = groups.values().stream().mapToInt(List::size).max().orElse(0);
-    List<List<String>> largest =
-        groups.values().stream().filter(group -> group.size() == most).toList();
-    return largest.size() == 1 ? largest.getFirst() : List.of();
+                    ComposeService::image, LinkedHashMap::new, Collectors.toList()))
+            .values();
+    int most = groups.stream().mapToInt(ComposeFile::containers).max().orElse(0);
+    List<List<ComposeService>> largest =
+        groups.stream().filter(group -> containers(group) == most).toList();
+    return largest.size() == 1
+        ? largest.getFirst().stream().map(ComposeService::name).toList()
+        : List.of();
+  }
+
+  public static int containers(List<ComposeService> some) {
+    return some.stream().mapToInt(it -> it.start().replicas()).sum();
   }
 
   /** The names of all services, for messages. */

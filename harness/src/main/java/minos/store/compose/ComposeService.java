@@ -1,8 +1,10 @@
 package minos.store.compose;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import minos.docker.ImageBuild;
 
 /**
@@ -10,7 +12,6 @@ import minos.docker.ImageBuild;
  *
  * @param place of its name, for messages
  * @param mounts its volumes and folders
- * @param healthCheck command that succeeds in its container when it is ready
  * @param ignored keys that Minos does not apply, although they may matter
  */
 public record ComposeService(
@@ -20,7 +21,7 @@ public record ComposeService(
     Program program,
     List<Mount> mounts,
     Network network,
-    List<String> healthCheck,
+    Start start,
     List<String> ignored) {
 
   /** A line of a compose file. */
@@ -47,8 +48,31 @@ public record ComposeService(
   /**
    * @param ports on which it listens in its container
    * @param hostNames its own host name, and further ones under which others find it
+   * @param address its fixed IPv4 address
    */
-  public record Network(List<Integer> ports, List<String> hostNames) {}
+  public record Network(List<Integer> ports, List<String> hostNames, Optional<String> address) {}
+
+  /**
+   * When and how often it is started.
+   *
+   * @param healthCheck command that succeeds in its container when it is ready
+   * @param dependencies what other services must have reached first, by their names
+   * @param restarts whether it is started again if it fails
+   * @param profiles of which one must be chosen; empty if it always starts
+   */
+  public record Start(
+      List<String> healthCheck,
+      Map<String, Condition> dependencies,
+      boolean restarts,
+      int replicas,
+      List<String> profiles) {}
+
+  /** The conditions of {@code depends_on}. */
+  public enum Condition {
+    STARTED,
+    HEALTHY,
+    FINISHED
+  }
 
   /**
    * A file or folder that is mounted into the container.
@@ -57,4 +81,30 @@ public record ComposeService(
    * @param target path in the container
    */
   public record Mount(String source, String target, boolean readOnly) {}
+
+  /**
+   * One copy for each of its containers; each has a host name of its own, besides those of the
+   * service.
+   */
+  public List<ComposeService> instances(int count, String project) {
+    return IntStream.rangeClosed(1, count)
+        .mapToObj(number -> {
+          List<String> names = new ArrayList<>(network.hostNames);
+          names.add(count > 1 ? 0 : names.size(), "%s-%s-%d".formatted(project, name, number));
+          return new ComposeService(
+              name,
+              place,
+              image,
+              program,
+              mounts,
+              new Network(network.ports, names, network.address.filter(any -> number == 1)),
+              start,
+              ignored);
+        })
+        .toList();
+  }
+
+  ComposeService with(Image other) {
+    return new ComposeService(name, place, other, program, mounts, network, start, ignored);
+  }
 }

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import minos.docker.ImageBuild;
@@ -21,36 +22,44 @@ import minos.yaml.YamlNode;
  *
  * @param line of its name
  * @param folder of the compose file
+ * @param outer the variables of the environment and of {@code .env}
  */
-record ComposeServiceParser(String name, int line, YamlFields service, Path folder) {
-  /** Keys that change what a server can do, and that Minos does not apply. */
-  private static final List<String> NOT_APPLIED =
-      List.of(
-          "cap_add",
-          "cap_drop",
-          "configs",
-          "devices",
-          "dns",
-          "extra_hosts",
-          "gpus",
-          "ipc",
-          "links",
-          "network_mode",
-          "pid",
-          "platform",
-          "privileged",
-          "secrets",
-          "security_opt",
-          "shm_size",
-          "sysctls",
-          "tmpfs",
-          "ulimits",
-          "volumes_from");
+record ComposeServiceParser(
+    String name, int line, YamlFields service, Path folder, Map<String, String> outer) {
+  /** The keys that Minos applies, and those that change nothing for a server. */
+  private static final Set<String> UNDERSTOOD =
+      Set.of(
+          "annotations",
+          "attach",
+          "build",
+          "command",
+          "container_name",
+          "depends_on",
+          "deploy",
+          "develop",
+          "entrypoint",
+          "env_file",
+          "environment",
+          "expose",
+          "healthcheck",
+          "hostname",
+          "image",
+          "labels",
+          "logging",
+          "networks",
+          "ports",
+          "profiles",
+          "pull_policy",
+          "restart",
+          "scale",
+          "stdin_open",
+          "tty",
+          "user",
+          "volumes",
+          "working_dir");
 
   ComposeService parse() throws MalformedYamlException {
-    if (service.node("extends").isPresent()) {
-      throw service.error("extends", "is not supported; write the keys of that service here");
-    }
+
     return new ComposeService(
         name,
         new ComposeService.Place(service.file(), line),
@@ -62,9 +71,124 @@ record ComposeServiceParser(String name, int line, YamlFields service, Path fold
             service.text("user"),
             service.text("working_dir")),
         mounts(),
-        new ComposeService.Network(ports(), hostNames()),
+        new ComposeService.Network(ports(), hostNames(), address()),
+        start(),
+        ignored());
+  }
+
+  private List<String> ignored() throws MalformedYamlException {
+    List<String> ignored =
+        new ArrayList<>(
+            service.mapping().keys().keySet().stream()
+                .filter(key -> !UNDERSTOOD.contains(key) && !key.startsWith("x-"))
+                .toList());
+    for (YamlFields deploy : mappings(service, "deploy")) {
+      deploy
+          .mapping()
+          .keys()
+          .forEach((key, entry) -> {
+            if (!key.equals("replicas")
+                && !(entry.value() instanceof YamlNode.Mapping empty && empty.keys().isEmpty())) {
+              ignored.add("deploy." + key);
+            }
+          });
+    }
+    for (YamlFields mount : mappings(service, "volumes")) {
+      if (mount.text("type").equals(Optional.of("tmpfs"))) {
+        ignored.add("tmpfs");
+      }
+    }
+    return ignored;
+  }
+
+  private ComposeService.Start start() throws MalformedYamlException {
+    Optional<String> replicas = service.text("scale");
+    for (YamlFields deploy : mappings(service, "deploy")) {
+      replicas = replicas.isPresent() ? replicas : deploy.text("replicas");
+    }
+    if (!replicas.orElse("1").matches("\\d{1,2}")) {
+      throw service.error(
+          "deploy", "has '" + replicas.orElseThrow() + "' replicas; use a number up to 99");
+    }
+    return new ComposeService.Start(
         healthCheck(),
-        NOT_APPLIED.stream().filter(key -> service.node(key).isPresent()).toList());
+        dependencies(),
+        scalars(service, "restart").stream()
+            .anyMatch(policy -> !List.of("no", "false").contains(policy)),
+        Integer.parseInt(replicas.orElse("1")),
+        scalars(service, "profiles"));
+  }
+
+  private Map<String, ComposeService.Condition> dependencies() throws MalformedYamlException {
+    Map<String, ComposeService.Condition> dependencies = new LinkedHashMap<>();
+    scalars(service, "links")
+        .forEach(link ->
+            dependencies.put(link.replaceFirst(":.*", ""), ComposeService.Condition.STARTED));
+    for (String other : names("depends_on")) {
+      String condition = detail("depends_on", other, "condition").stream().findFirst().orElse("");
+      dependencies.put(
+          other,
+          switch (condition) {
+            case "service_healthy" -> ComposeService.Condition.HEALTHY;
+            case "service_completed_successfully" -> ComposeService.Condition.FINISHED;
+            default -> ComposeService.Condition.STARTED;
+          });
+    }
+    return dependencies;
+  }
+
+  /** The names of the networks that it is in. */
+  Set<String> networks() {
+    return names("networks").isEmpty() ? Set.of("default") : Set.copyOf(names("networks"));
+  }
+
+  private Optional<String> address() throws MalformedYamlException {
+    for (String network : names("networks")) {
+      for (String address : detail("networks", network, "ipv4_address")) {
+        if (!address.matches("\\d{1,3}(\\.\\d{1,3}){3}")) {
+          throw service.error("networks", "has '" + address + "', which is no IPv4 address");
+        }
+        return Optional.of(address);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The names below a key that has a list of names, or a mapping with details. */
+  private List<String> names(String key) {
+    return service.node(key).orElse(null) instanceof YamlNode.Mapping mapping
+        ? List.copyOf(mapping.keys().keySet())
+        : scalars(service, key);
+  }
+
+  private List<String> detail(String key, String name, String detail)
+      throws MalformedYamlException {
+    List<String> values = new ArrayList<>();
+    for (YamlFields all : mappings(service, key)) {
+      for (YamlFields one : mappings(all, name)) {
+        values.addAll(scalars(one, detail));
+      }
+    }
+    return values;
+  }
+
+  /** Compose allows null and empty lists nearly everywhere. */
+  private static List<String> scalars(YamlFields part, String key) {
+    return part.elements(key).stream()
+        .map(ComposeServiceParser::text)
+        .filter(text -> !text.isEmpty())
+        .toList();
+  }
+
+  private static List<YamlFields> mappings(YamlFields part, String key)
+      throws MalformedYamlException {
+    List<YamlFields> mappings = new ArrayList<>();
+    for (YamlNode each : part.elements(key)) {
+      if (each instanceof YamlNode.Mapping) {
+        mappings.add(part.part(key, each));
+      }
+    }
+    return mappings;
   }
 
   private Optional<ImageBuild> build() throws MalformedYamlException {
@@ -89,7 +213,8 @@ record ComposeServiceParser(String name, int line, YamlFields service, Path fold
       throws MalformedYamlException {
     Path from = folder.resolve(context).normalize();
     if (!Files.isRegularFile(from.resolve(dockerfile))) {
-      throw service.error("build", "needs the file " + from.resolve(dockerfile));
+      throw new MalformedYamlException(
+          service.file(), line, "'build' needs the file " + from.resolve(dockerfile));
     }
     return new ImageBuild(from, dockerfile, arguments, target);
   }
@@ -102,14 +227,12 @@ record ComposeServiceParser(String name, int line, YamlFields service, Path fold
     }
     if (node.get() instanceof YamlNode.Scalar text) {
       try {
-        return text.text().isEmpty()
-            ? Optional.empty()
-            : Optional.of(CommandSplitter.of(text.text()));
+        return text.isNull() ? Optional.empty() : Optional.of(CommandSplitter.of(text.text()));
       } catch (IllegalArgumentException e) {
         throw service.error(key, "is not a command: " + e.getMessage());
       }
     }
-    return Optional.of(service.texts(key));
+    return Optional.of(service.elements(key).stream().map(ComposeServiceParser::text).toList());
   }
 
   private Map<String, String> environment() throws MalformedYamlException {
@@ -136,21 +259,26 @@ record ComposeServiceParser(String name, int line, YamlFields service, Path fold
 
   /**
    * Parses variables from a mapping or from a list of {@code NAME=value}; a name without a value
-   * gets the value that it has in the environment of Minos.
+   * gets the value that it has outside, if any.
    */
-  private static Map<String, String> variables(YamlFields part, String key)
-      throws MalformedYamlException {
+  private Map<String, String> variables(YamlFields part, String key) throws MalformedYamlException {
     Map<String, String> variables = new LinkedHashMap<>();
     Optional<YamlNode> node = part.node(key);
     if (node.isPresent() && node.get() instanceof YamlNode.Mapping mapping) {
-      mapping.keys().forEach((name, entry) -> variables.put(name, text(entry.value())));
-      return variables;
+      mapping
+          .keys()
+          .forEach((name, entry) ->
+              variables.put(
+                  name,
+                  entry.value() instanceof YamlNode.Scalar value && value.isNull()
+                      ? outer.get(name)
+                      : text(entry.value())));
     }
-    for (String each : part.texts(key)) {
+    for (String each : scalars(part, key)) {
       String[] words = each.split("=", 2);
-      variables.put(
-          words[0], words.length == 2 ? words[1] : System.getenv().getOrDefault(words[0], ""));
+      variables.put(words[0], words.length == 2 ? words[1] : outer.get(words[0]));
     }
+    variables.values().removeIf(Objects::isNull);
     return variables;
   }
 
@@ -159,12 +287,13 @@ record ComposeServiceParser(String name, int line, YamlFields service, Path fold
     for (YamlNode each : service.elements("volumes")) {
       if (each instanceof YamlNode.Mapping) {
         YamlFields mount = service.part("volumes", each);
-        boolean isFolder = mount.text("type").orElse("volume").equals("bind");
-        mounts.add(
-            new ComposeService.Mount(
-                isFolder ? source(mount.required("source", "./config")) : "",
-                mount.required("target", "/data"),
-                mount.flag("read_only")));
+        String type = mount.text("type").orElse("volume");
+        String source = type.equals("bind") ? path(mount.required("source", "./config")) : "";
+        if (!type.equals("tmpfs")) {
+          mounts.add(
+              new ComposeService.Mount(
+                  source, mount.required("target", "/data"), mount.flag("read_only")));
+        }
         continue;
       }
       String[] words = text(each).split(":", 3);
@@ -179,12 +308,13 @@ record ComposeServiceParser(String name, int line, YamlFields service, Path fold
 
   /** The path of a file or folder of this machine; empty for the name of a volume. */
   private String source(String text) {
-    if (text.startsWith("~")) {
-      return System.getProperty("user.home") + text.substring(1);
-    }
-    return text.startsWith(".") || text.startsWith("/")
-        ? folder.resolve(text).normalize().toString()
-        : "";
+    return text.matches("[~./].*") ? path(text) : "";
+  }
+
+  private String path(String text) {
+    return text.startsWith("~")
+        ? System.getProperty("user.home") + text.substring(1)
+        : folder.resolve(text).normalize().toString();
   }
 
   private List<Integer> ports() throws MalformedYamlException {
@@ -210,10 +340,10 @@ record ComposeServiceParser(String name, int line, YamlFields service, Path fold
       return List.of();
     }
     YamlFields check = service.parts("healthcheck").getFirst();
-    if (check.node("test").isEmpty()) {
+    List<String> words = scalars(check, "test");
+    if (words.isEmpty() || check.flag("disable")) {
       return List.of();
     }
-    List<String> words = check.texts("test");
     return switch (words.getFirst()) {
       case "NONE" -> List.of();
       case "CMD" -> words.subList(1, words.size());
@@ -228,13 +358,8 @@ record ComposeServiceParser(String name, int line, YamlFields service, Path fold
     service.text("hostname").ifPresent(names::add);
     names.add(name);
     service.text("container_name").ifPresent(names::add);
-    if (service.node("networks").orElse(null) instanceof YamlNode.Mapping) {
-      YamlFields networks = service.parts("networks").getFirst();
-      for (String network : networks.mapping().keys().keySet()) {
-        if (networks.node(network).orElse(null) instanceof YamlNode.Mapping) {
-          names.addAll(networks.parts(network).getFirst().texts("aliases"));
-        }
-      }
+    for (String network : names("networks")) {
+      names.addAll(detail("networks", network, "aliases"));
     }
     return List.copyOf(names);
   }

@@ -17,13 +17,15 @@ import minos.yaml.YamlNode;
  */
 record ComposeVariables(String file, Map<String, String> values) {
   private static final Pattern VARIABLE =
-      Pattern.compile("\\$(?:(\\$)|(\\w+)|\\{(\\w+)(?:(:?[-?+])((?:[^{}]|\\$\\{[^{}]*\\})*))?\\})");
+      Pattern.compile(
+          "\\$(?:(\\$)|([A-Za-z_]\\w*)|\\{(\\w+)(?:(:?[-?+])((?:[^{}]|\\$\\{[^{}]*\\})*))?\\})");
 
   private static final String MERGE = "<<";
 
   YamlNode resolve(YamlNode node) throws MalformedYamlException {
     return switch (node) {
-      case YamlNode.Scalar(int line, String text) -> new YamlNode.Scalar(line, fill(text, line));
+      case YamlNode.Scalar(int line, String text, boolean isNull) ->
+          new YamlNode.Scalar(line, fill(text, line), isNull);
       case YamlNode.Sequence(int line, List<YamlNode> elements) -> {
         List<YamlNode> resolved = new ArrayList<>();
         for (YamlNode element : elements) {

@@ -5,14 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import minos.check.anomaly.Isolation;
 import minos.cluster.ClusterFailed;
 import minos.host.cluster.ServerLocation;
 import minos.store.driver.DriverSettings;
 import minos.store.driver.StoreDriver;
 import minos.store.driver.StoreProtocol;
 import minos.store.request.Placeholders;
-import minos.store.request.StoreOperation;
 import minos.store.request.TextTemplate;
 import minos.time.Time;
 
@@ -22,7 +20,7 @@ import minos.time.Time;
  * @param place file and line that name the protocol, for error messages
  * @param address of a server
  * @param user empty if the store asks for none
- * @param operations that the store supports
+ * @param operations that the store supports; empty for all of the protocol
  */
 public record BuiltInClientDescription(
     String place,
@@ -30,13 +28,10 @@ public record BuiltInClientDescription(
     TextTemplate address,
     String user,
     String password,
-    Set<StoreOperation> operations) {
+    Set<String> operations) {
 
-  /** The workloads of the protocol that need only the given operations. */
-  public List<String> workloads() {
-    return StoreOperation.workloads(operations).stream()
-        .filter(protocol.workloads()::contains)
-        .toList();
+  boolean supports(String object, String name) {
+    return protocol.supports(object, name) && (operations.isEmpty() || operations.contains(name));
   }
 
   /**
@@ -45,25 +40,30 @@ public record BuiltInClientDescription(
   public void requireAvailable() throws ClusterFailed {
     Map<String, String> example = new HashMap<>();
     address.placeholders().forEach(name -> example.put(name, "1"));
-    example.replace("address", "127.0.0.1");
+    example.replaceAll((name, one) ->
+        name.endsWith(Placeholders.ALL)
+            ? "127.0.0.1:1"
+            : name.matches("address|ip") ? "127.0.0.1" : one);
     Optional<String> obstacle = protocol.obstacle(address.fill(example));
     if (obstacle.isPresent()) {
       throw new ClusterFailed(place + ": " + obstacle.get());
     }
   }
 
-  public StoreDriver connect(List<ServerLocation> servers, Isolation isolation, Time time) {
+  public StoreDriver connect(ClusterPlaceholders cluster, List<ServerLocation> servers, Time time) {
+    StoreDescription store = cluster.store();
     return protocol.driver(
         new DriverSettings(
             servers.stream()
                 .map(server ->
                     new DriverSettings.Server(
                         server.node(),
-                        address.fill(Placeholders.ofClient(server, List.of(address)))))
+                        address.fill(cluster.ofClient(server.node(), List.of(address)).texts())))
                 .toList(),
             user,
             password,
-            isolation),
+            store.isolation(),
+            store.clients().connection()),
         time);
   }
 }

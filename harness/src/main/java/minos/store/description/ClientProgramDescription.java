@@ -4,11 +4,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import minos.host.cluster.ServerLocation;
 import minos.local.LocalProgram;
-import minos.store.request.Placeholders;
 import minos.store.request.StoreCommandFactory;
-import minos.store.request.StoreOperation;
 import minos.store.request.TextTemplate;
 
 /**
@@ -18,12 +15,10 @@ import minos.store.request.TextTemplate;
  * @param folder working directory
  */
 public record ClientProgramDescription(
-    String place, Path folder, List<TextTemplate> words, Set<StoreOperation> operations) {
+    String place, Path folder, List<TextTemplate> words, Set<String> operations) {
 
   /** The command that starts a client of one server. */
-  public LocalProgram command(ServerLocation server) {
-    Map<String, String> values = Placeholders.ofClient(server, words);
-    return StoreCommandFactory.of(
-        words.stream().map(word -> word.fill(values)).toList(), folder, Map.of());
+  public LocalProgram command(String node, ClusterPlaceholders cluster) {
+    return StoreCommandFactory.of(cluster.ofClient(node, words).words(words), folder, Map.of());
   }
 }

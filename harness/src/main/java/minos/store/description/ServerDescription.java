@@ -7,16 +7,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import minos.host.cluster.FileGlob;
 import minos.host.cluster.ServerLocation;
 import minos.host.cluster.ServerPort;
 import minos.local.LocalProgram;
+import minos.store.request.FileTemplate;
+import minos.store.request.PlaceholderValues;
 import minos.store.request.Placeholders;
 import minos.store.request.StoreCommandFactory;
 import minos.store.request.TextTemplate;
 
 /**
- * Describes how to start the servers of a store.
+ * Describes how to start the servers of a role.
  *
  * @param member how the command line names another server
  * @param startLimit how long a server may take to start
@@ -30,104 +33,105 @@ public record ServerDescription(
     Duration startLimit,
     boolean restarts) {
 
+  /** Gets the marker file, the script that prepares, and the command. */
+  private static final String PREPARING =
+      "[ -e \"$0\" ] || { sh -ec \"$1\" >&2 || exit; : >\"$0\"; %s}; shift; exec \"$@\"";
+
+  private static final String MARKER = ".minos-prepared";
+  private static final List<String> NOT_AS_ROOT =
+      List.of("unshare", "--user", "--map-user=1000", "--map-group=1000");
+
   /**
    * @param folder working directory of commands
    * @param arguments further words of the command; in a container they follow its entry point
    * @param environment environment variables of a server, in addition to those of Minos
+   * @param prepare script that runs before a server starts with an empty data folder
+   * @param refusesRoot whether the program does not run as root
    */
   public record Program(
       Path folder,
       List<TextTemplate> command,
       List<TextTemplate> arguments,
-      Map<String, TextTemplate> environment) {}
+      Map<String, TextTemplate> environment,
+      Optional<TextTemplate> prepare,
+      boolean refusesRoot) {}
 
-  /** Whether Minos relays the connections between the servers. */
+  /**
+   * Whether Minos relays the connections between the servers; the ports of other roles are links,
+   * too.
+   */
   public boolean hasLinks() {
-    return member
-            .map(it -> it.placeholders().stream().anyMatch(ServerDescription::isLink))
-            .orElse(false)
-        || texts().stream()
-            .flatMap(it -> it.placeholders().stream())
-            .anyMatch(ServerDescription::isLink);
+    return Stream.concat(member.stream(), texts())
+        .flatMap(it -> it.placeholders().stream())
+        .anyMatch(name -> name.matches(".*\\.(?!members|address|ip$)\\w.*"));
   }
 
-  private static boolean isLink(String placeholder) {
-    return placeholder.endsWith(Placeholders.LINK);
-  }
-
-  /** Whether the command line of a server names the other servers. */
+  /** Whether the command line or the files of a server name the other servers. */
   boolean hasPeers() {
-    return texts().stream()
+    return texts()
         .flatMap(text -> text.placeholders().stream())
         .anyMatch(place ->
-            place.startsWith(Placeholders.MEMBERS) || place.startsWith(Placeholders.OTHERS));
+            place.startsWith(Placeholders.MEMBERS)
+                || place.startsWith(Placeholders.OTHERS)
+                || place.contains(Placeholders.ALL)
+                || (place.equals(Placeholders.FIRST) && member.isPresent()));
   }
 
-  private List<TextTemplate> texts() {
-    List<TextTemplate> texts = new ArrayList<>(program.command);
-    texts.addAll(program.arguments);
-    texts.addAll(program.environment.values());
-    return texts;
+  private Stream<TextTemplate> texts() {
+    return Stream.of(
+            program.command.stream(),
+            program.arguments.stream(),
+            program.environment.values().stream(),
+            program.prepare.stream(),
+            files.templates().stream()
+                .flatMap(file -> FileTemplate.placeholders(file.text()).stream()))
+        .flatMap(texts -> texts);
+  }
+
+  /** Returns the command that starts a server on this machine. */
+  public LocalProgram command(PlaceholderValues values) {
+    List<String> words =
+        new ArrayList<>(
+            program.refusesRoot && "root".equals(System.getProperty("user.name"))
+                ? NOT_AS_ROOT
+                : List.of());
+    words.addAll(prepared(words(values), values, false));
+    return StoreCommandFactory.of(words, program.folder, environment(values));
+  }
+
+  /** The words of {@code command} and {@code arguments}. */
+  public List<String> words(PlaceholderValues values) {
+    return Stream.concat(
+            values.words(program.command).stream(), values.words(program.arguments).stream())
+        .toList();
+  }
+
+  public Map<String, String> environment(PlaceholderValues values) {
+    Map<String, String> texts = values.texts();
+    Map<String, String> variables = new TreeMap<>();
+    program.environment.forEach((name, text) -> variables.put(name, text.fill(texts)));
+    return variables;
   }
 
   /**
-   * Returns the command that starts a server on this machine.
+   * A command that runs {@code prepare} first, if there is that key.
    *
-   * @param all all servers of the cluster, in order
+   * @param syncs whether the data folder has a file system of its own, which may lose power
    */
-  public LocalProgram command(ServerLocation server, List<ServerLocation> all) {
-    LocalProgram described = commandInContainer(server, all);
-    return StoreCommandFactory.of(described.words(), program.folder, described.environment());
-  }
-
-  /** The same command for a container, which has programs of its own. */
-  public LocalProgram commandInContainer(ServerLocation server, List<ServerLocation> all) {
-    List<String> words = new ArrayList<>(filled(program.command, server, all));
-    words.addAll(arguments(server, all));
-    Map<String, String> values = values(server, groups(server, all));
-    Map<String, String> variables = new TreeMap<>();
-    program.environment.forEach((name, text) -> variables.put(name, text.fill(values)));
-    return new LocalProgram(words, program.folder, variables);
-  }
-
-  /** The additional arguments of a server's command. */
-  public List<String> arguments(ServerLocation server, List<ServerLocation> all) {
-    return filled(program.arguments, server, all);
-  }
-
-  /** What {@code {members}} and {@code {others}} stand for. */
-  private Map<String, List<String>> groups(ServerLocation server, List<ServerLocation> all) {
-    return Map.of(
-        Placeholders.MEMBERS,
-        members(all),
-        Placeholders.OTHERS,
-        members(all.stream().filter(other -> !other.equals(server)).toList()));
-  }
-
-  private static Map<String, String> values(
-      ServerLocation server, Map<String, List<String>> groups) {
-    Map<String, String> values = Placeholders.values(server);
-    groups.forEach((name, texts) -> values.put(name, String.join(",", texts)));
-    return values;
-  }
-
-  private List<String> filled(
-      List<TextTemplate> templates, ServerLocation server, List<ServerLocation> all) {
-    Map<String, List<String>> groups = groups(server, all);
-    Map<String, String> values = values(server, groups);
-    List<String> words = new ArrayList<>();
-    for (TextTemplate word : templates) {
-      Optional<String> group =
-          groups.keySet().stream()
-              .filter(name -> word.text().equals("{" + name + Placeholders.APART + "}"))
-              .findFirst();
-      if (group.isPresent()) {
-        words.addAll(groups.getOrDefault(group.get(), List.of()));
-      } else {
-        words.add(word.fill(values));
-      }
+  public List<String> prepared(List<String> command, PlaceholderValues values, boolean syncs) {
+    if (program.prepare.isEmpty()) {
+      return command;
     }
-    return words;
+    Map<String, String> texts = values.texts();
+    return Stream.concat(
+            Stream.of(
+                "sh",
+                "-c",
+                PREPARING.formatted(syncs ? "sync -f \"$0\"; " : ""),
+                texts.get(Placeholders.DATA) + "/" + MARKER,
+                program.prepare.get().asScript().fill(texts)),
+            command.stream())
+        .toList();
   }
 
   /** The log files of a server; relative paths refer to the folder of the description. */
@@ -142,14 +146,7 @@ public record ServerDescription(
    * The name that other servers use for this server; its address if the description does not define
    * one.
    */
-  public String member(ServerLocation server) {
+  String member(ServerLocation server) {
     return member.map(it -> it.fill(Placeholders.values(server))).orElse(server.address());
-  }
-
-  /** The names of some servers, as other servers need them. */
-  public List<String> members(List<ServerLocation> servers) {
-    return member.stream()
-        .flatMap(it -> servers.stream().map(server -> it.fill(Placeholders.values(server))))
-        .toList();
   }
 }

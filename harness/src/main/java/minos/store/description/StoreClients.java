@@ -4,9 +4,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import minos.history.Op;
+import minos.run.Workload;
+import minos.store.http.ConnectionSettings;
 import minos.store.request.RequestDescription;
 import minos.store.request.RequestTemplate;
-import minos.store.request.StoreOperation;
+import minos.store.request.StoreOperations;
 
 /**
  * How operations reach a described store: in one of three ways.
@@ -14,30 +17,45 @@ import minos.store.request.StoreOperation;
  * @param calls requests by operation; empty if there is a client
  * @param program client program for the operations, if there is one
  * @param driver client of Minos for the store's protocol, if the file names one
+ * @param ownWorkloads those that the description defines
  */
 public record StoreClients(
-    Map<StoreOperation, RequestDescription> calls,
+    Map<String, RequestDescription> calls,
     Optional<ClientProgramDescription> program,
-    Optional<BuiltInClientDescription> driver) {
+    Optional<BuiltInClientDescription> driver,
+    ConnectionSettings connection,
+    List<Workload> ownWorkloads) {
 
-  public Set<StoreOperation> operations() {
+  /** The operations that the description names. */
+  public Set<String> operations() {
     return driver
         .map(BuiltInClientDescription::operations)
         .or(() -> program.map(ClientProgramDescription::operations))
         .orElse(calls.keySet());
   }
 
+  boolean supports(Op op) {
+    String name = StoreOperations.name(op);
+    return driver
+        .map(it -> it.supports(StoreOperations.object(op), name))
+        .orElseGet(() -> operations().contains(name));
+  }
+
+  /**
+   * @throws IllegalArgumentException if the description has none for this operation
+   */
+  public RequestDescription call(Op op) {
+    return Optional.ofNullable(calls.get(StoreOperations.name(op)))
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "the description has no request for '%s'; add it below 'operations'"
+                    .formatted(op.f())));
+  }
+
   /** Whether they can pipeline; a client program can, since each operation has an id. */
   public boolean pipelineRequests() {
     return program.isPresent()
         || driver.filter(it -> it.protocol().pipelinesRequests()).isPresent();
-  }
-
-  /** The workloads whose operations they support. */
-  public List<String> workloads() {
-    return driver
-        .map(BuiltInClientDescription::workloads)
-        .orElseGet(() -> StoreOperation.workloads(operations()));
   }
 
   /** Whether each client, or each operation, is a program of its own. */

@@ -1,29 +1,31 @@
 package minos.store.description;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import minos.check.anomaly.Isolation;
+import minos.cluster.LogLines;
+import minos.cluster.NodeRole;
+import minos.cluster.Roles;
 import minos.cluster.Secrets;
 import minos.cluster.ServerLogFormat;
-import minos.store.compose.ComposeService;
 import minos.store.request.Placeholders;
-import minos.store.request.RequestDescription;
 
 /**
  * Describes a store: how to start its servers, and how to read and write.
  *
  * @param name name of the store in reports
- * @param versions how to start the servers of each version
+ * @param roles in the order of the nodes; one without a name if all servers are alike
  * @param promises what the store is checked for
  */
 public record StoreDescription(
     Source source,
     String name,
-    StoreVersions versions,
-    Compose compose,
+    List<RoleDescription> roles,
     StoreClients clients,
     Promises promises,
     Control control) {
@@ -31,9 +33,12 @@ public record StoreDescription(
   /**
    * @param file path of the description, as the user gave it
    * @param text the whole file
+   * @param folder in which its commands run
+   * @param variables their values, which are filled in everywhere
    * @param secrets passwords and tokens that the file has or refers to
    */
-  public record Source(String file, String text, Secrets secrets) {
+  public record Source(
+      String file, String text, Path folder, Map<String, String> variables, Secrets secrets) {
     /** The file and the line of a key, for messages. */
     public String place(String key) {
       List<String> lines = text.lines().toList();
@@ -46,68 +51,83 @@ public record StoreDescription(
   }
 
   /**
-   * How Minos observes and changes the running servers.
+   * How Minos prepares and observes the cluster as a whole.
    *
-   * @param ready request that succeeds once a server is ready (default: its ports accept
-   *     connections)
-   * @param members requests that change the members; empty if unknown
-   * @param faults faults that the store defines itself, by name
+   * @param logFormat where the logs of the first role that clients talk to state their term, role
+   *     and commit index
+   * @param takeover how long clients may wait for answers after the leader was lost
+   * @param leftOut what a compose file has, but a run does not; one line each
    */
   public record Control(
-      Optional<RequestDescription> ready,
-      Leader leader,
-      Optional<MembershipRequests> members,
-      Map<String, FaultCommand> faults,
-      LogLines logLines) {}
-
-  /**
-   * @param services of a compose file, one for each node; empty without such a file
-   * @param others names of those that are no nodes, and are not started
-   */
-  public record Compose(List<ComposeService> services, List<String> others) {}
-
-  /**
-   * @param request succeeds on the leader; empty if the store cannot tell
-   * @param logFormat where the servers' logs state their term, role and commit index
-   * @param takeover how long clients may wait for answers after the leader was lost
-   */
-  public record Leader(
-      Optional<RequestDescription> request,
+      List<SetupStep> setup,
       Optional<ServerLogFormat> logFormat,
-      Duration takeover) {}
+      LogLines logLines,
+      Duration takeover,
+      List<String> leftOut) {}
 
   public Isolation isolation() {
     return promises.isolation();
   }
 
-  /** How to start a server, in the version that the first server has at the beginning of a run. */
-  public ServerDescription server() {
-    return versions.initial(1).server();
+  public Roles nodeRoles() {
+    return new Roles(roles.stream().map(RoleDescription::role).toList());
+  }
+
+  public boolean hasRoles() {
+    return !roles.getFirst().name().isEmpty();
+  }
+
+  /** A copy that knows its nodes; one with roles has known them from the beginning. */
+  public StoreDescription withNodes(List<String> nodes) {
+    return hasRoles() ? this : with(List.of(roles.getFirst().withNodes(nodes)));
+  }
+
+  public RoleDescription role(String name) {
+    return roles.stream().filter(role -> role.name().equals(name)).findFirst().orElseThrow();
+  }
+
+  public RoleDescription roleOf(String node) {
+    return hasRoles() ? role(nodeRoles().of(node).name()) : roles.getFirst();
+  }
+
+  /** See {@link Roles#main}. */
+  public RoleDescription mainRole() {
+    return role(nodeRoles().main().name());
+  }
+
+  /** The roles that faults hit. */
+  public List<RoleDescription> hitRoles() {
+    return roles.stream().filter(role -> !hasRoles() || role.role().isHit()).toList();
+  }
+
+  /** The nodes of a role, and then its spares. */
+  public List<String> withSpares(RoleDescription role) {
+    return Stream.concat(
+            Stream.of(role),
+            roles.stream().filter(other -> other.start().joins().equals(Optional.of(role.name()))))
+        .flatMap(each -> each.nodes().stream())
+        .toList();
   }
 
   /** Whether its servers form a cluster: something tells them about one another. */
   public boolean hasPeers() {
-    return server().hasPeers()
-        || compose.services().size() > 1
-        || control.ready().stream().anyMatch(call -> call.request().contains(Placeholders.MEMBERS));
+    return hasRoles()
+        ? nodeRoles().nodeCount() > 1
+        : mainRole().hasPeers()
+            || control.setup().stream()
+                .anyMatch(step -> step.request().request().contains(Placeholders.MEMBERS));
   }
 
-  /** The image of the first server; empty if the servers run only as processes. */
-  public Optional<StoreImage> image() {
-    return versions.initial(1).image();
-  }
-
-  /** The file and the line that define what a server runs, for messages. */
-  public String placeOfServer() {
-    return server().program().command().isEmpty()
-        ? image().orElseThrow().place()
-        : source.place("command");
-  }
-
-  /** A copy that uses another image. */
+  /** A copy in which the roles that faults hit use another image. */
   public StoreDescription inImage(String other) {
     StoreImage chosen = new StoreImage(other, Optional.empty(), "--image " + other);
-    return new StoreDescription(
-        source, name, versions.inImage(chosen), compose, clients, promises, control);
+    return with(
+        roles.stream()
+            .map(role -> role.role().use() == NodeRole.Use.HELPER ? role : role.inImage(chosen))
+            .toList());
+  }
+
+  private StoreDescription with(List<RoleDescription> others) {
+    return new StoreDescription(source, name, others, clients, promises, control);
   }
 }

@@ -1,5 +1,6 @@
 package minos.store.description;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import minos.docker.ImageBuild;
 import minos.docker.Images;
 import minos.docker.image.ImageDefaults;
 import minos.docker.image.ImagePuller;
+import minos.store.compose.ComposeService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,8 +34,26 @@ public record StoreImage(String name, Optional<ImageBuild> build, String place) 
         "minos-store-%s-%06x"
             .formatted(
                 store.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-"),
-                build.context().toAbsolutePath().normalize().hashCode() & 0xffffff);
+                (build.context().toAbsolutePath().normalize().hashCode() + variant(build))
+                    & 0xffffff);
     return new StoreImage(name, Optional.of(build), place);
+  }
+
+  /** Services may build different images from one folder. */
+  private static int variant(ImageBuild build) {
+    return build.equals(new ImageBuild(build.context()))
+        ? 0
+        : List.of(build.dockerfile(), build.arguments(), build.target()).hashCode();
+  }
+
+  static StoreImage of(ComposeService service, String store) {
+    String place = service.place().toString();
+    return service
+        .image()
+        .build()
+        .map(build -> built(store, build, place))
+        .orElseGet(
+            () -> new StoreImage(service.image().name().orElseThrow(), Optional.empty(), place));
   }
 
   /** Builds or pulls the image, unless the engine has it. */

@@ -1,7 +1,9 @@
 package minos.store.driver;
 
+import java.time.Duration;
 import java.util.List;
 import minos.check.anomaly.Isolation;
+import minos.store.http.ConnectionSettings;
 
 /**
  * The connection settings of a driver.
@@ -11,7 +13,15 @@ import minos.check.anomaly.Isolation;
  * @param isolation level at which transactions run
  */
 public record DriverSettings(
-    List<Server> servers, String user, String password, Isolation isolation) {
+    List<Server> servers,
+    String user,
+    String password,
+    Isolation isolation,
+    ConnectionSettings connection) {
+  Duration timeout() {
+    return connection.timeout().orElse(Duration.ofSeconds(2));
+  }
+
   /**
    * @param node its name
    * @param address as the protocol writes it, such as {@code 127.0.0.1:6379}

@@ -2,8 +2,10 @@ package minos.store.driver;
 
 import java.net.ConnectException;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import minos.cluster.Client;
+import minos.cluster.OperationArguments;
 import minos.history.Op;
 import minos.time.Attempt;
 import minos.time.Time;
@@ -19,6 +21,7 @@ final class EtcdClient implements Client {
   private final List<String> nodes;
   private final int first;
   private final Time time;
+  private final EtcdWatch watch;
 
   /**
    * @param first index of the server for operations that name none
@@ -29,12 +32,20 @@ final class EtcdClient implements Client {
     this.nodes = servers.stream().map(DriverSettings.Server::node).toList();
     this.first = first % servers.size();
     this.time = time;
+    this.watch = new EtcdWatch(gateway);
   }
 
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
-    EtcdOperationTranslator call = EtcdOperationTranslator.of(invocation);
     DriverSettings.Server server = servers.get(Client.position(invocation, nodes, first));
+    if (invocation.f().equals("watch")) {
+      long after = OperationArguments.number(invocation, invocation.value());
+      time.offload(
+          () -> watch.changes(server, after),
+          changes -> done.accept(watched(changes, server.node())));
+      return;
+    }
+    EtcdOperationTranslator call = EtcdOperationTranslator.of(invocation);
     time.offload(
         () -> gateway.send(server, call.path(), call.body()),
         answer -> done.accept(completion(call, server.node(), answer)));
@@ -52,7 +63,19 @@ final class EtcdClient implements Client {
     };
   }
 
-  /** Does nothing, because all clients of the cluster share the connections. */
+  private static Completion watched(Attempt<List<List<Long>>> attempt, String node) {
+    return switch (attempt) {
+      case Attempt.Succeeded<List<List<Long>>>(List<List<Long>> changes) ->
+          new Completion(Op.Type.OK, changes, Map.of("node", node));
+      case Attempt.Failed<List<List<Long>>>(Exception e) ->
+          new Completion(
+              Op.Type.FAIL, null, Map.of("node", node, "error", String.valueOf(e.getMessage())));
+    };
+  }
+
+  /** All other connections are shared by the clients of the cluster. */
   @Override
-  public void close() {}
+  public void close() {
+    watch.close();
+  }
 }

@@ -5,6 +5,7 @@ import static minos.json.JsonTrees.JSON;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.URI;
 import java.time.Duration;
@@ -22,12 +23,13 @@ import minos.store.http.HttpClientPool;
  * block; thread-safe.
  */
 final class EtcdGateway implements AutoCloseable {
-  private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
+
   private static final int OK = 200;
 
   private final String user;
   private final String password;
-  private final HttpClientPool http = new HttpClientPool();
+  private final Duration timeout;
+  private final HttpClientPool http;
 
   /** By the node that gave it. Logins are shared, since each takes etcd a tenth of a second. */
   private final Map<String, CompletableFuture<String>> tokens = new ConcurrentHashMap<>();
@@ -37,12 +39,24 @@ final class EtcdGateway implements AutoCloseable {
    */
   record Answer(int status, JsonNode body) {}
 
-  /**
-   * @param user empty if the store asks for none
-   */
-  EtcdGateway(String user, String password) {
-    this.user = user;
-    this.password = password;
+  EtcdGateway(DriverSettings settings) {
+    this.user = settings.user();
+    this.password = settings.password();
+    this.timeout = settings.timeout();
+    this.http = new HttpClientPool(settings.connection().tls());
+  }
+
+  Duration timeout() {
+    return timeout;
+  }
+
+  /** Sends a request whose response never ends, with the login of the latest one that succeeded. */
+  InputStream stream(DriverSettings.Server server, String path, String body) throws IOException {
+    String token =
+        Optional.ofNullable(tokens.get(server.node()))
+            .map(it -> it.exceptionally(any -> "").join())
+            .orElse("");
+    return http.stream(request(server, path, body, token), timeout);
   }
 
   /**
@@ -91,17 +105,19 @@ final class EtcdGateway implements AutoCloseable {
 
   private Answer post(DriverSettings.Server server, String path, String body, String token)
       throws IOException {
+    HttpClientPool.Response response = http.send(request(server, path, body, token), timeout);
+    return new Answer(response.status(), json(response.text()));
+  }
+
+  private static HttpClientPool.Request request(
+      DriverSettings.Server server, String path, String body, String token) {
     // Some stores with this protocol need the type.
     Map<String, String> headers = new HashMap<>(Map.of("Content-Type", "application/json"));
     if (!token.isEmpty()) {
       headers.put("Authorization", token);
     }
-    HttpClientPool.Response response =
-        http.send(
-            new HttpClientPool.Request(
-                "POST", URI.create(server.address() + path), headers, Optional.of(body)),
-            CALL_LIMIT);
-    return new Answer(response.status(), json(response.text()));
+    return new HttpClientPool.Request(
+        "POST", URI.create(server.address() + path), headers, Optional.of(body));
   }
 
   private static JsonNode json(String text) {

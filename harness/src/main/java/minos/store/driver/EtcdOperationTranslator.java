@@ -44,6 +44,7 @@ record EtcdOperationTranslator(
     Object object = op.extra().getOrDefault("object", "register");
     return switch (object.toString()) {
       case "register" -> ofRegister(op, "register/" + OperationArguments.key(op));
+      case "watched" -> ofRegister(op, EtcdWatch.PREFIX + OperationArguments.key(op));
       case "set" -> ofSet(op, "set/" + OperationArguments.key(op) + "/");
       default ->
           throw new IllegalArgumentException("etcd supports registers and sets, not " + object);
@@ -175,11 +176,11 @@ record EtcdOperationTranslator(
     return new Completion(type, op.value(), new TreeMap<>(Map.of("error", why, "node", node)));
   }
 
-  private static String base64(String text) {
+  static String base64(String text) {
     return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static String text(String base64) {
+  static String text(String base64) {
     return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
   }
 }

@@ -4,12 +4,17 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import minos.cluster.OperationArguments;
 import minos.history.Op;
+import minos.store.request.StoreOperations;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class RedisConnection implements StoreConnection {
   private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
-  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   /** Errors after which a command was not executed, because this server could not do it. */
   private static final Set<String> REFUSALS =
@@ -48,9 +52,12 @@ final class RedisConnection implements StoreConnection {
     this.stream = stream;
   }
 
-  static RedisConnection open(DriverSettings.Server server, String user, String password)
+  static RedisConnection open(DriverSettings.Server server, DriverSettings settings)
       throws IOException, DefiniteFailureException {
-    RespConnection stream = new RespConnection(address(server.address()), CONNECT_TIMEOUT, TIMEOUT);
+    String user = settings.user();
+    String password = settings.password();
+    RespConnection stream =
+        new RespConnection(address(server.address()), CONNECT_TIMEOUT, settings);
     RedisConnection connection = new RedisConnection(stream);
     try {
       if (!password.isEmpty() || !user.isEmpty()) {
@@ -119,7 +126,7 @@ final class RedisConnection implements StoreConnection {
     if (op.f().equals("txn")) {
       return alone(() -> transaction(op));
     }
-    String object = op.extra().getOrDefault("object", "register").toString();
+    String object = StoreOperations.object(op);
     String key = object + ":" + OperationArguments.key(op);
     return switch (object + " " + op.f()) {
       case "register read", "register get" -> value(call(List.of("GET", key)));
@@ -134,10 +141,68 @@ final class RedisConnection implements StoreConnection {
       case "list read" -> values(call(List.of("LRANGE", key, "0", "-1")));
       case "queue enqueue" -> change(op, "LPUSH", key, OperationArguments.text(op));
       case "queue dequeue" -> value(call(List.of("RPOP", key)));
+      case "bank transfer" -> alone(() -> transfer(op, key));
+      case "bank read" -> hash(key);
+      case "monotonic inc" ->
+          Collections.singletonMap(
+              OperationArguments.text(op),
+              call(List.of("HINCRBY", key, OperationArguments.text(op), "1")));
+      case "monotonic read" -> ResultShapes.named(op, hash(key));
+      case "id generate" -> call(List.of("INCR", key));
+      case "log send" -> {
+        List<?> message = OperationArguments.pair(op);
+        yield OperationArguments.number(
+                op,
+                call(
+                    List.of(
+                        "RPUSH",
+                        HASH_TAG + "log:" + message.getFirst(),
+                        String.valueOf(message.getLast()))))
+            - 1;
+      }
+      case "log poll" -> poll(op);
       default ->
           throw new IllegalArgumentException(
               "the redis client does not support %s on a %s".formatted(op.f(), object));
     };
+  }
+
+  private @Nullable Object transfer(Op op, String key)
+      throws IOException, DefiniteFailureException {
+    long amount = ResultShapes.field(op, "amount");
+    Object ignored = call(List.of("MULTI"));
+    List<?> unused =
+        execute(
+                List.of(
+                    List.of("HINCRBY", key, "" + ResultShapes.field(op, "from"), "" + -amount),
+                    List.of("HINCRBY", key, "" + ResultShapes.field(op, "to"), "" + amount)))
+            .orElseThrow(() -> new IOException("EXEC returned nothing"));
+    return op.value();
+  }
+
+  private Map<String, @Nullable Object> hash(String key)
+      throws IOException, DefiniteFailureException {
+    List<@Nullable Object> pairs = values(call(List.of("HGETALL", key)));
+    Map<String, @Nullable Object> fields = new TreeMap<>();
+    for (int at = 0; at + 1 < pairs.size(); at += 2) {
+      fields.put(String.valueOf(pairs.get(at)), pairs.get(at + 1));
+    }
+    return fields;
+  }
+
+  private Object poll(Op op) throws IOException, DefiniteFailureException {
+    List<List<String>> commands =
+        ResultShapes.fields(op).entrySet().stream()
+            .map(log ->
+                List.of(
+                    "LRANGE",
+                    HASH_TAG + "log:" + log.getKey(),
+                    String.valueOf(log.getValue()),
+                    "-1"))
+            .toList();
+    Iterator<@Nullable Object> replies =
+        (commands.isEmpty() ? List.<@Nullable Object>of() : calls(commands)).iterator();
+    return ResultShapes.polled(op, (log, from) -> values(replies.next()));
   }
 
   /** Performs commands with MULTI, which would also take in those of other threads. */

@@ -12,7 +12,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import minos.store.http.TlsSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,17 +43,20 @@ final class RespConnection implements AutoCloseable {
   }
 
   /**
-   * @param timeout for each reply
+   * @param settings with the time limit for each reply
    */
-  RespConnection(InetSocketAddress server, Duration connectTimeout, Duration timeout)
+  RespConnection(InetSocketAddress server, Duration connectTimeout, DriverSettings settings)
       throws IOException {
     socket = new Socket();
     try {
       socket.setTcpNoDelay(true);
-      socket.setSoTimeout((int) timeout.toMillis());
+      socket.setSoTimeout((int) settings.timeout().toMillis());
       socket.connect(server, (int) connectTimeout.toMillis());
-      in = new BufferedInputStream(socket.getInputStream());
-      out = socket.getOutputStream();
+      Optional<TlsSettings> tls = settings.connection().tls();
+      Socket used =
+          tls.isPresent() ? TlsSettings.secure(tls, socket, server.getHostString()) : socket;
+      in = new BufferedInputStream(used.getInputStream());
+      out = used.getOutputStream();
     } catch (IOException e) {
       socket.close();
       throw e;

@@ -74,7 +74,7 @@ final class ServerSession {
 
   static boolean onlyReads(Op op) {
     return switch (op.f()) {
-      case "read", "get" -> true;
+      case "read", "get", "poll" -> true;
       case "txn" -> TransactionStep.of(op).stream().allMatch(TransactionStep::reads);
       default -> false;
     };

@@ -6,10 +6,12 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLWarning;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import minos.check.anomaly.Isolation;
 import minos.history.Op;
+import minos.store.http.TlsSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * confirmed a real rollback: some tables, such as those of MyISAM, apply each statement at once.
  */
 final class SqlConnection implements StoreConnection {
-  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   /** The class of the SQLSTATE codes that report a rollback, such as a serialization failure. */
   private static final String ROLLBACK = "40";
@@ -41,11 +42,13 @@ final class SqlConnection implements StoreConnection {
 
   private final Connection connection;
   private final SqlStatements objects;
+  private final int timeoutSeconds;
 
   /** Whether the server has warned that the latest rollback was incomplete. */
   private boolean hasLeftChanges;
 
-  private SqlConnection(Connection connection) {
+  private SqlConnection(Connection connection, int timeoutSeconds) {
+    this.timeoutSeconds = timeoutSeconds;
     this.connection = connection;
     this.objects = new SqlStatements(connection);
   }
@@ -59,18 +62,34 @@ final class SqlConnection implements StoreConnection {
     if (!settings.user().isEmpty() || !settings.password().isEmpty()) {
       login.setProperty("password", settings.password());
     }
-    DriverManager.setLoginTimeout((int) TIMEOUT.toSeconds());
+    settings
+        .connection()
+        .tls()
+        .ifPresent(tls -> login.putAll(tlsProperties(server.address(), tls)));
+    int seconds = (int) Math.max(1, settings.timeout().toSeconds());
+    DriverManager.setLoginTimeout(seconds);
     Connection connection = DriverManager.getConnection(server.address(), login);
     try {
-      limitReplies(connection);
+      limitReplies(connection, settings.timeout());
       tables.create(connection, server.node());
       isolate(connection, settings.isolation());
       connection.setAutoCommit(false);
-      return new SqlConnection(connection);
+      return new SqlConnection(connection, seconds);
     } catch (SQLException e) {
       connection.close();
       throw e;
     }
+  }
+
+  /** JDBC has no common way to name certificates; empty for drivers that Minos does not know. */
+  static Map<String, String> tlsProperties(String url, TlsSettings tls) {
+    String ca = tls.ca().toAbsolutePath().toString();
+    if (url.startsWith("jdbc:postgresql:")) {
+      return Map.of("sslmode", "verify-ca", "sslrootcert", ca);
+    }
+    return url.startsWith("jdbc:mariadb:")
+        ? Map.of("sslMode", "verify-ca", "serverSslCert", ca)
+        : Map.of();
   }
 
   private static void isolate(Connection connection, Isolation isolation) throws SQLException {
@@ -86,9 +105,9 @@ final class SqlConnection implements StoreConnection {
   }
 
   /** Limits how long a reply may take, if the driver can. */
-  private static void limitReplies(Connection connection) throws SQLException {
+  private static void limitReplies(Connection connection, Duration timeout) throws SQLException {
     try {
-      connection.setNetworkTimeout(Runnable::run, (int) TIMEOUT.toMillis());
+      connection.setNetworkTimeout(Runnable::run, (int) timeout.toMillis());
     } catch (SQLFeatureNotSupportedException e) {
       // The run limits each operation, too.
     }
@@ -112,7 +131,7 @@ final class SqlConnection implements StoreConnection {
     try {
       result = objects.perform(op);
     } catch (SQLException e) {
-      boolean isAnswered = rollBack() && connection.isValid((int) TIMEOUT.toSeconds());
+      boolean isAnswered = rollBack() && connection.isValid(timeoutSeconds);
       if (objects.hasSentWrite() && !(isAnswered && isUndone(e))) {
         throw e;
       }

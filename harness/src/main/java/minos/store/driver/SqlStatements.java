@@ -7,9 +7,12 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import minos.cluster.OperationArguments;
 import minos.history.Op;
+import minos.store.request.StoreOperations;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +38,7 @@ final class SqlStatements {
     if (op.f().equals("txn")) {
       return transaction(op);
     }
-    String object = op.extra().getOrDefault("object", "register").toString();
+    String object = StoreOperations.object(op);
     Object key = op.key();
     return switch (object + " " + op.f()) {
       case "register read", "register get" -> value("minos_register", key);
@@ -49,7 +52,8 @@ final class SqlStatements {
         int ignored = update("INSERT INTO minos_set (id, element) VALUES (?, ?)", key, op.value());
         yield op.value();
       }
-      case "set read" -> query("SELECT element FROM minos_set WHERE id = ? ORDER BY element", key);
+      case "set read", "rows read" ->
+          query("SELECT element FROM minos_set WHERE id = ? ORDER BY element", key);
       case "counter add" -> {
         updateOrInsert("minos_counter", "val + ?", key, op.value());
         yield op.value();
@@ -60,6 +64,23 @@ final class SqlStatements {
         yield op.value();
       }
       case "list read" -> list(key);
+      case "bank transfer" -> transfer(op);
+      case "bank read" -> counters();
+      case "monotonic inc" -> Map.of(OperationArguments.text(op), add(op.value(), 1));
+      case "monotonic read" -> ResultShapes.named(op, counters());
+      case "rows insert" -> insertFirst(op);
+      case "id generate" -> {
+        updateOrInsert("minos_counter", "val + ?", 0L, 1L);
+        yield value("minos_counter", 0L);
+      }
+      case "log send" -> {
+        List<?> message = OperationArguments.pair(op);
+        append(message.getFirst(), message.getLast());
+        yield list(message.getFirst()).size() - 1L;
+      }
+      case "log poll" ->
+          ResultShapes.polled(
+              op, (log, from) -> list(Long.valueOf(log)).stream().skip(from).toList());
       default ->
           throw new IllegalArgumentException(
               "the jdbc client does not support %s on a %s".formatted(op.f(), object));
@@ -69,6 +90,51 @@ final class SqlStatements {
   /** Whether the latest operation has sent a statement that writes. */
   boolean hasSentWrite() {
     return hasSentWrite;
+  }
+
+  private @Nullable Object transfer(Op op) throws SQLException {
+    long amount = ResultShapes.field(op, "amount");
+    // In the order of the accounts, so that transfers never wait for each other in a cycle.
+    for (Map.Entry<Long, Long> change :
+        new TreeMap<>(
+                Map.of(
+                    ResultShapes.field(op, "from"), -amount, ResultShapes.field(op, "to"), amount))
+            .entrySet()) {
+      long unused = add(change.getKey(), change.getValue());
+    }
+    return op.value();
+  }
+
+  /**
+   * Reads a counter and writes the sum, as applications do; only isolation keeps that from losing
+   * an update.
+   */
+  private long add(@Nullable Object key, long amount) throws SQLException {
+    if (!(value("minos_counter", key) instanceof Number old)) {
+      int ignored = update("INSERT INTO minos_counter (id, val) VALUES (?, ?)", key, amount);
+      return amount;
+    }
+    updateOrInsert("minos_counter", "?", key, old.longValue() + amount);
+    return old.longValue() + amount;
+  }
+
+  private Map<String, Object> counters() throws SQLException {
+    try (PreparedStatement statement = prepared("SELECT id, val FROM minos_counter");
+        ResultSet rows = statement.executeQuery()) {
+      Map<String, Object> counters = new TreeMap<>();
+      while (rows.next()) {
+        counters.put(rows.getString(1), rows.getLong(2));
+      }
+      return counters;
+    }
+  }
+
+  private @Nullable Object insertFirst(Op op) throws SQLException, DefiniteFailureException {
+    if (!query("SELECT element FROM minos_set WHERE id = ?", op.key()).isEmpty()) {
+      throw DefiniteFailureException.because("the key has a row");
+    }
+    int ignored = update("INSERT INTO minos_set (id, element) VALUES (?, ?)", op.key(), op.value());
+    return op.value();
   }
 
   private Object transaction(Op op) throws SQLException {

@@ -6,39 +6,66 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import minos.store.http.TlsSettings;
 import minos.time.Time;
 
 /** The protocols for which Minos has a built-in client. */
 public enum StoreProtocol {
-  REDIS(
-      "\"{address}:{client}\"",
-      "read-write register cas-register key-value set counter list-append queue txn-list-append"
-          + " txn-rw-register"),
+  REDIS("\"{address}:{client}\"", Operations.OF_DATABASES + ", queue enqueue, queue dequeue"),
   JDBC(
       "jdbc:postgresql://{address}:{client}/postgres",
-      "read-write register cas-register key-value set counter list-append txn-list-append"
-          + " txn-rw-register"),
-  ETCD("http://{address}:{client}", "read-write register cas-register key-value set");
+      Operations.OF_DATABASES + ", rows read, rows insert"),
+  ETCD("http://{address}:{client}", Operations.OF_ALL + ", watched write, watched watch");
+
+  /** Each is the kind of object and the name. */
+  private static final class Operations {
+    static final String OF_ALL =
+        "register read, register write, register cas, register delete, set add, set read";
+    static final String OF_DATABASES =
+        OF_ALL
+            + ", counter add, counter read, list append, list read, list txn, register txn, bank"
+            + " transfer, bank read, monotonic inc, monotonic read, id generate, log send, log"
+            + " poll";
+  }
 
   private final String example;
-  private final String workloads;
+  private final String operations;
 
   /**
    * @param example the address of a server in a store description
-   * @param workloads separated by spaces
    */
-  StoreProtocol(String example, String workloads) {
+  StoreProtocol(String example, String operations) {
     this.example = example;
-    this.workloads = workloads;
+    this.operations = operations;
   }
 
   public String example() {
     return example;
   }
 
-  /** The workloads that the client supports. */
-  public List<String> workloads() {
-    return List.of(workloads.split(" ", -1));
+  public boolean supports(String object, String name) {
+    return List.of(operations.split(", ", -1)).contains(object + " " + name);
+  }
+
+  /**
+   * Why the client cannot use these certificates, as the end of a sentence about them; empty if it
+   * can.
+   */
+  public Optional<String> tlsObstacle(String address, TlsSettings tls) {
+    return switch (this) {
+      case REDIS -> Optional.empty();
+      case ETCD ->
+          Optional.of("needs an address that begins with https in 'client'")
+              .filter(any -> !address.startsWith("https"));
+      case JDBC ->
+          Optional.of(
+                  "can give only 'ca' to the JDBC drivers of PostgreSQL and MariaDB; put anything"
+                      + " else into the URL")
+              .filter(any ->
+                  SqlConnection.tlsProperties(address, tls).isEmpty()
+                      || tls.hasCertificate()
+                      || tls.serverName().isPresent());
+    };
   }
 
   /** Whether the client sends requests on a connection before earlier ones were answered. */
@@ -93,17 +120,14 @@ public enum StoreProtocol {
   public StoreDriver driver(DriverSettings settings, Time time) {
     return switch (this) {
       case REDIS ->
-          StoreDriver.blocking(
-              settings,
-              server -> RedisConnection.open(server, settings.user(), settings.password()),
-              time);
+          StoreDriver.blocking(settings, server -> RedisConnection.open(server, settings), time);
       case JDBC -> {
         SqlTables tables = new SqlTables();
         yield StoreDriver.blocking(
             settings, server -> SqlConnection.open(server, settings, tables), time);
       }
       case ETCD -> {
-        EtcdGateway gateway = new EtcdGateway(settings.user(), settings.password());
+        EtcdGateway gateway = new EtcdGateway(settings);
         yield new StoreDriver(
             process -> new EtcdClient(gateway, settings.servers(), process, time), gateway::close);
       }

@@ -32,6 +32,11 @@ final class DeadlineStream extends FilterInputStream {
     isInHeader = false;
   }
 
+  void expectEndlessBody() {
+    deadlineNanos = clock.nanos() + Duration.ofDays(1).toNanos();
+    isInHeader = false;
+  }
+
   boolean hasJustRead() {
     return clock.nanos() - readNanos < JUST_NANOS;
   }

@@ -1,6 +1,7 @@
 package minos.store.http;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
@@ -25,7 +26,12 @@ public final class HttpClientPool implements AutoCloseable {
 
   private final Map<String, Deque<HttpServerConnection>> idle = new ConcurrentHashMap<>();
   private final Set<HttpServerConnection> open = ConcurrentHashMap.newKeySet();
+  private final Optional<TlsSettings> tls;
   private volatile boolean closed;
+
+  public HttpClientPool(Optional<TlsSettings> tls) {
+    this.tls = tls;
+  }
 
   /**
    * @param body empty to send none
@@ -63,6 +69,19 @@ public final class HttpClientPool implements AutoCloseable {
     }
   }
 
+  /**
+   * Sends a request whose response goes on until the caller closes it, on a connection of its own.
+   */
+  public InputStream stream(Request request, Duration patience) throws IOException {
+    HttpServerConnection connection = HttpServerConnection.open(request.uri(), tls);
+    try {
+      return connection.stream(request, patience);
+    } catch (IOException e) {
+      connection.close();
+      throw e;
+    }
+  }
+
   private HttpServerConnection take(Deque<HttpServerConnection> ofServer, URI uri)
       throws ConnectException {
     for (HttpServerConnection used = ofServer.poll(); used != null; used = ofServer.poll()) {
@@ -71,7 +90,7 @@ public final class HttpClientPool implements AutoCloseable {
       }
       close(used);
     }
-    HttpServerConnection fresh = HttpServerConnection.open(uri);
+    HttpServerConnection fresh = HttpServerConnection.open(uri, tls);
     open.add(fresh);
     return fresh;
   }

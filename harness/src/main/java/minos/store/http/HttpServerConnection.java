@@ -1,5 +1,6 @@
 package minos.store.http;
 
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -9,9 +10,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLSocketFactory;
 import minos.store.http.HttpClientPool.Request;
 import minos.store.http.HttpClientPool.Response;
 import org.apache.hc.core5.http.ClassicHttpRequest;
@@ -20,6 +18,7 @@ import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.HttpHeaders;
+import org.apache.hc.core5.http.HttpStatus;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.impl.DefaultConnectionReuseStrategy;
 import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
@@ -73,15 +72,16 @@ final class HttpServerConnection implements AutoCloseable {
   /**
    * @throws ConnectException whatever went wrong, since no request was sent
    */
-  static HttpServerConnection open(URI uri) throws ConnectException {
+  static HttpServerConnection open(URI uri, Optional<TlsSettings> tls) throws ConnectException {
     boolean isSecure = uri.getScheme().equals("https");
     int port = uri.getPort() >= 0 ? uri.getPort() : isSecure ? 443 : 80;
     Socket plain = new Socket();
     try {
       plain.setTcpNoDelay(true);
       plain.connect(new InetSocketAddress(uri.getHost(), port), CONNECT_MILLIS);
+      plain.setSoTimeout(HANDSHAKE_MILLIS);
       return new HttpServerConnection(
-          plain, isSecure ? secured(plain, uri.getHost(), port) : plain);
+          plain, isSecure ? TlsSettings.secure(tls, plain, uri.getHost()) : plain);
     } catch (IOException e) {
       Closer.closeQuietly(plain);
       throw (ConnectException)
@@ -91,19 +91,6 @@ final class HttpServerConnection implements AutoCloseable {
                       : "no connection: " + e.getMessage())
               .initCause(e);
     }
-  }
-
-  private static Socket secured(Socket plain, String host, int port) throws IOException {
-    SSLSocket socket =
-        (SSLSocket)
-            ((SSLSocketFactory) SSLSocketFactory.getDefault())
-                .createSocket(plain, host, port, true);
-    SSLParameters parameters = socket.getSSLParameters();
-    parameters.setEndpointIdentificationAlgorithm("HTTPS");
-    socket.setSSLParameters(parameters);
-    socket.setSoTimeout(HANDSHAKE_MILLIS);
-    socket.startHandshake();
-    return socket;
   }
 
   Response exchange(Request request, Duration patience) throws IOException {
@@ -129,6 +116,27 @@ final class HttpServerConnection implements AutoCloseable {
           new String(body, StandardCharsets.UTF_8),
           entity == null || entity.isChunked() || entity.getContentLength() >= 0,
           Optional.ofNullable(response.getFirstHeader(HttpHeaders.LOCATION)).map(Header::getValue));
+    } catch (HttpException e) {
+      throw new IOException("the response is not HTTP: " + e.getMessage(), e);
+    }
+  }
+
+  /** Returns the body of a response that never ends; closing it closes the connection. */
+  InputStream stream(Request request, Duration patience) throws IOException {
+    in.expectHeaderWithin(patience);
+    try {
+      ClassicHttpResponse response =
+          EXECUTOR.execute(encoded(request), http, HttpCoreContext.create());
+      if (response.getCode() != HttpStatus.SC_OK || response.getEntity() == null) {
+        throw new IOException("HTTP " + response.getCode());
+      }
+      in.expectEndlessBody();
+      return new FilterInputStream(response.getEntity().getContent()) {
+        @Override
+        public void close() {
+          HttpServerConnection.this.close();
+        }
+      };
     } catch (HttpException e) {
       throw new IOException("the response is not HTTP: " + e.getMessage(), e);
     }

@@ -1,42 +1,109 @@
 package minos.store.parse;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import minos.check.linear.Linearizability;
+import minos.external.ProgramChecker;
+import minos.external.ProgramModel;
+import minos.external.ProgramWorkload;
+import minos.external.UserProgram;
+import minos.run.Workload;
 import minos.store.description.BuiltInClientDescription;
 import minos.store.description.ClientProgramDescription;
+import minos.store.description.StoreClients;
+import minos.store.description.StoreWorkloads;
 import minos.store.driver.StoreProtocol;
+import minos.store.http.ConnectionSettings;
+import minos.store.http.TlsSettings;
 import minos.store.request.Placeholders;
-import minos.store.request.StoreOperation;
+import minos.store.request.RequestDescription;
+import minos.store.request.StoreCommandFactory;
+import minos.store.request.StoreOperations;
 import minos.store.request.TextTemplate;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 import minos.yaml.YamlNode;
 
 /**
- * Parses {@code client} in a store description: the command of a client program, or a protocol for
+ * Parses how operations reach a store: requests, the command of a client program, or a protocol for
  * which Minos has a client, such as {@code {redis: "{address}:{client}"}}.
+ *
+ * @param places of the servers that clients talk to
  */
-record ClientDescriptionParser(YamlFields root, Placeholders places) {
+record ClientDescriptionParser(YamlFields root, DescriptionContext context, Placeholders places) {
+  static final String OPERATIONS = "operations";
+
   private static final String CLIENT = "client";
-  private static final String OPERATIONS = "operations";
   private static final String USER = "user";
   private static final String PASSWORD = "password";
+  private static final String TLS = "tls";
+  private static final String TIMEOUT = "timeout";
+  private static final String WORKLOADS = "workloads";
+  private static final String GENERATOR = "generator";
+  private static final String MODEL = "model";
+  private static final String CHECKER = "checker";
+  static final List<String> KEYS = List.of(CLIENT, OPERATIONS, TLS, TIMEOUT, WORKLOADS);
+
+  StoreClients parse() throws MalformedYamlException {
+    Optional<BuiltInClientDescription> driver = driver();
+    Optional<ClientProgramDescription> program = driver.isPresent() ? Optional.empty() : program();
+    ConnectionSettings connection = new ConnectionSettings(timeout(), tls());
+    Optional<String> obstacle =
+        driver.flatMap(it ->
+            connection.tls().flatMap(tls -> it.protocol().tlsObstacle(it.address().text(), tls)));
+    if (obstacle.isPresent()) {
+      throw root.error(TLS, obstacle.get());
+    }
+    return new StoreClients(calls(), program, driver, connection, workloads());
+  }
+
+  private Map<String, RequestDescription> calls() throws MalformedYamlException {
+    Map<String, RequestDescription> calls = new LinkedHashMap<>();
+    addCalls(root, StoreOperations.TOP_LEVEL, calls);
+    if (root.node(OPERATIONS).orElse(null) instanceof YamlNode.Mapping requests) {
+      addCalls(root.part(OPERATIONS, requests), requests.keys().keySet(), calls);
+    }
+    return calls;
+  }
+
+  private void addCalls(
+      YamlFields part, Collection<String> names, Map<String, RequestDescription> calls)
+      throws MalformedYamlException {
+    for (String name : names) {
+      Optional<RequestDescription> call =
+          RequestDescriptionParser.operation(part, name, places.ofServer());
+      if (call.isPresent() && root.node(CLIENT).isPresent()) {
+        throw part.error(
+            name, "and 'client' cannot be combined; the client carries out all operations");
+      }
+      if (call.isPresent() && calls.put(name, call.get()) != null) {
+        throw part.error(name, "has a request at the top level, too; keep one");
+      }
+    }
+  }
 
   /** Returns the client program; empty if the file has none. */
-  Optional<ClientProgramDescription> program(Path folder) throws MalformedYamlException {
+  private Optional<ClientProgramDescription> program() throws MalformedYamlException {
     Optional<String> command = root.text(CLIENT);
-    Set<StoreOperation> operations = operations();
+    Set<String> operations = operations();
     if (command.isEmpty()) {
       if (!operations.isEmpty()) {
         throw root.error(OPERATIONS, "needs 'client', the program that carries them out");
       }
       return Optional.empty();
     }
-    if (operations.isEmpty()) {
+    if (operations.isEmpty() && root.node(WORKLOADS).isEmpty()) {
       throw root.error(
           CLIENT,
           "needs 'operations', the operations that the program supports, such as [read, write]");
@@ -44,13 +111,13 @@ record ClientDescriptionParser(YamlFields root, Placeholders places) {
     return Optional.of(
         new ClientProgramDescription(
             root.place(CLIENT),
-            folder,
-            Placeholders.words(root, CLIENT, command.get(), places.ofServer()),
+            context.folder(),
+            Placeholders.words(root, CLIENT, command.get(), places.ofCommand(false)),
             operations));
   }
 
   /** Returns the built-in client; empty if the file names no protocol. */
-  Optional<BuiltInClientDescription> driver() throws MalformedYamlException {
+  private Optional<BuiltInClientDescription> driver() throws MalformedYamlException {
     if (!(root.node(CLIENT).orElse(null) instanceof YamlNode.Mapping)) {
       return Optional.empty();
     }
@@ -67,39 +134,97 @@ record ClientDescriptionParser(YamlFields root, Placeholders places) {
     }
     StoreProtocol protocol = StoreProtocol.named(named.getFirst()).orElseThrow();
     TextTemplate address = new TextTemplate(part.required(protocol.label(), protocol.example()));
-    Placeholders.requireKnown(part, protocol.label(), address, places.ofServer());
-    Set<StoreOperation> chosen = operations();
-    BuiltInClientDescription driver =
+    Placeholders.requireKnown(part, protocol.label(), address, places.ofCommand(false));
+    return Optional.of(
         new BuiltInClientDescription(
             root.place(CLIENT),
             protocol,
             address,
             Placeholders.withEnvironment(part, USER, part.text(USER).orElse("")),
             Placeholders.withEnvironment(part, PASSWORD, part.text(PASSWORD).orElse("")),
-            chosen.isEmpty() ? StoreOperation.of(protocol.workloads()) : chosen);
-    if (driver.workloads().isEmpty()) {
-      throw root.error(
-          OPERATIONS,
-          "has too few operations for any workload of the %s client; remove the key, or choose from: %s"
-              .formatted(protocol.label(), words(StoreOperation.of(protocol.workloads()))));
-    }
-    return Optional.of(driver);
+            operations()));
   }
 
-  private static String words(Set<StoreOperation> operations) {
-    return String.join(", ", operations.stream().map(StoreOperation::word).toList());
+  private Set<String> operations() throws MalformedYamlException {
+    return root.node(OPERATIONS).orElse(null) instanceof YamlNode.Mapping
+        ? Set.of()
+        : new LinkedHashSet<>(root.texts(OPERATIONS));
   }
 
-  private Set<StoreOperation> operations() throws MalformedYamlException {
-    Set<StoreOperation> operations = EnumSet.noneOf(StoreOperation.class);
-    for (String name : root.texts(OPERATIONS)) {
-      operations.add(
-          StoreOperation.named(name)
-              .orElseThrow(() ->
-                  root.error(
-                      OPERATIONS,
-                      "has '" + name + "'; known operations: " + StoreOperation.all())));
+  private Optional<Duration> timeout() throws MalformedYamlException {
+    if (root.node(TIMEOUT).isEmpty()) {
+      return Optional.empty();
     }
-    return operations;
+    Duration timeout = ServerDescriptionParser.duration(root, TIMEOUT, Duration.ZERO);
+    if (timeout.toMillis() < 1 || timeout.toMinutes() >= 10) {
+      throw root.error(TIMEOUT, "must be at least 1ms, and less than 10m");
+    }
+    return Optional.of(timeout);
+  }
+
+  private Optional<TlsSettings> tls() throws MalformedYamlException {
+    if (root.node(TLS).isEmpty()) {
+      return Optional.empty();
+    }
+    YamlFields part = root.part(TLS, root.node(TLS).orElseThrow());
+    part.requireKnownKeys(List.of("ca", "cert", "key", "server-name"));
+    Optional<TlsSettings.Identity> client =
+        part.node("cert").isEmpty() && part.node("key").isEmpty()
+            ? Optional.empty()
+            : Optional.of(new TlsSettings.Identity(file(part, "cert"), file(part, "key")));
+    try {
+      return Optional.of(TlsSettings.read(file(part, "ca"), client, part.text("server-name")));
+    } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+      throw root.error(TLS, "cannot be used: " + e.getMessage());
+    }
+  }
+
+  private Path file(YamlFields part, String key) throws MalformedYamlException {
+    String name = part.required(key, "certs/" + key + ".pem");
+    Path file = context.folder().resolve(Placeholders.withEnvironment(part, key, name));
+    if (!Files.isRegularFile(file)) {
+      throw part.error(key, "is '" + name + "', which cannot be read");
+    }
+    return file;
+  }
+
+  private List<Workload> workloads() throws MalformedYamlException {
+    List<Workload> workloads = new ArrayList<>();
+    for (YamlFields all : root.parts(WORKLOADS)) {
+      for (String name : all.mapping().keys().keySet()) {
+        if (!name.matches("[a-z][a-z0-9-]*")
+            || StoreWorkloads.isInstalled(name)
+            || StoreOperations.OBJECTS.contains(name)) {
+          throw all.error(
+              name,
+              "is not a name of lowercase letters that Minos does not use itself; choose another"
+                  + " one");
+        }
+        YamlFields part = all.part(name, all.node(name).orElseThrow());
+        part.requireKnownKeys(List.of(GENERATOR, MODEL, CHECKER));
+        if (part.node(MODEL).isPresent() == part.node(CHECKER).isPresent()) {
+          throw all.error(name, "needs either 'model' or 'checker'");
+        }
+        workloads.add(
+            new ProgramWorkload(
+                name,
+                program(part, GENERATOR),
+                part.node(MODEL).isPresent()
+                    ? new Linearizability(new ProgramModel(name, program(part, MODEL)))
+                    : new ProgramChecker(name, program(part, CHECKER))));
+      }
+    }
+    return workloads;
+  }
+
+  private UserProgram program(YamlFields part, String key) throws MalformedYamlException {
+    List<String> words =
+        Placeholders.words(part, key, part.required(key, "python3 " + key + ".py"), List.of())
+            .stream()
+            .map(word -> word.fill(Map.of()))
+            .toList();
+    return new UserProgram(
+        part.place(key) + ": the " + key,
+        StoreCommandFactory.of(words, context.folder(), Map.of()));
   }
 }

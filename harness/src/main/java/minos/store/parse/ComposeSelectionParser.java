@@ -1,141 +1,160 @@
 package minos.store.parse;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
-import minos.host.cluster.ServerPort;
+import java.util.stream.Stream;
 import minos.store.compose.ComposeFile;
 import minos.store.compose.ComposeService;
-import minos.store.description.StoreImage;
+import minos.text.ClosestMatch;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 
 /**
- * Parses {@code compose} and {@code nodes} in a store description, which select services of a
- * compose file as nodes, such as {@code compose: docker-compose.yml} and {@code nodes: [db1, db2,
- * db3]}.
+ * Parses {@code compose}, {@code profiles} and {@code nodes} in a store description, which select
+ * services of a compose file.
+ *
+ * @param compose empty if the description names no such file
  */
-final class ComposeSelectionParser {
-  static final String COMPOSE = "compose";
-  private static final String NODES = "nodes";
-  static final List<String> KEYS = List.of(COMPOSE, NODES);
+record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profiles) {
+  static final String NODES = "nodes";
 
-  private ComposeSelectionParser() {}
+  private static final String COMPOSE = "compose";
+  private static final String PROFILES = "profiles";
+  static final List<String> KEYS = List.of(COMPOSE, NODES, PROFILES);
 
-  /**
-   * The services in the order of the nodes; empty if the description names no compose file.
-   *
-   * @param folder of the description
-   */
-  static List<ComposeService> services(YamlFields root, Path folder) throws MalformedYamlException {
+  static ComposeSelectionParser of(YamlFields root, DescriptionContext context)
+      throws MalformedYamlException {
     if (root.node(COMPOSE).isEmpty()) {
-      if (root.node(NODES).isPresent()) {
-        throw root.error(
-            NODES,
-            "names services of a compose file; add that file, such as 'compose:"
-                + " docker-compose.yml'");
-      }
-      return List.of();
+      return new ComposeSelectionParser(Optional.empty(), List.of());
     }
     for (String other : List.of("image", "build", "arguments")) {
       if (root.node(other).isPresent()) {
         throw root.error(other, "and 'compose' exclude each other; keep one");
       }
     }
-    ComposeFile compose = read(root, folder);
-    List<String> names = root.texts(NODES);
-    if (names.isEmpty()) {
-      names = compose.likelyNodes();
-    }
-    if (names.isEmpty()) {
-      throw root.error(
-          COMPOSE,
-          "has services with different images (%s); name the nodes, such as 'nodes: [%s]'"
-              .formatted(
-                  String.join(", ", compose.names()),
-                  compose.names().stream().findFirst().orElse("db1")));
-    }
-    List<ComposeService> services = new ArrayList<>();
-    for (String name : names) {
-      ComposeService service = compose.services().get(name);
-      if (service == null) {
-        throw root.error(
-            NODES,
-            "has '%s', but the services of %s are %s"
-                .formatted(name, compose.file(), String.join(", ", compose.names())));
-      }
-      services.add(service);
-    }
-    requireSameImage(services);
-    return services;
-  }
-
-  /** The names of the services that are no nodes. */
-  static List<String> others(YamlFields root, Path folder, List<ComposeService> nodes)
-      throws MalformedYamlException {
-    Set<String> started = nodes.stream().map(ComposeService::name).collect(Collectors.toSet());
-    return nodes.isEmpty()
-        ? List.of()
-        : read(root, folder).names().stream().filter(name -> !started.contains(name)).toList();
-  }
-
-  private static ComposeFile read(YamlFields root, Path folder) throws MalformedYamlException {
     String name = root.required(COMPOSE, "docker-compose.yml");
-    Path file = folder.resolve(name);
-    Path here = Path.of("").toAbsolutePath();
+    ComposeFile file;
     try {
-      return ComposeFile.read(file.startsWith(here) ? here.relativize(file) : file);
+      file = ComposeFile.read(context.file(name), context.variables().environment());
     } catch (IOException e) {
       throw root.error(COMPOSE, "is '" + name + "', which cannot be read");
     }
-  }
-
-  private static void requireSameImage(List<ComposeService> services)
-      throws MalformedYamlException {
-    ComposeService first = services.getFirst();
-    for (ComposeService each : services) {
-      boolean isBuilt = first.image().build().isPresent();
-      if (isBuilt
-          ? !each.image().build().equals(first.image().build())
-          : !each.image().name().equals(first.image().name())) {
-        throw new MalformedYamlException(
-            each.place().file(),
-            each.place().line(),
-            "'%s' has a different image than '%s'; all nodes need the same one"
-                .formatted(each.name(), first.name()));
-      }
-      if (!isBuilt && each.image().name().isEmpty()) {
-        throw new MalformedYamlException(
-            each.place().file(),
-            each.place().line(),
-            "'" + each.name() + "' has neither 'image' nor 'build'");
+    List<String> known =
+        file.services().values().stream()
+            .flatMap(it -> it.start().profiles().stream())
+            .distinct()
+            .toList();
+    for (String profile : root.texts(PROFILES)) {
+      if (!known.contains(profile)) {
+        throw root.error(
+            PROFILES, "has an " + ClosestMatch.unknownMessage("profile", profile, known));
       }
     }
+    return new ComposeSelectionParser(Optional.of(file), root.texts(PROFILES));
   }
 
-  /** The image of the nodes. */
-  static StoreImage image(List<ComposeService> services, String store) {
-    ComposeService first = services.getFirst();
-    return first
-        .image()
-        .build()
-        .map(build -> StoreImage.built(store, build, first.place().toString()))
-        .orElseGet(() ->
-            new StoreImage(
-                first.image().name().orElseThrow(), Optional.empty(), first.place().toString()));
+  /**
+   * The services of a role: those in {@code nodes}, or else the one with its name.
+   *
+   * @param role empty in a description without roles, where the largest group of services is the
+   *     default
+   */
+  List<ComposeService> services(YamlFields keys, String role) throws MalformedYamlException {
+    List<String> names = keys.texts(NODES);
+    if (compose.isEmpty()) {
+      if (!names.isEmpty()) {
+        throw keys.error(
+            NODES,
+            "names services of a compose file; add that file, such as 'compose:"
+                + " docker-compose.yml'");
+      }
+      return List.of();
+    }
+    ComposeFile file = compose.get();
+    if (names.isEmpty()) {
+      names =
+          role.isEmpty()
+              ? file.likelyNodes(profiles)
+              : Stream.of(role).filter(file.names()::contains).toList();
+    }
+    if (names.isEmpty() && role.isEmpty()) {
+      throw keys.error(
+          COMPOSE,
+          "has services with different images (%s); name the nodes, such as 'nodes: [%s]', or define 'roles'"
+              .formatted(
+                  String.join(", ", file.names()),
+                  file.names().stream().findFirst().orElse("db1")));
+    }
+    List<ComposeService> services = new ArrayList<>();
+    for (String name : names) {
+      ComposeService service = file.services().get(name);
+      if (service == null) {
+        throw keys.error(
+            NODES,
+            "has '%s', but the services of %s are %s"
+                .formatted(name, file.file(), String.join(", ", file.names())));
+      }
+      if (service.image().build().isEmpty() && service.image().name().isEmpty()) {
+        throw new MalformedYamlException(
+            file.file(), service.place().line(), "'" + name + "' has neither 'image' nor 'build'");
+      }
+      services.add(service);
+    }
+    return services;
   }
 
-  /** The port for clients if the description lists no ports: the first one of the compose file. */
-  static List<ServerPort> ports(List<ComposeService> services) {
+  /**
+   * One service for each node: as many as the file has replicas, or as wanted. A single service can
+   * have any number.
+   *
+   * @return fewer than wanted if the file has no more
+   */
+  List<ComposeService> instances(List<ComposeService> services, OptionalInt wanted) {
+    String project = compose.map(ComposeFile::project).orElse("");
     return services.stream()
-        .limit(1)
-        .flatMap(service -> service.network().ports().stream().limit(1))
-        .map(port -> new ServerPort("client", false, OptionalInt.of(port)))
+        .flatMap(it ->
+            it
+                .instances(
+                    services.size() == 1
+                        ? wanted.orElse(it.start().replicas())
+                        : it.start().replicas(),
+                    project)
+                .stream())
+        .limit(wanted.orElse(Integer.MAX_VALUE))
         .toList();
+  }
+
+  /** The names of the services that Compose would start besides these. */
+  List<String> others(Collection<ComposeService> chosen) {
+    Set<String> names = chosen.stream().map(ComposeService::name).collect(Collectors.toSet());
+    return compose.stream()
+        .flatMap(file -> file.started(profiles).stream())
+        .map(ComposeService::name)
+        .filter(name -> !names.contains(name))
+        .toList();
+  }
+
+  /** Names what a run with these services leaves out of the file, one line each. */
+  List<String> leftOut(List<ComposeService> started) {
+    if (compose.isEmpty()) {
+      return List.of();
+    }
+    List<String> lines = new ArrayList<>();
+    if (!others(started).isEmpty()) {
+      lines.add(
+          "%s: these services were not started, so the store was tested without them: %s; with 'roles', all are started"
+              .formatted(compose.get().file(), String.join(", ", others(started))));
+    }
+    List<String> ignored = compose.get().ignored(started);
+    if (!ignored.isEmpty()) {
+      lines.add(compose.get().file() + ": not applied: " + String.join(", ", ignored));
+    }
+    return lines;
   }
 }

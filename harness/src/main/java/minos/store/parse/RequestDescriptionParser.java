@@ -13,7 +13,7 @@ import minos.store.request.AnswerPattern;
 import minos.store.request.Placeholders;
 import minos.store.request.RequestDescription;
 import minos.store.request.RequestTemplate;
-import minos.store.request.StoreOperation;
+import minos.store.request.StoreOperations;
 import minos.store.request.TextTemplate;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
@@ -23,16 +23,20 @@ import minos.yaml.YamlNode;
 final class RequestDescriptionParser {
   private RequestDescriptionParser() {}
 
-  /** Parses the request for an operation; empty if the file has none. */
-  static Optional<RequestDescription> operation(
-      YamlFields root, StoreOperation operation, Placeholders places)
+  /**
+   * Parses the request for an operation; empty if the file has none.
+   *
+   * @param ofServer the placeholders of the servers that clients talk to
+   */
+  static Optional<RequestDescription> operation(YamlFields root, String name, List<String> ofServer)
       throws MalformedYamlException {
-    List<String> known = places.ofServer();
-    known.addAll(operation.placeholders());
-    if (operation.changes()) {
+    List<String> known = new ArrayList<>(ofServer);
+    known.addAll(StoreOperations.placeholders(name));
+    if (StoreOperations.changes(name)) {
       known.add(Placeholders.REQUEST_ID);
     }
-    return call(root, operation.word(), known, operation.changes(), operation.returnsValue());
+    return call(
+        root, name, known, StoreOperations.changes(name), StoreOperations.mayHaveResult(name));
   }
 
   /**
@@ -41,9 +45,7 @@ final class RequestDescriptionParser {
    */
   static Optional<RequestDescription> ready(YamlFields root, Placeholders places)
       throws MalformedYamlException {
-    List<String> known = places.ofServer();
-    known.add(Placeholders.MEMBERS);
-    return call(root, "ready", known, false, true);
+    return call(root, "ready", places.ofCommand(true), false, true);
   }
 
   /**
@@ -60,6 +62,21 @@ final class RequestDescriptionParser {
     List<String> known = places.ofServer();
     known.addAll(List.of(MembershipRequests.MEMBER, MembershipRequests.MEMBER_ID));
     return call(part, key, known, true, false);
+  }
+
+  /** Parses a step of {@code setup}; its command is a script for the shell. */
+  static RequestDescription step(YamlFields part, List<String> known)
+      throws MalformedYamlException {
+    Optional<TextTemplate> script =
+        part.node("http").isPresent()
+            ? Optional.empty()
+            : Placeholders.template(part, "command", known);
+    RequestTemplate request =
+        script.isPresent()
+            ? new RequestTemplate.Command(List.of(script.get().asScript()))
+            : request(part, known, false);
+    return new RequestDescription(
+        request, true, false, conditions(part, "ok"), List.of(), List.of(), Optional.empty());
   }
 
   private static Optional<RequestDescription> call(

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.cluster.Secrets;
 import minos.store.compose.ComposeService;
+import minos.store.request.FileTemplate;
 import minos.store.request.TextTemplate;
 import minos.yaml.YamlNode;
 
@@ -58,9 +59,11 @@ final class SecretFinder {
   /**
    * @param text the whole file, whose comments are stored, too
    */
-  static Secrets in(String text, YamlNode root, List<ComposeService> services) {
+  static Secrets in(
+      String text, YamlNode root, List<ComposeService> services, List<FileTemplate> templates) {
     SecretFinder finder = new SecretFinder();
     finder.search("", root);
+    templates.forEach(template -> finder.search("", template.text()));
     text.lines()
         .filter(line -> line.contains("#"))
         .forEach(line -> finder.search("", line.substring(line.indexOf('#'))));
@@ -69,7 +72,7 @@ final class SecretFinder {
       Stream.of(
               service.program().command().orElse(List.of()),
               service.program().entrypoint().orElse(List.of()),
-              service.healthCheck())
+              service.start().healthCheck())
           .forEach(words -> finder.search("", String.join(" ", words)));
     }
     return new Secrets(finder.found);

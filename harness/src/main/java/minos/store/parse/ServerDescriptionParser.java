@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import minos.cluster.StoredFiles;
 import minos.host.cluster.FileGlob;
 import minos.host.cluster.ServerPort;
+import minos.store.compose.ComposeService;
 import minos.store.description.ServerDescription;
 import minos.store.description.ServerFiles;
 import minos.store.request.Placeholders;
@@ -35,7 +36,10 @@ final class ServerDescriptionParser {
           "data",
           "files",
           "start",
-          "restart");
+          "restart",
+          FileTemplateParser.KEY,
+          "prepare",
+          "as-root");
 
   private static final Duration START_LIMIT = Duration.ofSeconds(20);
   private static final int PORT_MAX = 65_535;
@@ -45,35 +49,56 @@ final class ServerDescriptionParser {
   private final Placeholders places;
 
   /**
-   * @param usual ports if the description lists none
+   * @param services whose first port is that for clients if the description lists none
+   * @param ofRoles see {@link Placeholders#ofRoles}
    */
-  ServerDescriptionParser(YamlFields root, List<ServerPort> usual) throws MalformedYamlException {
+  ServerDescriptionParser(YamlFields root, List<ComposeService> services, List<String> ofRoles)
+      throws MalformedYamlException {
     this.root = root;
-    this.ports = root.node("ports").isPresent() ? ports(root) : usual;
-    this.places = Placeholders.of(ports, root);
+    this.ports =
+        root.node("ports").isPresent()
+            ? ports(root)
+            : services.stream()
+                .limit(1)
+                .flatMap(service -> service.network().ports().stream().limit(1))
+                .map(port -> new ServerPort("client", false, OptionalInt.of(port)))
+                .toList();
+    this.places = Placeholders.of(ports, root).among(ofRoles);
   }
 
   Placeholders placeholders() {
     return places;
   }
 
+  /** The placeholders of the server and of the cluster. */
+  List<String> allPlaceholders() {
+    return places.ofCommand(root.node("member").isPresent());
+  }
+
   /**
    * @param hasImage whether servers may do without a command
    */
-  ServerDescription description(Path folder, boolean hasImage) throws MalformedYamlException {
+  ServerDescription description(DescriptionContext context, boolean hasImage)
+      throws MalformedYamlException {
     Optional<TextTemplate> member = Placeholders.template(root, "member", places.ofServer());
-    List<String> known = places.ofCommand(member.isPresent());
+    List<String> known = allPlaceholders();
     String example = "./store --port {client} --data {data}";
     String command = hasImage ? root.text("command").orElse("") : root.required("command", example);
     return new ServerDescription(
         new ServerDescription.Program(
-            folder,
+            context.folder(),
             Placeholders.words(root, "command", command, known),
             Placeholders.words(root, "arguments", root.text("arguments").orElse(""), known),
-            environment(known)),
+            environment(known),
+            Placeholders.template(root, "prepare", known),
+            !isAlways(root, "as-root", "always")),
         ports,
         member,
-        new ServerFiles(logs(), data(), storedFiles()),
+        new ServerFiles(
+            logs(),
+            data(),
+            storedFiles(),
+            new FileTemplateParser(context, known).parse(root, hasImage)),
         startLimit(),
         isAlways(root, "restart", "never"));
   }

@@ -7,15 +7,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import minos.cluster.LogLines;
 import minos.cluster.ServerLogFormat;
-import minos.store.description.LogLines;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 
 /** Parses how the servers log their state: {@code events: {line: 'term=(?<term>\d+)'}}. */
 final class ServerLogFormatParser {
-  static final String KEY = "events";
-  static final String TRIGGERS = "faults-after";
+  private static final String KEY = "events";
+  private static final String TRIGGERS = "faults-after";
+  private static final String FORBIDDEN = "logs-must-not";
+  private static final String REQUIRED = "logs-must";
+  static final List<String> KEYS = List.of(KEY, TRIGGERS, FORBIDDEN, REQUIRED);
 
   private static final String LINE = "line";
   private static final String JSON = "json";
@@ -61,7 +64,8 @@ final class ServerLogFormatParser {
   }
 
   static LogLines lines(YamlFields root) throws MalformedYamlException {
-    return new LogLines(patterns(root, TRIGGERS));
+    return new LogLines(
+        patterns(root, TRIGGERS), patterns(root, FORBIDDEN), patterns(root, REQUIRED));
   }
 
   private static List<Pattern> patterns(YamlFields root, String key) throws MalformedYamlException {

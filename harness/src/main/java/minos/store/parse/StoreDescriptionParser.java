@@ -5,24 +5,27 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import minos.cluster.NodeRole;
+import minos.cluster.StoreChoices;
+import minos.host.cluster.ServerPort;
 import minos.store.compose.ComposeService;
-import minos.store.description.BuiltInClientDescription;
-import minos.store.description.ClientProgramDescription;
 import minos.store.description.Promises;
-import minos.store.description.StoreClients;
+import minos.store.description.RoleDescription;
+import minos.store.description.SetupStep;
+import minos.store.description.StartOrder;
 import minos.store.description.StoreDescription;
-import minos.store.description.StoreVersions;
+import minos.store.description.StoreVersion;
+import minos.store.description.StoreWorkloads;
+import minos.store.request.FileTemplate;
 import minos.store.request.Placeholders;
-import minos.store.request.RequestDescription;
-import minos.store.request.StoreOperation;
+import minos.store.request.StoreOperations;
 import minos.text.ClosestMatch;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
@@ -31,44 +34,34 @@ import minos.yaml.YamlParser;
 /** Parses a store description; reports each mistake with its line and how to correct it. */
 public final class StoreDescriptionParser {
   private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N} ._-]{0,59}");
+  private static final String SETUP = "setup";
   private static final List<String> KEYS =
-      List.of(
-          "ready",
-          "leads",
-          "takeover",
-          "client",
-          "operations",
-          MembershipRequestsParser.KEY,
-          Promises.KEY,
-          ServerLogFormatParser.KEY,
-          ServerLogFormatParser.TRIGGERS,
-          FaultCommandParser.KEY);
+      Stream.of(
+              List.of("name", DescriptionVariables.KEY, RoleParser.KEY, RoleParser.CLIENTS, SETUP),
+              RoleParser.SERVER_KEYS,
+              ComposeSelectionParser.KEYS,
+              ClientDescriptionParser.KEYS,
+              List.of("takeover", Promises.KEY),
+              ServerLogFormatParser.KEYS,
+              StoreOperations.TOP_LEVEL)
+          .flatMap(List::stream)
+          .toList();
 
   private static final Duration TAKEOVER = Duration.ofSeconds(3);
 
-  private final String file;
   private final YamlFields root;
-  private final Placeholders places;
-  private final List<ComposeService> services;
+  private final DescriptionContext context;
+  private final ComposeSelectionParser compose;
+  private final List<RoleDescription> roles;
 
-  /**
-   * @param folder of the file
-   */
-  private StoreDescriptionParser(String file, YamlFields root, Path folder)
+  private StoreDescriptionParser(YamlFields written, Path folder, StoreChoices choices)
       throws MalformedYamlException {
-    List<String> keys = new ArrayList<>(List.of("name"));
-    keys.addAll(ServerDescriptionParser.KEYS);
-    keys.addAll(StoreImageParser.KEYS);
-    keys.addAll(ComposeSelectionParser.KEYS);
-    keys.addAll(KEYS);
-    keys.addAll(StoreVersionParser.KEYS);
-    Arrays.stream(StoreOperation.values()).map(StoreOperation::word).forEach(keys::add);
-    root.requireKnownKeys(keys);
-    this.file = file;
-    this.root = root;
-    this.services = ComposeSelectionParser.services(root, folder);
-    this.places =
-        new ServerDescriptionParser(root, ComposeSelectionParser.ports(services)).placeholders();
+    written.requireKnownKeys(KEYS);
+    DescriptionVariables variables = DescriptionVariables.parse(written, choices.variables());
+    root = written.part("the file", variables.fill(written.file(), written.mapping()));
+    context = new DescriptionContext(name(root), folder, variables);
+    compose = ComposeSelectionParser.of(root, context);
+    roles = new RoleParser(root, context, compose, choices.counts()).parse();
   }
 
   /**
@@ -76,20 +69,44 @@ public final class StoreDescriptionParser {
    */
   public static StoreDescription read(Path path) throws IOException, MalformedYamlException {
     Path folder = Optional.ofNullable(path.toAbsolutePath().getParent()).orElse(path);
-    return read(path.toString(), Files.readString(path), folder);
+    return read(path.toString(), Files.readString(path), folder, StoreChoices.NONE);
   }
 
   /**
    * @param file name of the description, for messages
    * @param folder in which the store's commands run
+   * @throws IllegalArgumentException with one clear line if the choices or the order of the start
+   *     are impossible
    */
-  public static StoreDescription read(String file, String text, Path folder)
+  public static StoreDescription read(String file, String text, Path folder, StoreChoices choices)
       throws MalformedYamlException {
     String needs = "a store description needs 'command', 'read' and 'write'";
     YamlFields root =
         YamlFields.of(
             file, YamlParser.read(file, text, needs), "the file", StoreDescriptionParser::unknown);
-    return new StoreDescriptionParser(file, root, folder).description(text, folder);
+    return new StoreDescriptionParser(root, folder, choices).description(text);
+  }
+
+  /**
+   * Parses a description again, with other variables or numbers of nodes.
+   *
+   * @throws IllegalArgumentException with one clear line if it has a mistake with these
+   */
+  public static StoreDescription reread(StoreDescription store, StoreChoices choices) {
+    StoreDescription.Source source = store.source();
+    boolean changesCounts =
+        store.hasRoles()
+            ? !choices.counts().isEmpty() && !choices.counts().equals(store.nodeRoles().counts())
+            : !Set.of("").containsAll(choices.counts().keySet());
+    if (!changesCounts
+        && source.variables().entrySet().containsAll(choices.variables().entrySet())) {
+      return store;
+    }
+    try {
+      return read(source.file(), source.text(), source.folder(), choices);
+    } catch (MalformedYamlException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
   }
 
   private static String unknown(String word, Collection<String> known) {
@@ -99,92 +116,163 @@ public final class StoreDescriptionParser {
             () -> "unknown key '%s'; known keys: %s".formatted(word, String.join(", ", known)));
   }
 
-  private StoreDescription description(String text, Path folder) throws MalformedYamlException {
-    ClientDescriptionParser clients = new ClientDescriptionParser(root, places);
-    Optional<BuiltInClientDescription> driver = clients.driver();
-    Optional<ClientProgramDescription> client =
-        driver.isPresent() ? Optional.empty() : clients.program(folder);
-    Map<StoreOperation, RequestDescription> calls = calls(driver.isPresent() || client.isPresent());
-    if (driver.isEmpty()) {
-      requireWorkload(client.map(ClientProgramDescription::operations).orElse(calls.keySet()));
-    }
-    StoreVersions versions = new StoreVersionParser(root, name(), folder, services).versions();
-    StoreDescription.Compose compose =
-        new StoreDescription.Compose(
-            services, ComposeSelectionParser.others(root, folder, services));
-    return new StoreDescription(
-        new StoreDescription.Source(file, text, SecretFinder.in(text, root.mapping(), services)),
-        name(),
-        versions,
-        compose,
-        new StoreClients(calls, client, driver),
-        Promises.parse(root),
-        control());
+  private StoreDescription description(String text) throws MalformedYamlException {
+    List<ComposeService> services =
+        roles.stream().flatMap(role -> role.services().stream()).toList();
+    List<FileTemplate> templates =
+        roles.stream()
+            .flatMap(role -> role.versions().all().stream())
+            .flatMap(version -> version.server().files().templates().stream())
+            .toList();
+    StoreDescription store =
+        new StoreDescription(
+            new StoreDescription.Source(
+                root.file(),
+                text,
+                context.folder(),
+                context.variables().values(),
+                SecretFinder.in(text, root.mapping(), services, templates)),
+            context.store(),
+            roles,
+            new ClientDescriptionParser(
+                    root, context, placeholders(role -> role.role().servesClients()))
+                .parse(),
+            Promises.parse(root),
+            new StoreDescription.Control(
+                setup(),
+                ServerLogFormatParser.format(root),
+                ServerLogFormatParser.lines(root),
+                ServerDescriptionParser.duration(root, "takeover", TAKEOVER),
+                compose.leftOut(services)));
+    requireWorkload(store);
+    requireRolesFit();
+    List<StartOrder.Stage> unused = StartOrder.of(store); // refuses a cycle
+    return store;
   }
 
-  private StoreDescription.Control control() throws MalformedYamlException {
-    return new StoreDescription.Control(
-        ready(),
-        new StoreDescription.Leader(
-            RequestDescriptionParser.question(root, "leads", places),
-            ServerLogFormatParser.format(root),
-            ServerDescriptionParser.duration(root, "takeover", TAKEOVER)),
-        MembershipRequestsParser.members(root, places),
-        new FaultCommandParser(root, places).faults(),
-        ServerLogFormatParser.lines(root));
+  /** The placeholders that all of some roles have. */
+  private Placeholders placeholders(Predicate<RoleDescription> wanted) {
+    List<List<String>> ports =
+        roles.stream().filter(wanted).map(StoreDescriptionParser::ports).toList();
+    return new Placeholders(
+        ports.getFirst().stream()
+            .filter(port -> ports.stream().allMatch(each -> each.contains(port)))
+            .toList(),
+        roles.stream()
+            .filter(role -> !role.name().isEmpty())
+            .flatMap(role ->
+                new Placeholders(ports(role), List.of())
+                    .ofRole(role.name(), role.server().member().isPresent()).stream())
+            .toList());
   }
 
-  /** The request {@code ready}, at the top level or below {@code start}. */
-  private Optional<RequestDescription> ready() throws MalformedYamlException {
-    for (YamlFields start : root.parts("start")) {
-      start.requireKnownKeys(List.of("within", "ready", StoreVersionParser.AT_START));
-      Optional<RequestDescription> ready = RequestDescriptionParser.ready(start, places);
-      if (ready.isPresent()) {
-        return ready;
+  private static List<String> ports(RoleDescription role) {
+    return role.server().ports().stream().map(ServerPort::name).toList();
+  }
+
+  private List<SetupStep> setup() throws MalformedYamlException {
+    List<SetupStep> steps = new ArrayList<>();
+    List<String> started =
+        roles.stream()
+            .filter(role -> role.role().use() != NodeRole.Use.SPARE && !role.start().isJob())
+            .map(RoleDescription::name)
+            .toList();
+    for (YamlFields step : root.parts(SETUP)) {
+      step.requireKnownKeys(
+          List.of("role", "each", "within", "command", "http", "headers", "body", "ok"));
+      if (step.node("ok").isPresent() && step.node("http").isEmpty()) {
+        throw step.error("ok", "is only for 'http'; a command succeeds with the exit code 0");
       }
+      String name =
+          step.text("role").isPresent()
+              ? RoleParser.known(step, "role", started).getFirst()
+              : roles.stream()
+                  .filter(role -> role.role().servesClients())
+                  .findFirst()
+                  .orElseThrow()
+                  .name();
+      boolean hasMembers =
+          roles.stream()
+              .anyMatch(role -> role.name().equals(name) && role.server().member().isPresent());
+      steps.add(
+          new SetupStep(
+              step.file() + ":" + step.mapping().line(),
+              name,
+              step.flag("each"),
+              RequestDescriptionParser.step(
+                  step, placeholders(role -> role.name().equals(name)).ofCommand(hasMembers)),
+              ServerDescriptionParser.duration(step, "within", Duration.ZERO)));
     }
-    return RequestDescriptionParser.ready(root, places);
+    return steps;
   }
 
-  private Map<StoreOperation, RequestDescription> calls(boolean hasClient)
-      throws MalformedYamlException {
-    Map<StoreOperation, RequestDescription> calls = new EnumMap<>(StoreOperation.class);
-    for (StoreOperation operation : StoreOperation.values()) {
-      Optional<RequestDescription> call =
-          RequestDescriptionParser.operation(root, operation, places);
-      if (call.isPresent() && hasClient) {
-        throw root.error(
-            operation.word(),
-            "and 'client' cannot be combined; the client carries out all operations");
-      }
-      call.ifPresent(it -> calls.put(operation, it));
-    }
-    return calls;
-  }
-
-  private void requireWorkload(Set<StoreOperation> operations) throws MalformedYamlException {
-    if (!StoreOperation.workloads(operations).isEmpty()) {
+  private void requireWorkload(StoreDescription store) throws MalformedYamlException {
+    StoreWorkloads workloads = new StoreWorkloads(store);
+    // The usual one first, since finding out about the others takes time.
+    if (workloads.has("read-write") || workloads.names().findAny().isPresent()) {
       return;
     }
-    for (StoreOperation needed : List.of(StoreOperation.READ, StoreOperation.WRITE)) {
-      if (!operations.contains(needed)) {
-        throw new MalformedYamlException(
-            file,
-            root.mapping().line(),
-            "'%s' is missing; add '%s:' with 'http:' or 'command:' below it"
-                .formatted(needed.word(), needed.word()));
+    if (root.node(ClientDescriptionParser.OPERATIONS).isPresent()) {
+      throw root.error(
+          ClientDescriptionParser.OPERATIONS,
+          "has too few operations for any workload; add some, such as read and write, or define"
+              + " 'workloads' of your own");
+    }
+    String needed = store.clients().operations().contains("read") ? "write" : "read";
+    throw new MalformedYamlException(
+        root.file(),
+        root.mapping().line(),
+        "'%s' is missing; add '%s:' with 'http:' or 'command:' below it".formatted(needed, needed));
+  }
+
+  private void requireRolesFit() throws MalformedYamlException {
+    List<RoleDescription> changing =
+        roles.stream()
+            .filter(role ->
+                role.role().use() == NodeRole.Use.SERVER && role.requests().members().isPresent())
+            .toList();
+    if (changing.size() > 1) {
+      throw changing
+          .get(1)
+          .keys()
+          .error(
+              MembershipRequestsParser.KEY,
+              "applies to several roles; keep it in the one whose members change");
+    }
+    List<List<String>> versions =
+        roles.stream()
+            .filter(role -> role.versions().areSeveral())
+            .map(role -> role.versions().all().stream().map(StoreVersion::name).toList())
+            .distinct()
+            .toList();
+    if (versions.size() > 1) {
+      throw root.error(
+          RoleParser.KEY, "has roles with different 'versions'; give them the same names");
+    }
+    for (RoleDescription role : roles) {
+      if (role.start().joins().isPresent()
+          && changing.stream().noneMatch(it -> role.start().joins().get().equals(it.name()))) {
+        throw role.keys()
+            .error(
+                "joins", "names a role without 'members', which says how a node joins; add that");
+      }
+      if (!role.hasImage() && roles.stream().anyMatch(other -> !other.hasCommand())) {
+        throw root.error(
+            RoleParser.KEY,
+            "has the role %s without an image, and others without a command; give all an image, or all a command"
+                .formatted(role.name()));
       }
     }
   }
 
   /** The given name, or the file name without its extension. */
-  private String name() throws MalformedYamlException {
+  private static String name(YamlFields root) throws MalformedYamlException {
     Optional<String> name = root.text("name");
     if (name.isPresent() && !NAME.matcher(name.get()).matches()) {
       throw root.error(
           "name", "is '" + name.get() + "'; use up to 60 letters, digits, spaces, dots, - and _");
     }
     return name.orElseGet(
-        () -> Path.of(file).getFileName().toString().replaceFirst("\\.[^.]*$", ""));
+        () -> Path.of(root.file()).getFileName().toString().replaceFirst("\\.[^.]*$", ""));
   }
 }

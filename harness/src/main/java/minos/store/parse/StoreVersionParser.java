@@ -1,6 +1,5 @@
 package minos.store.parse;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,11 +19,14 @@ import minos.yaml.YamlNode;
  * Parses the versions of a store. Each has the keys of the file, except for those that it sets
  * itself.
  *
- * @param store name of the store, after which images are called that are built
+ * @param root the keys of a role
  * @param services of a compose file, whose image versions have unless they set their own
  */
 record StoreVersionParser(
-    YamlFields root, String store, Path folder, List<ComposeService> services) {
+    YamlFields root,
+    DescriptionContext context,
+    List<ComposeService> services,
+    List<String> ofRoles) {
   static final List<String> KEYS = List.of("versions", "downgrade");
 
   /** The key below {@code start} that sets the versions at the beginning of a run. */
@@ -32,10 +34,11 @@ record StoreVersionParser(
 
   private static final String ENVIRONMENT = "environment";
   private static final List<String> OWN_KEYS =
-      List.of("command", "arguments", "image", "build", ENVIRONMENT);
+      List.of("command", "arguments", "image", "build", ENVIRONMENT, FileTemplateParser.KEY);
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,39}");
 
   StoreVersions versions() throws MalformedYamlException {
+    String store = context.store();
     Optional<YamlNode> node = root.node("versions");
     if (node.isEmpty()) {
       return new StoreVersions(List.of(version("", root, store)), List.of(""), false);
@@ -50,7 +53,7 @@ record StoreVersionParser(
       YamlFields own = root.part(name, keys(each.getValue().value()));
       own.requireKnownKeys(OWN_KEYS);
       String image = hasImage(own) ? store + "-" + name : store;
-      versions.add(version(name, combined(own), image));
+      versions.add(version(name, combined(root, own), image));
     }
     if (versions.size() < 2) {
       throw root.error("versions", "needs at least two versions, the oldest first");
@@ -61,14 +64,12 @@ record StoreVersionParser(
 
   private StoreVersion version(String name, YamlFields keys, String image)
       throws MalformedYamlException {
-    Optional<StoreImage> own = StoreImageParser.image(keys, image, folder);
-    Optional<StoreImage> described =
-        own.isPresent() || services.isEmpty()
-            ? own
-            : Optional.of(ComposeSelectionParser.image(services, store));
-    ServerDescriptionParser server =
-        new ServerDescriptionParser(keys, ComposeSelectionParser.ports(services));
-    return new StoreVersion(name, server.description(folder, described.isPresent()), described);
+    Optional<StoreImage> own = StoreImageParser.image(keys, image, context.folder());
+    return new StoreVersion(
+        name,
+        new ServerDescriptionParser(keys, services, ofRoles)
+            .description(context, own.isPresent() || !services.isEmpty()),
+        own);
   }
 
   /** Returns the keys of a version; a single value is its command. */
@@ -84,10 +85,10 @@ record StoreVersionParser(
   }
 
   /**
-   * Combines the keys of the file with those of a version, which take precedence; the environment
+   * Combines outer keys with those of a version or a role, which take precedence; the environment
    * variables of both apply.
    */
-  private YamlFields combined(YamlFields own) throws MalformedYamlException {
+  static YamlFields combined(YamlFields root, YamlFields own) throws MalformedYamlException {
     Map<String, YamlNode.Entry> keys = new LinkedHashMap<>(root.mapping().keys());
     if (hasImage(own)) {
       StoreImageParser.KEYS.forEach(keys::remove);

@@ -7,7 +7,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import minos.history.JsonValueNormalizer;
 import minos.history.Op;
+import minos.json.JsonTrees;
 import org.jspecify.annotations.Nullable;
 
 /** The protocol between Minos and a client program: each line is a JSON object. */
@@ -33,23 +35,30 @@ public final class ClientProgramProtocol {
    */
   public record Result(long id, Op.Type type, JsonNode value, String error) {
     /** Rejects the result of a read without a value, because it would look like a missing key. */
-    public void requireFits(StoreOperation operation) throws Malformed {
-      if (type == Op.Type.OK && operation.returnsValue() && value.isMissingNode()) {
+    public void requireFits(Op op) throws Malformed {
+      if (type == Op.Type.OK && StoreOperations.result(op).isRequired() && value.isMissingNode()) {
         throw new Malformed(
             "answered %s with ok and no \"value\"; write null if there is none"
-                .formatted(operation.word()));
+                .formatted(StoreOperations.name(op)));
       }
     }
 
-    /** Converts a value for the history; a number in quotation marks becomes a number. */
-    public @Nullable Object historyValue() {
-      return plain(value);
+    /**
+     * The value of the operation's completion. Where Minos expects numbers, they may be in
+     * quotation marks.
+     */
+    public @Nullable Object historyValue(Op op) {
+      return switch (StoreOperations.result(op)) {
+        case NONE -> op.value();
+        case NUMBER, LIST -> plain(value);
+        case JSON, OPTIONAL -> value.isMissingNode() ? op.value() : exact(value);
+      };
     }
   }
 
   /** Encodes a request: {@code {"id":2,"f":"cas","key":3,"value":[7,8]}}. */
   public static String request(long id, Op op) {
-    ObjectNode line = JSON.createObjectNode().put("id", id).put("f", StoreOperation.of(op).word());
+    ObjectNode line = JSON.createObjectNode().put("id", id).put("f", StoreOperations.name(op));
     for (String field : EXTRA_FIELDS) {
       if (op.extra().containsKey(field)) {
         line.set(field, JSON.valueToTree(op.extra().get(field)));
@@ -120,5 +129,9 @@ public final class ClientProgramProtocol {
     return value.canConvertToExactIntegral() && value.canConvertToLong()
         ? (Object) value.longValue()
         : JSON.convertValue(value, Object.class);
+  }
+
+  static @Nullable Object exact(JsonNode value) {
+    return JsonValueNormalizer.canonical(JsonTrees.value(value));
   }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import minos.host.cluster.ServerLocation;
 import minos.host.cluster.ServerPort;
 import minos.local.CommandSplitter;
@@ -20,8 +21,9 @@ import minos.yaml.YamlFields;
  * {client}}.
  *
  * @param ports names of the ports of a server
+ * @param ofRoles those that refer to the roles of the store, such as {@code etcd.members}
  */
-public record Placeholders(List<String> ports) {
+public record Placeholders(List<String> ports, List<String> ofRoles) {
   public static final String DATA = "data";
   public static final String MEMBERS = "members";
   public static final String OTHERS = "others";
@@ -38,6 +40,13 @@ public record Placeholders(List<String> ports) {
   /** The suffix for ports through which Minos relays the connections of other servers. */
   public static final String LINK = ".link";
 
+  /** The suffix for the addresses of a port on all servers of a role. */
+  public static final String ALL = ".all";
+
+  public static final String IP = "ip";
+  public static final String INDEX = "index";
+  public static final String FIRST = "first";
+
   private static final List<String> OF_SERVERS = List.of("id", "number", "address", DATA);
 
   /**
@@ -46,10 +55,7 @@ public record Placeholders(List<String> ports) {
   public static Placeholders of(List<ServerPort> ports, YamlFields root)
       throws MalformedYamlException {
     Set<String> taken = new HashSet<>(OF_SERVERS);
-    for (StoreOperation operation : StoreOperation.values()) {
-      taken.addAll(operation.placeholders());
-    }
-    taken.addAll(List.of(MEMBERS, OTHERS));
+    taken.addAll(List.of(MEMBERS, OTHERS, "key", "value", "old", "new", "owner"));
     List<String> names = ports.stream().map(ServerPort::name).toList();
     for (String port : names) {
       if (!port.matches("[a-z][a-z0-9-]*") || !taken.add(port)) {
@@ -58,12 +64,27 @@ public record Placeholders(List<String> ports) {
             "has '" + port + "'; use a unique name of lowercase letters, such as 'client'");
       }
     }
-    return new Placeholders(names);
+    return new Placeholders(names, List.of());
+  }
+
+  public Placeholders among(List<String> roles) {
+    return new Placeholders(ports, roles);
+  }
+
+  /** The placeholders by which other servers refer to a role with these ports. */
+  public List<String> ofRole(String role, boolean hasMembers) {
+    List<String> places = new ArrayList<>(List.of("address", IP));
+    ports.forEach(port -> places.addAll(List.of(port, port + ALL, port + ALL + APART)));
+    if (hasMembers) {
+      places.addAll(List.of(MEMBERS, MEMBERS + APART));
+    }
+    return places.stream().map(place -> role + "." + place).toList();
   }
 
   /** The placeholders that refer to one server. */
   public List<String> ofServer() {
     List<String> places = new ArrayList<>(OF_SERVERS);
+    places.add(IP);
     ports.forEach(port -> places.addAll(List.of(port, port + LINK)));
     return places;
   }
@@ -71,7 +92,11 @@ public record Placeholders(List<String> ports) {
   /** The placeholders that refer to one server and, if allowed, to the others. */
   public List<String> ofCommand(boolean hasMembers) {
     List<String> places = ofServer();
+    places.add(INDEX);
+    ports.forEach(port -> places.addAll(List.of(port + ALL, port + ALL + APART)));
+    places.addAll(ofRoles);
     if (hasMembers) {
+      places.add(FIRST);
       for (String group : List.of(MEMBERS, OTHERS)) {
         places.addAll(List.of(group, group + APART));
       }
@@ -99,6 +124,7 @@ public record Placeholders(List<String> ports) {
     values.put("id", server.node());
     values.put("number", String.valueOf(server.number()));
     values.put("address", server.address());
+    values.put(IP, server.ip());
     values.put(DATA, server.data().toString());
     server.ports().forEach((port, number) -> values.put(port, String.valueOf(number)));
     server.links().forEach((port, number) -> values.put(port + LINK, String.valueOf(number)));
@@ -149,18 +175,48 @@ public record Placeholders(List<String> ports) {
   public static void requireKnown(
       YamlFields part, String key, TextTemplate text, List<String> known)
       throws MalformedYamlException {
-    requireSet(part, key, text);
-    for (String place : text.placeholders()) {
-      if (!known.contains(place)) {
-        String missing =
-            place.startsWith(MEMBERS) || place.startsWith(OTHERS)
-                ? "; 'member:' defines how the command names another server"
-                : "; ports must be listed in 'ports:'";
-        throw part.error(
-            key,
-            "has the unknown placeholder {%s}; known here: {%s}%s"
-                .formatted(place, String.join("}, {", known), missing));
-      }
+    Optional<String> mistake = mistake(text, known);
+    if (mistake.isPresent()) {
+      throw part.error(key, mistake.get());
     }
+  }
+
+  /** What is wrong with the placeholders of a text, as the end of a sentence about it. */
+  public static Optional<String> mistake(TextTemplate text, List<String> known) {
+    return text.missingVariable()
+        .map("needs the environment variable %s; set it"::formatted)
+        .or(() ->
+            text.placeholders().stream()
+                .filter(place -> !known.contains(place) && !isForeign(place, known))
+                .findFirst()
+                .map(place ->
+                    "has the unknown placeholder {%s}; %s".formatted(place, advice(place, known))));
+  }
+
+  /**
+   * Whether a name with dots has nothing in common with any placeholder, as {@code {sys.argv}} in a
+   * script.
+   */
+  private static boolean isForeign(String place, List<String> known) {
+    List<String> parts = List.of(place.split("\\."));
+    return parts.size() > 1
+        && Stream.concat(known.stream(), Stream.of(MEMBERS, ALL, LINK))
+            .flatMap(name -> Stream.of(name.split("\\.")))
+            .noneMatch(parts::contains);
+  }
+
+  private static String advice(String place, List<String> known) {
+    if (place.endsWith("." + MEMBERS)) {
+      return "it needs a role of that name with the key 'member'";
+    }
+    if (place.startsWith(MEMBERS) || place.startsWith(OTHERS) || place.equals(FIRST)) {
+      return "'member:' defines how the command names another server";
+    }
+    List<String> alike =
+        known.stream()
+            .filter(name -> name.contains(".") == place.contains(".") && !name.endsWith(APART))
+            .toList();
+    return "known here: {%s}; ports must be listed in 'ports:'"
+        .formatted(String.join("}, {", alike));
   }
 }

@@ -4,6 +4,7 @@ import static minos.json.JsonTrees.JSON;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -79,7 +80,7 @@ public record RequestDescription(
   private Completion understood(Op op, RequestResult.Answer answer, String node) {
     if (anyFits(absent, answer)) {
       // Nothing to read or delete is a success; all other operations had nothing to change.
-      return returnsValue || StoreOperation.of(op) == StoreOperation.DELETE
+      return returnsValue || op.f().equals("delete")
           ? new Completion(Op.Type.OK, null, Map.of("node", node))
           : ended(Op.Type.FAIL, op, answer.toString(), node);
     }
@@ -90,8 +91,7 @@ public record RequestDescription(
       return doubtful(op, answer.toString(), node);
     }
     try {
-      return new Completion(
-          Op.Type.OK, returnsValue ? result(op, answer.text()) : op.value(), Map.of("node", node));
+      return new Completion(Op.Type.OK, result(op, answer.text()), Map.of("node", node));
     } catch (JsonProcessingException | IllegalArgumentException e) {
       return doubtful(op, answer + ", " + missing(), node);
     }
@@ -106,7 +106,36 @@ public record RequestDescription(
   }
 
   private @Nullable Object result(Op op, String text) throws JsonProcessingException {
-    return StoreOperation.returnsList(op) ? list(text) : read(text);
+    return switch (StoreOperations.result(op)) {
+      case NONE -> op.value();
+      case NUMBER -> read(text);
+      case LIST -> list(text);
+      case JSON -> json(text);
+      case OPTIONAL -> text.isBlank() ? op.value() : json(text);
+    };
+  }
+
+  /**
+   * An answer that is no JSON, such as {@code OK}, is a text, unless {@code value} names a part of
+   * it.
+   */
+  private @Nullable Object json(String text) throws JsonProcessingException {
+    JsonNode whole;
+    try {
+      whole = JSON.reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(text);
+    } catch (JsonProcessingException e) {
+      if (value.isPresent()) {
+        throw e;
+      }
+      return text.strip();
+    }
+    JsonNode found = value.map(place -> whole.at(place.pointer())).orElse(whole);
+    if (found.isMissingNode()) {
+      throw new IllegalArgumentException("no value");
+    }
+    return value.filter(Place::base64).isPresent()
+        ? number(decoded(found.asText()))
+        : ClientProgramProtocol.exact(found);
   }
 
   private Object list(String text) throws JsonProcessingException {

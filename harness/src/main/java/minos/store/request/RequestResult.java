@@ -8,6 +8,14 @@ import java.util.regex.Pattern;
 public sealed interface RequestResult {
   int QUOTED_MAX = 100;
 
+  default String inWords() {
+    return switch (this) {
+      case NotSent(String why) -> why;
+      case NoAnswer(String why) -> why;
+      case Answer answer -> answer.toString();
+    };
+  }
+
   /**
    * @param status HTTP status, or exit code of a command
    * @param text body of the response, or standard output

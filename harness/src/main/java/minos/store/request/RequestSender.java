@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.store.http.HttpClientPool;
+import minos.store.http.TlsSettings;
 import minos.time.Polling;
 
 /**
@@ -36,13 +37,14 @@ public final class RequestSender implements AutoCloseable {
   private static final Duration DYING = Duration.ofMillis(20);
 
   private final CommandRunner commands;
-  private final HttpClientPool http = new HttpClientPool();
+  private final HttpClientPool http;
 
   /**
    * @param folder working directory of commands
    */
-  public RequestSender(Path folder) {
+  public RequestSender(Path folder, Optional<TlsSettings> tls) {
     this.commands = new CommandRunner(folder);
+    this.http = new HttpClientPool(tls);
   }
 
   /**

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,10 +26,21 @@ public record TextTemplate(String text, boolean isScript) {
 
   private static final String ENVIRONMENT = "env.";
 
-  /** After a dollar sign, {@code {env.HOME}} belongs to the program that gets the text. */
+  /**
+   * After a dollar sign, names with dots, such as {@code {env.HOME}}, belong to the program that
+   * gets the text.
+   */
   private static final Pattern PLACE =
       Pattern.compile(
-          "\\{((?<!\\$\\{)env\\.[A-Za-z_]\\w*|[a-z][a-z0-9-]*(?:\\.link|\\.\\.\\.)?)(\\|base64)?\\}");
+          "\\{((?<!\\$\\{)(?:env\\.[A-Za-z_]\\w*|[a-z][a-z0-9_-]*(?:\\.[a-z][a-z0-9-]*)+(?:\\.\\.\\.)?)"
+              + "|[a-z][a-z0-9-]*(?:\\.link|\\.\\.\\.)?)(\\|base64)?\\}");
+
+  /**
+   * The names of lists of servers. The user wrote their elements, and may want the shell to split
+   * them.
+   */
+  private static final Pattern LIST =
+      Pattern.compile("member|first|(.*\\.)?(members|others|all)(\\.\\.\\.)?");
 
   /** By text; kept, since each request asks for them, and a description has few texts. */
   private static final Map<String, Set<String>> PLACEHOLDERS = new ConcurrentHashMap<>();
@@ -95,27 +107,34 @@ public record TextTemplate(String text, boolean isScript) {
    * Fills in only the variables of the environment, for texts in which other braces mean nothing.
    */
   String fillEnvironment() {
+    return fillOnly(TextTemplate::isVariable, Map.of());
+  }
+
+  /** A copy in which the placeholders with these values are filled in, and all others remain. */
+  public TextTemplate with(Map<String, String> values) {
+    return new TextTemplate(fillOnly(values::containsKey, values), isScript);
+  }
+
+  private String fillOnly(Predicate<String> wanted, Map<String, String> values) {
     return PLACE
         .matcher(text)
         .replaceAll(place ->
             Matcher.quoteReplacement(
-                isVariable(place.group(1)) ? filling(place, Map.of()) : place.group()));
+                wanted.test(place.group(1)) ? filling(place, values) : place.group()));
   }
 
   private String filling(MatchResult place, Map<String, String> values) {
     String name = place.group(1);
     String value =
         isVariable(name) ? System.getenv(name.substring(ENVIRONMENT.length())) : values.get(name);
+    if (value == null && name.contains(".") && !isVariable(name)) {
+      return place.group(); // such as {sys.argv} in a script
+    }
     if (value == null) {
       throw new IllegalArgumentException("no value for " + place.group());
     }
     String encoded = place.group(2) == null ? value : base64(value);
-    // The user wrote these lists, and may want the shell to split them.
-    boolean isList =
-        name.startsWith(Placeholders.MEMBERS)
-            || name.startsWith(Placeholders.OTHERS)
-            || name.equals("member");
-    return isScript && !isList
+    return isScript && !LIST.matcher(name).matches()
         ? ShellQuoting.quote(encoded, text.substring(0, place.start()))
         : encoded;
   }

@@ -3,10 +3,10 @@ package minos.store.world;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import minos.cluster.BrokenOff;
 import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
@@ -20,6 +20,8 @@ import minos.docker.Kernel;
 import minos.docker.engine.VolumeAccessCheck;
 import minos.docker.image.ToolsImage;
 import minos.host.clock.VdsoClock;
+import minos.store.description.ClusterPlaceholders;
+import minos.store.description.RoleDescription;
 import minos.store.description.StoreDescription;
 import minos.time.Time;
 import org.slf4j.Logger;
@@ -30,7 +32,7 @@ public final class ContainerWorld implements StoreWorld {
   private static final Logger LOG = LoggerFactory.getLogger(ContainerWorld.class);
 
   /** Matches error messages about a server rather than about the container engine. */
-  private static final Pattern NODE_FAILED = Pattern.compile("(a node exited .*: )?n\\d+ ");
+  private static final Pattern NODE_FAILED = Pattern.compile("(?:a node exited.*?: )?(n\\d+) ");
 
   /** Faults that only the reference store supports, since they need its help. */
   private static final Map<Capability, String> ALWAYS =
@@ -56,13 +58,6 @@ public final class ContainerWorld implements StoreWorld {
   public Map<Capability, String> lacks(Optional<StoreDescription> store) {
     Map<Capability, String> lacks = EngineFaultLimits.of(ToolsImage.NAME);
     lacks.putAll(ALWAYS);
-    store
-        .filter(it -> it.control().members().isEmpty())
-        .ifPresent(it ->
-            lacks.putIfAbsent(
-                Capability.WIPE,
-                it.source().file()
-                    + " does not define in 'members' how a server that lost its disk rejoins"));
     Optional<String> withoutLibrary = store.flatMap(ServerContainerSpecs::clockObstacle);
     EngineFaultLimits.add(lacks, withoutLibrary, Capability.CLOCK_RATE);
     EngineFaultLimits.add(
@@ -90,44 +85,50 @@ public final class ContainerWorld implements StoreWorld {
     return ContainerCluster.removeLeftovers(broken);
   }
 
+  /** Fixed addresses can be in only one network at a time. */
   @Override
-  public Started start(StoreDescription store, Setup setup, Time time) throws ClusterFailed {
-    String asked = setup.deployment().image();
-    ServerContainerSpecs layout =
-        new ServerContainerSpecs(asked.isEmpty() ? store : store.inImage(asked), setup);
-    AtomicReference<VersionImages> images = new AtomicReference<>();
-    Containers containers =
-        Containers.start(
-            engine -> {
-              images.set(images(layout, engine));
-              return layout.spec(images.get());
-            },
-            time,
-            setup.progress());
-    return new Started(
-        containers,
-        layout.fromHere(containers),
-        layout.locations(images.get()),
-        (node, version) -> containers.replace(layout.container(node, version, images.get())));
+  public boolean runsSideBySide(StoreDescription store) {
+    return store.roles().stream()
+        .flatMap(role -> role.services().stream())
+        .allMatch(service -> service.network().address().isEmpty());
   }
 
-  private static VersionImages images(ServerContainerSpecs layout, Engine engine)
+  @Override
+  public Prepared prepare(StoreDescription store, Setup setup, Time time) throws ClusterFailed {
+    String asked = setup.deployment().image();
+    StoreDescription used = asked.isEmpty() ? store : store.inImage(asked);
+    AtomicReference<ServerContainerSpecs> specs = new AtomicReference<>();
+    Containers containers =
+        Containers.create(
+            engine -> {
+              specs.set(new ServerContainerSpecs(used, setup, images(used, setup, engine)));
+              return specs.get().layout();
+            },
+            time);
+    Map<String, String> addresses =
+        setup.nodes().stream()
+            .collect(
+                Collectors.toMap(
+                    node -> node, node -> containers.host(node).orElseThrow().address()));
+    return new Prepared(
+        containers,
+        new ClusterPlaceholders(
+            used, specs.get().locations(addresses), specs.get().fromHere(containers)),
+        (node, version) -> containers.replace(specs.get().container(node, version, addresses)));
+  }
+
+  private static VersionImages images(StoreDescription store, Setup setup, Engine engine)
       throws ClusterFailed {
-    StoreDescription store = layout.store();
     ToolsImage.ensure(engine, line -> LOG.info("{}", line));
-    Set<String> ignored = new TreeSet<>();
-    store.compose().services().forEach(service -> ignored.addAll(service.ignored()));
-    if (!ignored.isEmpty()) {
-      String file = store.compose().services().getFirst().place().file();
-      layout.setup().progress().at(file + ": starting without " + String.join(", ", ignored), "");
-    }
-    VersionImages images =
-        VersionImages.ensure(layout.versions(), engine, layout.setup().progress());
-    if (store.server().program().command().isEmpty()
-        && store.compose().services().isEmpty()
-        && !images.of(store.versions().initial(1)).startsServer()) {
-      throw new ClusterFailed(
-          store.placeOfServer() + ": the image starts no server; add 'command'");
+    VersionImages images = VersionImages.ensure(store, setup, engine);
+    for (String node : setup.nodes()) {
+      RoleDescription role = store.roleOf(node);
+      if (!role.hasCommand()
+          && role.services().isEmpty()
+          && !images.of(node, role.initial(node)).startsServer()) {
+        throw new ClusterFailed(
+            role.placeOfServer(node) + ": the image starts no server; add 'command'");
+      }
     }
     return images;
   }
@@ -135,8 +136,10 @@ public final class ContainerWorld implements StoreWorld {
   @Override
   public ClusterFailed explain(ClusterFailed failure, StoreDescription store, Setup setup) {
     String message = String.valueOf(failure.getMessage());
-    return NODE_FAILED.matcher(message).lookingAt()
-        ? new ClusterFailed(store.placeOfServer() + ": " + message, failure)
+    Matcher node = NODE_FAILED.matcher(message);
+    return node.lookingAt() && setup.nodes().contains(node.group(1))
+        ? new ClusterFailed(
+            store.roleOf(node.group(1)).placeOfServer(node.group(1)) + ": " + message, failure)
         : failure;
   }
 }

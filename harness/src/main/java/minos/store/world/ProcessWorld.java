@@ -1,5 +1,8 @@
 package minos.store.world;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,13 +14,19 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
 import minos.host.clock.VdsoClock;
+import minos.host.cluster.ServerLocation;
+import minos.local.LocalProgram;
 import minos.process.OrphanProcessKiller;
 import minos.process.ProgramSystemUnderTest;
 import minos.process.relay.RelayedServers;
 import minos.process.relay.ServerPlan;
+import minos.store.description.ClusterPlaceholders;
+import minos.store.description.RoleDescription;
 import minos.store.description.ServerDescription;
 import minos.store.description.StoreDescription;
 import minos.store.description.StoreVersion;
+import minos.store.request.FileTemplate;
+import minos.store.request.PlaceholderValues;
 import minos.time.Time;
 
 /**
@@ -42,7 +51,9 @@ public final class ProcessWorld implements StoreWorld {
 
   @Override
   public boolean runsSideBySide(StoreDescription store) {
-    return store.server().ports().stream().allMatch(port -> port.number().isEmpty());
+    return store.roles().stream()
+        .flatMap(role -> role.server().ports().stream())
+        .allMatch(port -> port.number().isEmpty());
   }
 
   @Override
@@ -58,7 +69,7 @@ public final class ProcessWorld implements StoreWorld {
     lacks.put(
         Capability.PARTITION_CLIENT, "clients connect to the servers directly, not through Minos");
     store
-        .filter(it -> !it.server().hasLinks())
+        .filter(it -> it.roles().stream().noneMatch(role -> role.server().hasLinks()))
         .map(it ->
             it.source().file()
                 + " has no {PORT.link}, so Minos cannot relay messages between servers")
@@ -73,23 +84,51 @@ public final class ProcessWorld implements StoreWorld {
   }
 
   @Override
-  public Started start(StoreDescription store, Setup setup, Time time) throws ClusterFailed {
+  public Prepared prepare(StoreDescription store, Setup setup, Time time) throws ClusterFailed {
     Map<String, StoreVersion> upgraded = new ConcurrentHashMap<>();
-    ServerDescription first = store.server();
-    ServerPlan plan =
-        new ServerPlan(
-            first.ports(),
-            (server, all) ->
-                upgraded
-                    .getOrDefault(server.node(), store.versions().initial(server.number()))
-                    .server()
-                    .command(server, all),
-            first::logs,
-            first.files()::layout,
-            first.startLimit(),
-            first.restarts());
-    RelayedServers servers = RelayedServers.start(setup, time, plan);
-    return new Started(servers, servers.locations(), servers.locations(), upgraded::put);
+    RelayedServers servers =
+        RelayedServers.create(
+            setup,
+            time,
+            node -> {
+              RoleDescription role = store.roleOf(node);
+              ServerDescription server = upgraded.getOrDefault(node, role.initial(node)).server();
+              return new ServerPlan(
+                  server.ports(),
+                  (location, all) ->
+                      launch(
+                          server,
+                          location,
+                          new ClusterPlaceholders(store, all, all).ofServer(node)),
+                  server::logs,
+                  server.files()::layout,
+                  server.startLimit(),
+                  server.restarts());
+            });
+    return new Prepared(
+        servers,
+        new ClusterPlaceholders(store, servers.locations(), servers.locations()),
+        upgraded::put);
+  }
+
+  /** A file that exists is left alone, since some servers keep their state in it. */
+  private static LocalProgram launch(
+      ServerDescription server, ServerLocation location, PlaceholderValues values)
+      throws IOException {
+    for (FileTemplate template : server.files().templates()) {
+      Path file = location.data().resolve(template.target());
+      if (!file.startsWith(location.data())) {
+        throw new IOException(
+            "only containers can have the file "
+                + file
+                + "; name one in {data}, or use --in docker");
+      }
+      if (!Files.exists(file)) {
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, template.fill(values.texts()));
+      }
+    }
+    return server.command(values);
   }
 
   /**

@@ -1,6 +1,7 @@
 package minos.store.world;
 
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import minos.cluster.Capability;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.docker.ContainerSettings;
@@ -17,120 +19,168 @@ import minos.docker.ContainerSpec;
 import minos.docker.ContainerSpec.NodeSpec;
 import minos.docker.Containers;
 import minos.docker.image.ImageDefaults;
+import minos.docker.node.ContainerFile;
+import minos.docker.node.ContainerLayout;
 import minos.host.cluster.FileGlob;
 import minos.host.cluster.ServerLocation;
 import minos.host.cluster.ServerPort;
 import minos.store.compose.ComposeContainer;
 import minos.store.compose.ComposeService;
+import minos.store.description.ClusterPlaceholders;
+import minos.store.description.RoleDescription;
+import minos.store.description.ServerDescription;
 import minos.store.description.StoreDescription;
 import minos.store.description.StoreVersion;
+import minos.store.request.PlaceholderValues;
 import minos.store.request.TextTemplate;
 
 /** Creates the specifications of the containers for the servers of a described store. */
-record ServerContainerSpecs(StoreDescription store, Setup setup) {
+record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages images) {
   private static final String USUAL_DATA = "/data";
   private static final int FIRST_PORT = 7001;
   private static final int DISK_MEGABYTES = 512;
 
-  ContainerSpec spec(VersionImages images) {
-    return new ContainerSpec(
-        setup.run(),
-        store.image().orElseThrow().name(),
-        setup.nodes().stream().map(node -> container(node, initial(node), images)).toList(),
-        setup.keep(),
-        false);
-  }
-
-  /** The servers, with the names by which they reach each other. */
-  List<ServerLocation> locations(VersionImages images) {
-    return setup.nodes().stream().map(node -> location(node, images.of(initial(node)))).toList();
-  }
-
-  private ServerLocation location(String node, ImageDefaults image) {
-    return location(node, node, ports(node), data(node, image).getFirst());
-  }
-
-  private StoreVersion initial(String node) {
-    return store.versions().initial(setup.nodes().indexOf(node) + 1);
-  }
-
-  /** The versions that the run needs: all of them for upgrades, otherwise one. */
-  List<StoreVersion> versions() {
-    return setup.needsAny(Capability.UPGRADE)
-        ? store.versions().all()
-        : setup.nodes().stream().map(this::initial).distinct().toList();
-  }
-
-  /** The specification of the container for a node in one version. */
-  NodeSpec container(String node, StoreVersion version, VersionImages images) {
-    ImageDefaults image = images.of(version);
-    ServerLocation server = location(node, image);
-    List<ServerLocation> all = locations(images);
-    var command = version.server().commandInContainer(server, all);
-    List<String> arguments = version.server().arguments(server, all);
-    Optional<ComposeContainer> composed =
-        service(server.node()).map(service -> new ComposeContainer(service, image));
-    Map<String, String> environment = new TreeMap<>();
-    composed.ifPresent(it -> environment.putAll(it.service().program().environment()));
-    environment.putAll(command.environment());
-    List<String> data = data(node, image);
-    ContainerSettings settings =
-        composed
-            .map(it -> it.settings(data))
-            .orElse(ContainerSettings.NONE)
-            .withMoreData(data.subList(1, data.size()));
-    NodeSpec container =
-        new NodeSpec(
-                server.node(),
-                words(composed, image.withArguments(arguments), command.words()),
-                environment,
-                List.copyOf(server.ports().values()),
-                server.data().toString(),
-                version.server().logs(server).stream().map(FileGlob::text).toList(),
-                version.server().files().layout(server)::test,
-                0)
-            .with(
-                (setup.needsAny(Capability.CLOCK_WALL, Capability.CLOCK_RATE)
-                        ? settings.withClocks()
-                        : settings)
-                    .withImage(version.image().orElseThrow().name()));
-    return setup.needsAny(
-            Capability.POWER_LOSS,
-            Capability.TORN_WRITES,
-            Capability.DISK_TROUBLE,
-            Capability.DISK_SLOW)
-        ? container.onOwnDisk(DISK_MEGABYTES)
-        : container;
+  ContainerLayout layout() {
+    Map<String, String> fixed = new TreeMap<>();
+    setup
+        .nodes()
+        .forEach(node ->
+            service(node)
+                .flatMap(it -> it.network().address())
+                .ifPresent(address -> fixed.put(node, address)));
+    String first = store.mainRole().nodes().getFirst();
+    return new ContainerLayout(
+        new ContainerSpec(
+            setup.run(),
+            images.image(first, initial(first)).name(),
+            setup.nodes().stream()
+                .map(node -> container(node, initial(node), Map.of()).spec())
+                .toList(),
+            setup.keep(),
+            false),
+        fixed,
+        (node, addresses) -> container(node.name(), initial(node.name()), addresses));
   }
 
   /**
-   * The command of a container: that of the compose file, else that of the image, else that of the
-   * description.
+   * The servers, with the names by which they reach each other.
+   *
+   * @param addresses by node; empty as long as they are unknown
    */
-  private static List<String> words(
-      Optional<ComposeContainer> composed, ImageDefaults image, List<String> described) {
-    return composed
-        .filter(ComposeContainer::hasOwnCommand)
-        .map(ComposeContainer::command)
-        .orElse(image.startsServer() ? image.command() : described);
+  List<ServerLocation> locations(Map<String, String> addresses) {
+    return setup.nodes().stream().map(node -> location(node, initial(node), addresses)).toList();
   }
 
-  /** The service of the compose file that a node runs; empty if there is no such file. */
-  Optional<ComposeService> service(String node) {
-    return store.compose().services().isEmpty()
-        ? Optional.empty()
-        : Optional.of(store.compose().services().get(setup.nodes().indexOf(node)));
+  private ServerLocation location(
+      String node, StoreVersion version, Map<String, String> addresses) {
+    return location(node, node, ports(node), data(node, images.of(node, version)).getFirst())
+        .withIp(addresses.getOrDefault(node, node));
+  }
+
+  private StoreVersion initial(String node) {
+    return store.roleOf(node).initial(node);
+  }
+
+  /** The container for a node in one version. */
+  ContainerLayout.Container container(
+      String node, StoreVersion version, Map<String, String> addresses) {
+    ImageDefaults image = images.of(node, version);
+    ServerDescription described = version.server();
+    ServerLocation server = location(node, version, addresses);
+    List<ServerLocation> all =
+        locations(addresses).stream()
+            .map(each -> each.node().equals(node) ? server : each)
+            .toList();
+    PlaceholderValues values = new ClusterPlaceholders(store, all, all).ofServer(node);
+    Optional<ComposeContainer> composed =
+        service(node).map(service -> new ComposeContainer(service, image));
+    Map<String, String> environment = new TreeMap<>();
+    composed.ifPresent(it -> environment.putAll(it.service().program().environment()));
+    environment.putAll(described.environment(values));
+    List<String> data = data(node, image);
+    List<ContainerFile> files =
+        new ArrayList<>(composed.map(it -> it.copies(data)).orElse(List.of()));
+    described
+        .files()
+        .templates()
+        .forEach(template ->
+            files.add(
+                new ContainerFile(
+                    server.data().resolve(template.target()).toString(),
+                    () -> template.fill(values.texts()).getBytes(StandardCharsets.UTF_8),
+                    template.text().startsWith("#!"))));
+    ContainerSettings settings =
+        composed
+            .map(it -> it.settings(data, files))
+            .orElse(ContainerSettings.NONE)
+            .withMoreData(data.subList(1, data.size()))
+            .withImage(images.image(node, version).name());
+    boolean hasOwnDisk =
+        needs(
+            node,
+            Capability.POWER_LOSS,
+            Capability.TORN_WRITES,
+            Capability.DISK_TROUBLE,
+            Capability.DISK_SLOW);
+    NodeSpec container =
+        new NodeSpec(
+            node,
+            described.prepared(words(node, composed, image, described, values), values, hasOwnDisk),
+            environment,
+            List.copyOf(server.ports().values()),
+            server.data().toString(),
+            described.logs(server).stream().map(FileGlob::text).toList(),
+            described.files().layout(server)::test,
+            hasOwnDisk ? DISK_MEGABYTES : 0);
+    return new ContainerLayout.Container(
+        container.with(
+            needs(node, Capability.CLOCK_WALL, Capability.CLOCK_RATE)
+                ? settings.withClocks()
+                : settings),
+        files);
+  }
+
+  private boolean needs(String node, Capability... some) {
+    return store.roleOf(node).role().isHit() && setup.needsAny(some);
+  }
+
+  /**
+   * The command of a container: that of its role, of the compose file, of the image, or of the
+   * description, in this order.
+   */
+  private List<String> words(
+      String node,
+      Optional<ComposeContainer> composed,
+      ImageDefaults image,
+      ServerDescription described,
+      PlaceholderValues values) {
+    if (store.hasRoles() && !described.program().command().isEmpty()) {
+      return described.words(values);
+    }
+    List<String> arguments = values.words(described.program().arguments());
+    return composed
+        .filter(ComposeContainer::hasOwnCommand)
+        .map(it -> Stream.concat(it.command().stream(), arguments.stream()).toList())
+        .orElseGet(() ->
+            image.startsServer()
+                ? image.withArguments(arguments).command()
+                : described.words(values));
+  }
+
+  private Optional<ComposeService> service(String node) {
+    return store.roleOf(node).service(node);
   }
 
   /** The folders that disk faults strike; the first one is {@code {data}}. */
   private List<String> data(String node, ImageDefaults image) {
+    List<String> named = store.roleOf(node).server().files().data();
+    if (!named.isEmpty()) {
+      return named;
+    }
     List<String> volumes =
         service(node)
             .map(service -> new ComposeContainer(service, image).volumes())
             .orElse(image.volumes());
-    if (!store.server().files().data().isEmpty()) {
-      return store.server().files().data();
-    }
     // An image may name one folder twice, as /data and /data/, which the engine refuses.
     return volumes.isEmpty()
         ? List.of(USUAL_DATA)
@@ -139,9 +189,18 @@ record ServerContainerSpecs(StoreDescription store, Setup setup) {
 
   /** Why the clocks of the servers cannot be changed; empty if they can, or if that is unknown. */
   static Optional<String> clockObstacle(StoreDescription store) {
-    List<String> command =
-        store.server().program().command().stream().map(TextTemplate::text).toList();
-    return store.image().flatMap(image -> Containers.clockObstacle(image.name(), command));
+    return store.hitRoles().stream()
+        .flatMap(role ->
+            role
+                .image("", role.versions().initial(1), store.name())
+                .flatMap(image ->
+                    Containers.clockObstacle(
+                        image.name(),
+                        role.server().program().command().stream()
+                            .map(TextTemplate::text)
+                            .toList()))
+                .stream())
+        .findFirst();
   }
 
   /**
@@ -149,22 +208,25 @@ record ServerContainerSpecs(StoreDescription store, Setup setup) {
    * network.
    */
   private Map<String, Integer> ports(String node) {
+    RoleDescription role = store.roleOf(node);
     Map<String, Integer> ports = new LinkedHashMap<>();
     int next = FIRST_PORT;
-    for (ServerPort port : store.server().ports()) {
+    for (ServerPort port : role.server().ports()) {
       int number = port.number().orElse(next);
-      ports.put(port.name(), service(node).map(it -> samePort(number, it)).orElse(number));
+      ports.put(
+          port.name(),
+          service(node).map(it -> samePort(number, role.services().getFirst(), it)).orElse(number));
       next++;
     }
     return ports;
   }
 
   /**
-   * Returns the port of this service that corresponds to a port of the first service, which the
-   * description names.
+   * Returns the port of a service that corresponds to a port of the first one in its role, which
+   * the description names.
    */
-  private int samePort(int port, ComposeService service) {
-    int place = store.compose().services().getFirst().network().ports().indexOf(port);
+  private static int samePort(int port, ComposeService first, ComposeService service) {
+    int place = first.network().ports().indexOf(port);
     List<Integer> own = service.network().ports();
     return place >= 0 && place < own.size() ? own.get(place) : port;
   }
@@ -172,7 +234,7 @@ record ServerContainerSpecs(StoreDescription store, Setup setup) {
   private ServerLocation location(
       String node, String address, Map<String, Integer> ports, String data) {
     Set<String> optional =
-        store.server().ports().stream()
+        store.roleOf(node).server().ports().stream()
             .filter(ServerPort::optional)
             .map(ServerPort::name)
             .collect(Collectors.toSet());

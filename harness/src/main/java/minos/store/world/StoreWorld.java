@@ -10,25 +10,16 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
-import minos.host.cluster.ServerLocation;
 import minos.host.cluster.Servers;
+import minos.store.description.ClusterPlaceholders;
 import minos.store.description.StoreDescription;
 import minos.store.description.StoreVersion;
 import minos.time.Time;
 
 /** A world in which the servers of a described store can run. Found by {@link ServiceLoader}. */
 public interface StoreWorld {
-  /**
-   * The servers that a world has started; they may not serve yet.
-   *
-   * @param fromHere where this machine reaches them
-   * @param inside where they reach one another
-   */
-  record Started(
-      Servers servers,
-      List<ServerLocation> fromHere,
-      List<ServerLocation> inside,
-      Upgrade upgrade) {}
+  /** The servers that a world has prepared; none has been started yet. */
+  record Prepared(Servers servers, ClusterPlaceholders cluster, Upgrade upgrade) {}
 
   /** Prepares a server, which must be down, for its start with another version. */
   interface Upgrade {
@@ -77,8 +68,8 @@ public interface StoreWorld {
   /** See {@link minos.cluster.capability.WorldSupport#removeLeftovers}. */
   List<String> removeLeftovers(List<BrokenOff> broken) throws ClusterFailed;
 
-  /** Starts the servers, or throws after removing all that it has made. */
-  Started start(StoreDescription store, Setup setup, Time time) throws ClusterFailed;
+  /** Prepares the servers, or throws after removing all that it has made. */
+  Prepared prepare(StoreDescription store, Setup setup, Time time) throws ClusterFailed;
 
   /** Whether a store with the request {@code leads} is ready only when it succeeds. */
   default boolean waitsForLeader() {

@@ -1,31 +1,50 @@
 package minos.store.world;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
-import minos.cluster.StartProgress;
+import minos.cluster.SystemUnderTest.Setup;
 import minos.docker.Engine;
 import minos.docker.image.ImageDefaults;
+import minos.store.description.RoleDescription;
+import minos.store.description.StoreDescription;
+import minos.store.description.StoreImage;
 import minos.store.description.StoreVersion;
 
 /**
- * The images for all versions of a store that a run needs.
+ * The images that a run needs: those of all versions for upgrades, otherwise one for each node.
  *
- * @param defaults by the name of the version
+ * @param defaults by the name of the image
  */
-record VersionImages(Map<String, ImageDefaults> defaults) {
+record VersionImages(StoreDescription store, Map<String, ImageDefaults> defaults) {
+
   /** Builds or pulls the images, unless the engine has them. */
-  static VersionImages ensure(
-      Iterable<StoreVersion> versions, Engine engine, StartProgress progress) throws ClusterFailed {
-    Map<String, ImageDefaults> defaults = new TreeMap<>();
-    for (StoreVersion version : versions) {
-      defaults.put(version.name(), version.image().orElseThrow().ensure(engine, progress));
+  static VersionImages ensure(StoreDescription store, Setup setup, Engine engine)
+      throws ClusterFailed {
+    VersionImages images = new VersionImages(store, new TreeMap<>());
+    for (String node : setup.nodes()) {
+      RoleDescription role = store.roleOf(node);
+      for (StoreVersion version :
+          setup.needsAny(Capability.UPGRADE)
+              ? role.versions().all()
+              : List.of(role.initial(node))) {
+        StoreImage image = images.image(node, version);
+        if (!images.defaults.containsKey(image.name())) {
+          images.defaults.put(image.name(), image.ensure(engine, setup.progress()));
+        }
+      }
     }
-    return new VersionImages(defaults);
+    return images;
   }
 
-  ImageDefaults of(StoreVersion version) {
-    return Objects.requireNonNull(defaults.get(version.name()));
+  StoreImage image(String node, StoreVersion version) {
+    return store.roleOf(node).image(node, version, store.name()).orElseThrow();
+  }
+
+  ImageDefaults of(String node, StoreVersion version) {
+    return Objects.requireNonNull(defaults.get(image(node, version).name()));
   }
 }

@@ -62,6 +62,9 @@ final class InitCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw new BadArguments("cannot write " + file + ": " + e.getMessage());
     }
+    project
+        .composeMistake()
+        .ifPresent(mistake -> console.complain("the compose file is not used: " + mistake));
     console.say("Wrote " + file + ". Check its requests, then:");
     console.say("");
     project.build().ifPresent(build -> console.say("  " + build));

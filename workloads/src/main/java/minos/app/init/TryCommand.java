@@ -1,12 +1,16 @@
 package minos.app.init;
 
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ExitCode;
+import minos.cli.options.NodeCountChoice;
 import minos.cluster.ClusterFailed;
+import minos.cluster.StoreChoices;
 import minos.cluster.World;
 import minos.store.StoreTrial;
 import minos.text.MinosCommandName;
@@ -54,9 +58,18 @@ final class TryCommand implements Callable<Integer> {
   @Option(
       names = "--nodes",
       paramLabel = "N",
-      defaultValue = "1",
-      description = "Number of servers (default: ${DEFAULT-VALUE}). Requests go to the first one.")
-  private int nodes;
+      converter = NodeCountChoice.Converter.class,
+      description =
+          "Number of servers (default: 1, or all of a store with roles). Requests go to the first"
+              + " one, or with roles to the leader.")
+  private NodeCountChoice nodes = new NodeCountChoice(Map.of());
+
+  @Option(
+      names = "--var",
+      paramLabel = "NAME=VALUE",
+      split = ",",
+      description = "Value of a variable of the store description (default: its first one).")
+  private Map<String, String> variables = new TreeMap<>();
 
   TryCommand(Console console) {
     this.console = console;
@@ -66,15 +79,16 @@ final class TryCommand implements Callable<Integer> {
   public Integer call() throws BadArguments, ClusterFailed {
     StoreTrial trial;
     World chosen;
+    int count;
     try {
-      trial = StoreTrial.of(file);
+      trial = StoreTrial.of(file, new StoreChoices(variables, nodes.counts()));
       chosen = trial.world(Optional.ofNullable(world));
-      trial.requireNodes(nodes);
+      count = trial.nodes(Optional.ofNullable(nodes.counts().get("")));
     } catch (IllegalArgumentException e) {
       throw new BadArguments(String.valueOf(e.getMessage()));
     }
     console.say("starting " + trial.name() + " ...");
-    boolean asExpected = trial.run(chosen, nodes, new Printer());
+    boolean asExpected = trial.run(chosen, count, new Printer());
     console.say("");
     if (!asExpected) {
       console.say("Some answers were not understood as expected: correct " + file + ".");

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import minos.cli.Console;
+import minos.cluster.StoreChoices;
 import minos.store.StoreTrial;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -133,8 +134,36 @@ class InitCommandTest {
     String description = described();
 
     assertContains(description, "compose: docker-compose.yml", "");
-    assertContains(description, "nodes: [db1, db2]", "");
+    assertContains(description, "    nodes: [db1, db2]", "");
+    assertContains(description, "    faults: none", "never hit");
+    assertContains(description, "clients: db ", "");
     assertContains(description, "  http: GET http://{address}:{client}/{key}", "");
+  }
+
+  @Test
+  void groups_services_into_roles_and_says_what_it_has_guessed() throws Exception {
+    write(
+        "compose.yaml",
+        """
+        services:
+          zoo1: {image: zookeeper, ports: ["2181:2181"]}
+          kafka: {image: bitnami/kafka, deploy: {replicas: 3}, depends_on: [zoo1], ulimits: {nofile: 9}}
+          create-topics: {image: bitnami/kafka}
+          debug: {image: bitnami/kafka, profiles: [debug]}
+        """);
+
+    String description = described();
+
+    assertContains(description, "# Not applied: ulimits", "");
+    assertContains(
+        description, "    ports: [{client: 9092}]", "guessed: the usual port of this store");
+    assertContains(description, "    once: true", "");
+    assertEquals(
+        "zoo1 n1 · kafka n2 n3 n4 · create-topics n5 (helper)",
+        StoreTrial.of(folder.resolve("minos.yaml"), StoreChoices.NONE)
+            .store()
+            .nodeRoles()
+            .inWords());
   }
 
   @Test
@@ -181,7 +210,7 @@ class InitCommandTest {
     assertEquals(0, code, out::toString);
     Path file = folder.resolve("minos.yaml");
     String text = Files.readString(file);
-    assertDoesNotThrow(() -> StoreTrial.of(file), text);
+    assertDoesNotThrow(() -> StoreTrial.of(file, StoreChoices.NONE), text);
     return text;
   }
 

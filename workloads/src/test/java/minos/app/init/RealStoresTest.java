@@ -19,14 +19,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("The description of a real store")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class RealStoresTest {
-  private static final int LINES_MAX = 30;
+  private static final int LINES_MAX = 70;
   private static final int PROGRAM_LINES_MAX = 80;
   private static final Pattern NO_CODE = Pattern.compile("\\s*(import .*|//.*|/?\\*.*|#.*|)");
 
   static List<Path> descriptions() throws IOException {
     try (Stream<Path> files = Files.walk(Path.of("stores"), 2)) {
       return files
-          .filter(file -> file.toString().endsWith(".yaml") && !file.endsWith("gallery.yaml"))
+          .filter(file ->
+              file.toString().endsWith(".yaml")
+                  && !file.endsWith("gallery.yaml")
+                  && !file.endsWith("compose.yaml"))
           .sorted()
           .toList();
     }
@@ -37,7 +40,12 @@ class RealStoresTest {
   void is_short_and_good_for_processes_and_containers(Path file) throws IOException {
     var worlds = new DescribedStoreSystem().bringing(List.of(file.toString())).worlds();
 
-    assertTrue(worlds.containsAll(List.of(World.PROCESS, World.DOCKER)), worlds::toString);
+    assertTrue(worlds.contains(World.DOCKER), worlds::toString);
+    assertTrue(
+        worlds.contains(World.PROCESS)
+            || Files.readString(file.resolveSibling("gallery.yaml"))
+                .contains("needs-containers: true"),
+        worlds::toString);
     assertTrue(Files.readAllLines(file).size() <= LINES_MAX);
   }
 

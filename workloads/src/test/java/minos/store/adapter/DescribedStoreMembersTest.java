@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -20,6 +21,7 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Members;
 import minos.cluster.Members.Wish;
 import minos.host.cluster.ServerLocation;
+import minos.store.description.ClusterPlaceholders;
 import minos.store.description.StoreDescription;
 import minos.store.parse.StoreDescriptionParser;
 import minos.store.request.RequestSender;
@@ -129,16 +131,16 @@ class DescribedStoreMembersTest {
     StoreDescription store =
         StoreDescriptionParser.read(
             Files.writeString(folder.resolve("store.yaml"), STORE + requests));
+    StoreDescription sized = store.withNodes(List.of("n1", "n2", "n10"));
     List<ServerLocation> servers = List.of(location(1), location(2), location(10));
     List<ServerLocation> inside =
         servers.stream().map(DescribedStoreMembersTest::inContainer).toList();
     return new DescribedStoreMembers(
-        store,
-        store.control().members().orElseThrow(),
-        servers,
-        inside,
-        new RequestSender(folder),
-        any -> true);
+        sized.mainRole(),
+        new ClusterPlaceholders(sized, inside, servers),
+        new RequestSender(folder, Optional.empty()),
+        any -> true,
+        any -> {});
   }
 
   /** Where the other servers reach it: at its name. */

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import minos.cluster.Capability;
 import minos.cluster.FaultNotInjected;
@@ -141,7 +142,7 @@ class FaultCommandInjectorTest {
         "kill: ./ctl | 5: 'kill' is the name of a fault or operation of Minos; use another name for"
             + " this fault",
         "compact: ./ctl {port} | 5: 'compact' has the unknown placeholder {port}; known here: {id},"
-            + " {number}, {address}, {data}; ports must be listed in 'ports:'",
+            + " {number}, {address}, {data}, {ip}; ports must be listed in 'ports:'",
         "compact: {proof: ./ctl} | 5: 'command' is missing; add it, such as 'command: ./ctl compact"
             + " {id}'",
         "compact: {command: ./ctl, prof: ./ctl} | 5: unknown key 'prof'; did you mean" + " 'proof'?"
@@ -158,7 +159,7 @@ class FaultCommandInjectorTest {
     ServerLocation server =
         new ServerLocation("n1", 1, "127.0.0.1", folder, Map.of(), Map.of(), Set.of());
     return new FaultCommandInjector(
-        store.control().faults(), new LocalServerShell(new RequestSender(folder), List.of(server)));
+        store, new LocalServerShell(new RequestSender(folder, Optional.empty()), List.of(server)));
   }
 
   private SystemUnderTest store(String yaml) throws Exception {

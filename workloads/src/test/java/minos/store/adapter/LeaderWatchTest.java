@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import minos.cluster.StoreChoices;
 import minos.store.description.StoreDescription;
 import minos.store.parse.StoreDescriptionParser;
 import minos.store.request.RequestDescription;
@@ -36,7 +37,7 @@ class LeaderWatchTest {
             "n2", status(12, 13, 3),
             "n3", status(13, 13, 3),
             "n4", new RequestResult.NoAnswer("timeout"));
-    RequestDescription leads = etcd().control().leader().request().orElseThrow();
+    RequestDescription leads = etcd().mainRole().requests().leads().orElseThrow();
 
     try (LeaderWatch watch =
         watch(node -> leads.term(answers.getOrDefault(node, new RequestResult.NotSent(""))))) {
@@ -74,7 +75,7 @@ class LeaderWatchTest {
     try (InputStream file = Etcd.class.getResourceAsStream("etcd.yaml")) {
       assertNotNull(file);
       String text = new String(file.readAllBytes(), StandardCharsets.UTF_8);
-      return StoreDescriptionParser.read("etcd.yaml", text, Path.of(""));
+      return StoreDescriptionParser.read("etcd.yaml", text, Path.of(""), StoreChoices.NONE);
     }
   }
 

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import minos.cluster.Capability;
 import minos.cluster.Deployment;
+import minos.cluster.StoreChoices;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
 import minos.store.parse.StoreDescriptionParser;
@@ -44,7 +45,8 @@ class UntestedPartsTest {
   private static List<String> lines(String workload, Set<Capability> needs) throws Exception {
     Deployment deployment = new Deployment("exec", World.PROCESS, 1, List.of(), "");
     Setup setup = new Setup("run", deployment, 1, workload, needs, false, false, Optional.empty());
-    return new UntestedParts(StoreDescriptionParser.read("store.yaml", STORE, Path.of("")), setup)
+    return new UntestedParts(
+            StoreDescriptionParser.read("store.yaml", STORE, Path.of(""), StoreChoices.NONE), setup)
         .lines();
   }
 }

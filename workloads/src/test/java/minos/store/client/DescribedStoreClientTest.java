@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import minos.cluster.Client;
 import minos.cluster.Client.Completion;
@@ -120,7 +121,7 @@ class DescribedStoreClientTest {
         StoreDescriptionParser.read(Files.writeString(folder.resolve("store.yaml"), file));
     Time time = new RealTime();
     List<Completion> completions = new ArrayList<>();
-    try (RequestSender sender = new RequestSender(folder);
+    try (RequestSender sender = new RequestSender(folder, Optional.empty());
         Client client =
             new DescribedStoreClient(store, List.of(location(1), location(2)), sender, 0, time)) {
       client.invoke(new Op(7, 0, 0, Op.Type.INVOKE, "write", 1L, 5L, extra), completions::add);

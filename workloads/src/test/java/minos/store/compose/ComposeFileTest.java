@@ -3,6 +3,7 @@ package minos.store.compose;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,9 +11,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import minos.docker.ContainerSettings;
 import minos.docker.image.ImageDefaults;
+import minos.docker.node.ContainerFile;
 import minos.yaml.MalformedYamlException;
+import minos.yaml.YamlParser;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -93,7 +97,7 @@ class ComposeFileTest {
     ComposeContainer container =
         container("volumes: ['./store.conf:/etc/store.conf', 'logs:/logs', 'data:/var/lib/store']");
 
-    ContainerSettings settings = container.settings(container.volumes());
+    ContainerSettings settings = container.settings(container.volumes(), List.of());
 
     assertEquals(List.of("/logs", "/var/lib/store", "/usual"), container.volumes());
     assertEquals(
@@ -105,7 +109,7 @@ class ComposeFileTest {
     ComposeContainer container = container("volumes: ['./data:/var/lib/store']");
 
     assertEquals(List.of("/var/lib/store", "/usual"), container.volumes());
-    assertEquals(Map.of(), container.settings(container.volumes()).readOnly());
+    assertEquals(Map.of(), container.settings(container.volumes(), List.of()).readOnly());
   }
 
   @Test
@@ -114,7 +118,7 @@ class ComposeFileTest {
         container("healthcheck: {test: curl -f localhost || exit 1}\n    privileged: true")
             .service();
 
-    assertEquals(List.of("/bin/sh", "-c", "curl -f localhost || exit 1"), db.healthCheck());
+    assertEquals(List.of("/bin/sh", "-c", "curl -f localhost || exit 1"), db.start().healthCheck());
     assertEquals(List.of("privileged"), db.ignored());
   }
 
@@ -123,7 +127,7 @@ class ComposeFileTest {
     ComposeFile file =
         read("services: {ui: {image: a}, db1: {image: b}, db2: {image: b}, job: {image: c}}");
 
-    assertEquals(List.of("db1", "db2"), file.likelyNodes());
+    assertEquals(List.of("db1", "db2"), file.likelyNodes(List.of()));
   }
 
   @Test
@@ -158,7 +162,83 @@ class ComposeFileTest {
   }
 
   private ComposeFile read(String text) throws IOException, MalformedYamlException {
-    return ComposeFile.read(Files.writeString(folder.resolve("docker-compose.yml"), text));
+    return unresolved(Files.writeString(folder.resolve("docker-compose.yml"), text));
+  }
+
+  private static ComposeFile unresolved(Path file) throws IOException, MalformedYamlException {
+    return ComposeFile.unresolved(
+        file,
+        YamlParser.readWithAliases(file.toString(), Files.readString(file), ""),
+        Map.of(),
+        "it is missing");
+  }
+
+  @Test
+  void gives_a_container_its_own_copies_of_the_files_that_it_may_write_to() throws Exception {
+    ComposeContainer container =
+        container("volumes: ['./store.conf:/etc/store.conf', './store.env:/etc/env:ro']");
+    List<ContainerFile> copies = container.copies(List.of());
+
+    assertEquals(List.of("/etc/store.conf"), copies.stream().map(ContainerFile::path).toList());
+    assertEquals(Set.of("/etc/env"), container.settings(List.of(), copies).readOnly().keySet());
+  }
+
+  @Test
+  void keeps_what_is_no_variable_and_leaves_out_variables_without_a_value() throws Exception {
+    ComposeService db =
+        container(
+                "command: awk $1\n"
+                    + "    environment: {MINOS_TEST_TAG: , MINOS_TEST_NONE: , EMPTY: ''}")
+            .service();
+
+    assertEquals(Optional.of(List.of("awk", "$1")), db.program().command());
+    assertEquals(Map.of("MINOS_TEST_TAG", "7.2", "EMPTY", ""), db.program().environment());
+  }
+
+  @Test
+  void names_what_only_Compose_can_apply() throws Exception {
+    writeSeveralFiles();
+
+    assertEquals(
+        List.of("docker-compose.override.yml (it is missing)", "include (it is missing)"),
+        read("include: [more.yml]\nservices: {db: {image: a}}").ignored());
+  }
+
+  @Test
+  void is_what_Compose_makes_of_it() throws Exception {
+    assumeTrue(InstalledCompose.exists(), "needs Docker Compose");
+    writeSeveralFiles();
+    Path path =
+        Files.writeString(
+            folder.resolve("docker-compose.yml"),
+            """
+            include: [more.yml]
+            services:
+              db: {image: a, environment: {SYNC: always, PRICE: $$5, SIZE: "${SIZE}"}, deploy: {replicas: 3}, ports: ["1:7000"]}
+              copy: {extends: db, ports: !reset [], depends_on: {init: {condition: service_completed_successfully}}}
+              shell: {image: a, profiles: [debug]}
+            """);
+
+    ComposeFile file = ComposeFile.read(path, Map.of("SIZE", "9"));
+
+    assertEquals(
+        List.of("db", "copy", "init"),
+        file.started(List.of()).stream().map(ComposeService::name).toList());
+    assertEquals(
+        Map.of("SYNC", "never", "PRICE", "$5", "SIZE", "9"),
+        service(file, "db").program().environment());
+    assertEquals(3, service(file, "copy").start().replicas());
+    assertEquals(List.of(), service(file, "copy").network().ports());
+    assertEquals(4, service(file, "copy").place().line());
+    assertTrue(file.isAwaitedJob("init"));
+    assertEquals(List.of(), file.ignored(file.started(List.of("debug"))));
+  }
+
+  private void writeSeveralFiles() throws IOException {
+    Files.writeString(folder.resolve("more.yml"), "services: {init: {image: b}}");
+    Files.writeString(
+        folder.resolve("docker-compose.override.yml"),
+        "services: {db: {environment: {SYNC: never}}}");
   }
 
   private static ComposeService service(ComposeFile file, String name) {

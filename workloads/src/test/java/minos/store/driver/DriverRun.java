@@ -9,6 +9,7 @@ import minos.check.anomaly.Isolation;
 import minos.cluster.Client;
 import minos.cluster.Client.Completion;
 import minos.history.Op;
+import minos.store.http.ConnectionSettings;
 import minos.time.RealTime;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,10 @@ final class DriverRun implements AutoCloseable {
   private final Client client;
 
   DriverRun(StoreProtocol protocol, String... addresses) {
-    this(protocol, new DriverSettings(servers(addresses), "", "", Isolation.STRICT_SERIALIZABLE));
+    this(
+        protocol,
+        new DriverSettings(
+            servers(addresses), "", "", Isolation.STRICT_SERIALIZABLE, ConnectionSettings.USUAL));
   }
 
   DriverRun(StoreProtocol protocol, DriverSettings settings) {

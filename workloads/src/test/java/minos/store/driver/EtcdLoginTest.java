@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import minos.check.anomaly.Isolation;
+import minos.store.http.ConnectionSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -53,7 +54,12 @@ class EtcdLoginTest {
     var etcd = new DriverSettings.Server("n1", "http://127.0.0.1:" + server.getAddress().getPort());
     return new DriverRun(
         StoreProtocol.ETCD,
-        new DriverSettings(List.of(etcd), "root", password, Isolation.STRICT_SERIALIZABLE));
+        new DriverSettings(
+            List.of(etcd),
+            "root",
+            password,
+            Isolation.STRICT_SERIALIZABLE,
+            ConnectionSettings.USUAL));
   }
 
   @Test

@@ -9,8 +9,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;
+import minos.check.anomaly.Isolation;
 import minos.cluster.Client.Completion;
 import minos.history.Op;
+import minos.store.http.ConnectionSettings;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -80,6 +82,9 @@ class RedisPipelineTest {
   }
 
   private static RedisConnection connect(ScriptedRedisServer server) throws Exception {
-    return RedisConnection.open(new DriverSettings.Server("n1", server.address()), "", "");
+    return RedisConnection.open(
+        new DriverSettings.Server("n1", server.address()),
+        new DriverSettings(
+            List.of(), "", "", Isolation.STRICT_SERIALIZABLE, ConnectionSettings.USUAL));
   }
 }

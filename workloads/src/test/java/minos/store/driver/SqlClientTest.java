@@ -1,6 +1,7 @@
 package minos.store.driver;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -8,6 +9,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import minos.check.anomaly.Isolation;
 import minos.history.Op;
 import org.junit.jupiter.api.DisplayName;
@@ -75,6 +77,30 @@ class SqlClientTest {
 
       assertEquals("ok [[append, 9, 5], [r, 9, [5]]]", run.outcome("list", "txn", lists));
       assertEquals("ok [[w, 9, 5], [r, 9, 5]]", run.outcome("register", "txn", registers));
+    }
+  }
+
+  @Test
+  void has_accounts_and_rows_that_exclude_each_other() {
+    try (DriverRun run = new DriverRun(StoreProtocol.JDBC, database("bank"))) {
+      assertEquals(
+          Op.Type.OK,
+          run.perform("bank", "transfer", Map.of("from", 2L, "to", 1L, "amount", 3L)).type());
+      assertEquals("ok {1=3, 2=-3}", run.outcome("bank", "read", null));
+      assertEquals("ok {1=4}", run.outcome("monotonic", "inc", 1L));
+      assertEquals("ok {1=4, 7=null}", run.outcome("monotonic", "read", List.of(1L, 7L)));
+      assertEquals("ok 1", run.outcome("rows", "insert", 1L));
+      assertEquals("fail: the key has a row", run.outcome("rows", "insert", 2L));
+    }
+  }
+
+  @Test
+  void has_ids_and_logs() {
+    try (DriverRun run = new DriverRun(StoreProtocol.JDBC, database("logs"))) {
+      assertNotEquals(run.outcome("id", "generate", null), run.outcome("id", "generate", null));
+      assertEquals("ok 0", run.outcome("log", "send", List.of(3L, 8L)));
+      assertEquals("ok 1", run.outcome("log", "send", List.of(3L, 9L)));
+      assertEquals("ok {3=[[1, 9]], 4=[]}", run.outcome("log", "poll", Map.of("3", 1L, "4", 0L)));
     }
   }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import minos.cluster.ClusterFailed;
 import minos.store.description.BuiltInClientDescription;
 import minos.store.description.StoreDescription;
+import minos.store.description.StoreWorkloads;
 import minos.store.driver.StoreProtocol;
 import minos.yaml.MalformedYamlException;
 import org.junit.jupiter.api.DisplayName;
@@ -33,8 +34,11 @@ class ClientDescriptionParserTest {
     assertEquals(StoreProtocol.REDIS, store.clients().driver().orElseThrow().protocol());
     assertTrue(store.clients().program().isEmpty());
     assertTrue(
-        store.clients().workloads().containsAll(List.of("register", "queue", "txn-list-append")),
-        store.clients().workloads()::toString);
+        new StoreWorkloads(store)
+            .names()
+            .toList()
+            .containsAll(List.of("register", "queue", "txn-list-append")),
+        new StoreWorkloads(store).names().toList()::toString);
   }
 
   @Test
@@ -42,7 +46,8 @@ class ClientDescriptionParserTest {
     StoreDescription store =
         read("client: {redis: '{address}:{client}'}\noperations: [read, write, add]");
 
-    assertEquals(List.of("counter", "read-write", "set"), store.clients().workloads());
+    assertEquals(
+        List.of("counter", "read-write", "set"), new StoreWorkloads(store).names().toList());
   }
 
   @Test
@@ -50,7 +55,7 @@ class ClientDescriptionParserTest {
     StoreDescription store =
         read("client: {etcd: 'http://{address}:{client}'}\noperations: [read, add]");
 
-    assertEquals(List.of("set"), store.clients().workloads());
+    assertEquals(List.of("set"), new StoreWorkloads(store).names().toList());
   }
 
   @Test
@@ -84,7 +89,7 @@ class ClientDescriptionParserTest {
         "{mongo: x} | unknown key 'mongo'; known keys: redis, jdbc, etcd, user, password",
         "{user: x} | 'client' needs exactly one of these protocols: redis, jdbc, etcd",
         "{redis: '{port}:1'} | 'redis' has the unknown placeholder {port}; known here: {id},"
-            + " {number}, {address}, {data}, {client}, {client.link}; ports must be listed in"
+            + " {number}, {address}, {data}, {ip}, {client}, {index}; ports must be listed in"
             + " 'ports:'",
       })
   void is_refused_with_a_mistake(String client, String complaint) {

@@ -47,9 +47,10 @@ class ComposeSelectionParserTest {
 
     assertEquals(
         List.of("db1", "db2"),
-        store.compose().services().stream().map(ComposeService::name).toList());
-    assertEquals("a", store.image().orElseThrow().name());
-    assertEquals(7000, store.server().ports().getFirst().number().orElseThrow());
+        store.mainRole().services().stream().map(ComposeService::name).toList());
+    assertEquals(
+        "a", store.mainRole().image("n1", store.mainRole().initial("n1"), "").orElseThrow().name());
+    assertEquals(7000, store.mainRole().server().ports().getFirst().number().orElseThrow());
   }
 
   @Test
@@ -64,7 +65,6 @@ class ComposeSelectionParserTest {
       delimiter = '|',
       value = {
         "compose: c.yml; nodes: [db1, db4] | store.yaml:2: 'nodes' has 'db4', but the services of",
-        "compose: c.yml; nodes: [db1, ui]  | c.yml:4: 'ui' has a different image than 'db1'",
         "compose: c.yml; nodes: [x]        | c.yml:5: 'x' has neither 'image' nor 'build'",
         "compose: other.yml                | store.yaml:1: 'compose' is 'other.yml', which cannot"
             + " be",

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import minos.cluster.StoreChoices;
 import minos.store.description.StoreDescription;
 import minos.yaml.MalformedYamlException;
 import org.junit.jupiter.api.DisplayName;
@@ -25,7 +26,8 @@ class SecretFinderTest {
     return StoreDescriptionParser.read(
         "store.yaml",
         "command: x\nports: [client]\nread: {command: x}\nwrite: {command: x}\n" + line,
-        Path.of(""));
+        Path.of(""),
+        StoreChoices.NONE);
   }
 
   @ParameterizedTest
@@ -70,7 +72,7 @@ class SecretFinderTest {
 
     assertEquals(
         List.of("a" + path, "${env.PATH}"),
-        store.server().program().environment().values().stream()
+        store.mainRole().server().program().environment().values().stream()
             .map(text -> text.fill(Map.of()))
             .toList());
     assertEquals("got ***", store.source().secrets().mask("got " + path));

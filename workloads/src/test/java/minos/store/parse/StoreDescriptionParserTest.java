@@ -11,11 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import minos.cluster.Deployment;
 import minos.host.cluster.ServerLocation;
 import minos.host.cluster.ServerPort;
+import minos.store.description.ClusterPlaceholders;
 import minos.store.description.ServerDescription;
 import minos.store.description.StoreDescription;
-import minos.store.request.StoreOperation;
+import minos.store.description.StoreWorkloads;
+import minos.store.request.PlaceholderValues;
 import minos.yaml.MalformedYamlException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -55,14 +58,19 @@ class StoreDescriptionParserTest {
             "/data/n2",
             "http://127.0.9.1:301",
             "http://127.0.9.3:303"),
-        store.server().command(site(2), List.of(site(1), site(2), site(3))).words());
+        store
+            .mainRole()
+            .server()
+            .command(values(store, 2, List.of(site(1), site(2), site(3))))
+            .words());
   }
 
   @Test
   void can_tell_of_all_members_in_one_word() throws Exception {
     StoreDescription etcd = StoreDescriptionParser.read(PROGRAMS.resolve("etcd.yaml"));
 
-    List<String> words = etcd.server().command(site(1), List.of(site(1), site(2))).words();
+    List<String> words =
+        etcd.mainRole().server().command(values(etcd, 1, List.of(site(1), site(2)))).words();
 
     assertTrue(words.contains("http://127.0.9.1:201"), words::toString);
     assertEquals("n1=http://127.0.0.1:401,n2=http://127.0.0.1:402", words.getLast());
@@ -77,12 +85,13 @@ class StoreDescriptionParserTest {
     Files.createDirectories(program.getParent());
     assertTrue(Files.createFile(program).toFile().setExecutable(true));
 
-    ServerDescription server = StoreDescriptionParser.read(file).server();
+    StoreDescription store = StoreDescriptionParser.read(file);
+    ServerDescription server = store.mainRole().server();
 
     assertEquals(
-        List.of(program.toString(), "101"), server.command(site(1), List.of(site(1))).words());
-    assertEquals(
-        List.of("kv", "101"), server.commandInContainer(site(1), List.of(site(1))).words());
+        List.of(program.toString(), "101"),
+        server.command(values(store, 1, List.of(site(1)))).words());
+    assertEquals(List.of("kv", "101"), server.words(values(store, 1, List.of(site(1)))));
   }
 
   @Test
@@ -105,19 +114,23 @@ class StoreDescriptionParserTest {
 
     assertEquals(
         Map.of("NODE", "n1", "JOIN", "127.0.9.2:402"),
-        store.server().command(site(1), List.of(site(1), site(2))).environment());
-    assertEquals(Duration.ofSeconds(90), store.server().startLimit());
-    assertTrue(store.server().restarts());
-    assertTrue(store.control().ready().isPresent());
+        store
+            .mainRole()
+            .server()
+            .command(values(store, 1, List.of(site(1), site(2))))
+            .environment());
+    assertEquals(Duration.ofSeconds(90), store.mainRole().server().startLimit());
+    assertTrue(store.mainRole().server().restarts());
+    assertTrue(store.mainRole().requests().ready().isPresent());
     assertEquals(
         List.of(
             new ServerPort("client"),
             new ServerPort("peer", true, OptionalInt.empty()),
             new ServerPort("admin", false, OptionalInt.of(8080))),
-        store.server().ports());
+        store.mainRole().server().ports());
     assertEquals(
-        List.of("queue", "txn-list-append", "txn-rw-register"),
-        StoreOperation.workloads(store.clients().operations()));
+        List.of("long-fork", "queue", "txn-list-append", "txn-rw-register"),
+        new StoreWorkloads(store).names().toList());
   }
 
   /** A slash stands for a new line. */
@@ -128,10 +141,10 @@ class StoreDescriptionParserTest {
       value = {
         "`` | 1: the file is empty; a store description needs 'command', 'read' and 'write'",
         "command: ./s {port}/read: {command: r}/write: {command: w} | 1: 'command' has the unknown"
-            + " placeholder {port}; known here: {id}, {number}, {address}, {data}; ports must be"
-            + " listed in 'ports:'",
+            + " placeholder {port}; known here: {id}, {number}, {address}, {data}, {ip}, {index};"
+            + " ports must be listed in 'ports:'",
         "command: ./s {others}/read: {command: r}/write: {command: w} | 1: 'command' has the"
-            + " unknown placeholder {others}; known here: {id}, {number}, {address}, {data};"
+            + " unknown placeholder {others};"
             + " 'member:' defines how the command names another server",
         "command: ./s/read: {command: r} | 1: 'write' is missing; add 'write:' with 'http:' or"
             + " 'command:' below it",
@@ -147,16 +160,10 @@ class StoreDescriptionParserTest {
         "command: ./s/read: {command: r, value: x} | 2: 'value' is not a JSON pointer such as"
             + " @kvs@0@value",
         "command: ./s/reed: {command: r} | 2: unknown key 'reed'; did you mean 'read'?",
-        "command: ./s/dial: {command: r} | 2: unknown key 'dial'; known keys: name, command,"
-            + " arguments, ports, member, environment, logs, data, files, start, restart,"
-            + " image, build,"
-            + " compose, nodes, ready, leads, takeover, client, operations, members, promises,"
-            + " events, faults-after, faults, versions, downgrade, read, write, cas, delete, add, append,"
-            + " enqueue, dequeue, acquire, release, txn",
         "command: ./s/client: c | 2: 'client' needs 'operations', the operations that the program"
             + " supports, such as [read, write]",
-        "command: ./s/client: c/operations: [pop] | 3: 'operations' has 'pop'; known operations:"
-            + " read, write, cas, delete, add, append, enqueue, dequeue, acquire, release, txn",
+        "command: ./s/client: c/operations: [pop] | 3: 'operations' has too few operations for any"
+            + " workload; add some, such as read and write, or define 'workloads' of your own",
         "command: ./s/client: c/operations: [read, write]/read: {command: r} | 4: 'read' and"
             + " 'client' cannot be combined; the client carries out all operations",
         "command: ./s/ports: [{a: yes}] | 2: 'ports' has 'a: yes'; use 'a: optional' or a port"
@@ -189,5 +196,11 @@ class StoreDescriptionParserTest {
         assertThrows(MalformedYamlException.class, () -> StoreDescriptionParser.read(file));
 
     assertEquals(file + ":" + lastErrorLine.replace('@', '/'), refusal.getMessage());
+  }
+
+  private static PlaceholderValues values(
+      StoreDescription store, int number, List<ServerLocation> all) {
+    return new ClusterPlaceholders(store.withNodes(Deployment.nodeNames(all.size())), all, all)
+        .ofServer("n" + number);
   }
 }

@@ -19,6 +19,8 @@ import minos.store.DescribedStoreSystem;
 import minos.store.description.StoreDescription;
 import minos.store.description.StoreVersion;
 import minos.store.description.StoreVersions;
+import minos.store.request.PlaceholderValues;
+import minos.store.request.Placeholders;
 import minos.systems.InstalledInterpreter;
 import minos.systems.maelstrom.ProgramRun;
 import minos.yaml.MalformedYamlException;
@@ -50,7 +52,7 @@ class StoreVersionParserTest {
 
   @Test
   void have_the_keys_of_the_file_where_they_set_none() throws Exception {
-    StoreVersions versions = store(STORE + VERSIONS).versions();
+    StoreVersions versions = store(STORE + VERSIONS).mainRole().versions();
 
     LocalProgram old = command(versions.named("old"));
     LocalProgram changed = command(versions.named("new"));
@@ -68,7 +70,7 @@ class StoreVersionParserTest {
 
     assertEquals(List.of("old", "old", "old", "old"), atStart(STORE + VERSIONS));
     assertEquals(List.of("old", "new", "old", "old"), atStart(STORE + VERSIONS + mixed));
-    assertFalse(store(STORE + VERSIONS + mixed).versions().canDowngrade());
+    assertFalse(store(STORE + VERSIONS + mixed).mainRole().versions().canDowngrade());
   }
 
   @ParameterizedTest(name = "{0}")
@@ -132,14 +134,14 @@ class StoreVersionParserTest {
   }
 
   private List<String> atStart(String yaml) throws Exception {
-    StoreVersions versions = store(yaml).versions();
+    StoreVersions versions = store(yaml).mainRole().versions();
     return IntStream.rangeClosed(1, 4).mapToObj(n -> versions.initial(n).name()).toList();
   }
 
   private static LocalProgram command(StoreVersion version) {
     ServerLocation server =
         new ServerLocation("n1", 1, "127.0.0.1", Path.of("/data"), Map.of(), Map.of(), Set.of());
-    return version.server().command(server, List.of(server));
+    return version.server().command(new PlaceholderValues(Placeholders.values(server), Map.of()));
   }
 
   private StoreDescription store(String yaml) throws Exception {

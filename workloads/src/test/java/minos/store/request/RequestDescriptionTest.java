@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import minos.cluster.Client.Completion;
+import minos.cluster.StoreChoices;
 import minos.history.Op;
 import minos.store.description.StoreDescription;
 import minos.store.parse.StoreDescriptionParser;
@@ -60,7 +61,7 @@ class RequestDescriptionTest {
       text.append(each + ": {http: 'PUT http://127.0.0.1/', absent: 404}\n");
     }
     StoreDescription store =
-        StoreDescriptionParser.read("store.yaml", text.toString(), Path.of("."));
+        StoreDescriptionParser.read("store.yaml", text.toString(), Path.of("."), StoreChoices.NONE);
 
     assertEquals(
         outcome, completion(store, operation, new RequestResult.Answer(404, "", "")).type());
@@ -114,9 +115,7 @@ class RequestDescriptionTest {
 
   private static Completion completion(
       StoreDescription description, String operation, RequestResult said) {
-    RequestDescription call =
-        Objects.requireNonNull(
-            description.clients().calls().get(StoreOperation.named(operation).orElseThrow()));
+    RequestDescription call = Objects.requireNonNull(description.clients().calls().get(operation));
     Object value = operation.equals("cas") ? List.of(1L, 2L) : null;
     return call.completion(
         new Op(0, 0, 0, Op.Type.INVOKE, operation, 1L, value, Map.of()), said, "n1");

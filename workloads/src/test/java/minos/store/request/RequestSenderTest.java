@@ -81,7 +81,7 @@ class RequestSenderTest {
 
   @Test
   void has_no_answer_if_its_command_leaves_a_program_that_could_write_more() {
-    try (RequestSender sender = new RequestSender(Path.of("."))) {
+    try (RequestSender sender = new RequestSender(Path.of("."), Optional.empty())) {
       RequestResult result =
           sender.run(List.of("sh", "-c", "echo 1; sleep 1; sleep 20 &"), Duration.ofSeconds(15));
 
@@ -98,7 +98,7 @@ class RequestSenderTest {
 
   private static RequestResult post(int port) {
     TextTemplate url = new TextTemplate("http://127.0.0.1:" + port + "/add?value=1");
-    try (RequestSender sender = new RequestSender(Path.of("."))) {
+    try (RequestSender sender = new RequestSender(Path.of("."), Optional.empty())) {
       return sender.ask(
           new RequestTemplate.Http("POST", url, Optional.empty(), Map.of()), Map.of(), PATIENCE);
     }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import minos.cluster.StoreChoices;
 import minos.store.description.StoreDescription;
 import minos.store.parse.StoreDescriptionParser;
 import minos.yaml.MalformedYamlException;
@@ -48,15 +49,18 @@ class ShellQuotingTest {
         read: {command: 'cli -c {data}'}
         write: {command: x}
         """;
-    StoreDescription store = StoreDescriptionParser.read("store.yaml", text, Path.of(""));
+    StoreDescription store =
+        StoreDescriptionParser.read("store.yaml", text, Path.of(""), StoreChoices.NONE);
     Map<String, String> values = Map.of("data", "a b");
 
     assertEquals(
         List.of("env", "/bin/bash", "-e", "-c", "store 'a b'", "a b"),
-        store.server().program().command().stream().map(word -> word.fill(values)).toList());
+        store.mainRole().server().program().command().stream()
+            .map(word -> word.fill(values))
+            .toList());
     assertEquals(
         "a b",
-        Objects.requireNonNull(store.clients().calls().get(StoreOperation.READ))
+        Objects.requireNonNull(store.clients().calls().get("read"))
             .request()
             .texts()
             .getLast()

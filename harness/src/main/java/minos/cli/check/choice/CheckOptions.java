@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -22,7 +23,11 @@ import minos.cli.check.infer.JepsenTest;
 import minos.cli.check.infer.ModelInference;
 import minos.cli.options.CheckLimitOptions;
 import minos.cli.options.CompletionCandidates;
+import minos.cli.options.TestOptions;
+import minos.external.ProgramModel;
+import minos.external.UserProgram;
 import minos.history.Columns;
+import minos.local.LocalProgram;
 import minos.model.Model;
 import minos.model.Models;
 import minos.model.MultiRegister;
@@ -59,6 +64,12 @@ public final class CheckOptions {
       paramLabel = "FILE",
       description = "Jar with models of your own, to use with --model; Minos runs its code.")
   private @Nullable Path modelJar;
+
+  @Option(
+      names = "--model-program",
+      paramLabel = "COMMAND",
+      description = "Program that is the model of the objects, in any language; Minos runs it.")
+  private @Nullable String modelProgram;
 
   @Option(
       names = "--initial",
@@ -134,6 +145,13 @@ public final class CheckOptions {
   /** Rejects mistakes before any file is read. */
   public void validate() throws BadArguments {
     BadArguments.unless(threads >= 1, "--threads " + threads + ": must be at least 1");
+    if (modelProgram != null) {
+      BadArguments.unless(
+          modelJar == null && initial == null,
+          "--model-program excludes --model-jar and --initial; the program decides what its first"
+              + " state is");
+      model = Objects.requireNonNullElse(model, "own");
+    }
     if (modelJar != null && model == null) {
       throw new BadArguments("--model-jar needs --model NAME, to select one of its models");
     }
@@ -280,7 +298,10 @@ public final class CheckOptions {
    */
   private @Nullable Object initial(String of, Columns columns) {
     boolean empty =
-        initial == null && modelJar == null && ModelInference.beginsWithEmptyText(of, columns);
+        initial == null
+            && modelJar == null
+            && modelProgram == null
+            && ModelInference.beginsWithEmptyText(of, columns);
     return empty ? "" : initial(of);
   }
 
@@ -291,6 +312,13 @@ public final class CheckOptions {
   }
 
   private Model<?> model(AssumedModel assumed) throws BadArguments {
+    if (modelProgram != null) {
+      return new ProgramModel(
+          assumed.name(),
+          new UserProgram(
+              "the model '" + modelProgram + "'",
+              LocalProgram.of(TestOptions.words(modelProgram))));
+    }
     Model<?> model =
         modelJar == null ? builtInModel(assumed) : UserModelJar.model(modelJar, assumed.name());
     if (assumed.initial() != null

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import minos.store.compose.ComposeService;
 
 /**
  * Writes a first description of a store: values that were found in its project, each with the
@@ -15,10 +16,16 @@ public final class DescriptionDraft {
   /** Clients that Minos brings, by the usual port of their stores. */
   private static final Map<String, String> CLIENTS =
       Map.of(
-          "6379", "{redis: \"{address}:{client}\"}",
-          "2379", "{etcd: \"http://{address}:{client}\"}",
-          "5432", "{jdbc: \"jdbc:postgresql://{address}:{client}/postgres\", user: postgres}",
-          "3306", "{jdbc: \"jdbc:mysql://{address}:{client}/mysql\", user: root}");
+          "6379",
+          "{redis: \"{address}:{client}\"}",
+          "2379",
+          "{etcd: \"http://{address}:{client}\"}",
+          "5432",
+          "{jdbc: \"jdbc:postgresql://{address}:{client}/postgres\", user: postgres}",
+          "26257",
+          "{jdbc: \"jdbc:postgresql://{address}:{client}/defaultdb\", user: root}",
+          "3306",
+          "{jdbc: \"jdbc:mysql://{address}:{client}/mysql\", user: root}");
 
   private final StoreProject project;
   private final StringBuilder text = new StringBuilder();
@@ -60,15 +67,55 @@ public final class DescriptionDraft {
   }
 
   /**
-   * Writes which services of a compose file are the nodes; their commands, environment and
+   * Writes which services of a compose file have which role; their commands, environment and
    * addresses are in that file.
    */
-  private void services(ComposeNodes compose) {
+  private void services(ComposeCluster compose) {
     line("compose: " + compose.file(), "starts its services as they are");
-    line("nodes: [" + String.join(", ", compose.names()) + "]", "the services that are its nodes");
-    if (compose.port().isEmpty()) {
-      ports();
+    if (!compose.ignored().isEmpty()) {
+      line("# Not applied: " + String.join(", ", compose.ignored()));
     }
+    ServiceGroup ofClients = compose.ofClients();
+    if (compose.groups().size() == 1) {
+      line("nodes: " + names(ofClients), "the services that are its nodes");
+      port("", ofClients, true);
+      return;
+    }
+    line("roles:", "guessed from the names and images of the services");
+    for (ServiceGroup group : compose.groups()) {
+      line(
+          "  " + quoted(group.name()) + ":",
+          group.containers() + (group.containers() == 1 ? " container" : " containers"));
+      line("    nodes: " + names(group));
+      switch (group.kind()) {
+        case JOB -> line("    once: true", "guessed: it ends when it has done its work");
+        case HELPER ->
+            line("    faults: none", "guessed: a helper, which is started but never hit");
+        case GATEWAY, SERVER, COORDINATOR -> port("    ", group, group.equals(ofClients));
+      }
+    }
+    line("clients: " + quoted(ofClients.name()), "guessed: the role that clients talk to");
+  }
+
+  private static String names(ServiceGroup group) {
+    return group.services().stream()
+        .map(ComposeService::name)
+        .collect(Collectors.joining(", ", "[", "]"));
+  }
+
+  /** Writes the port of a role, unless it is the first one of its service. */
+  private void port(String indent, ServiceGroup group, boolean isNeeded) {
+    Optional<String> port = group.port();
+    if (group.writtenPorts().isEmpty()
+        ? !isNeeded
+        : port.equals(group.writtenPorts().stream().findFirst())) {
+      return;
+    }
+    line(
+        indent + "ports: [{client: " + port.orElse("8080") + "}]",
+        port.isPresent()
+            ? "guessed: the usual port of this store"
+            : "not found; write the port for clients");
   }
 
   private void server() {
@@ -136,15 +183,13 @@ public final class DescriptionDraft {
   private Optional<ProjectFileMatch> containerPort() {
     return project
         .compose()
-        .flatMap(it -> it.port().map(port -> new ProjectFileMatch(port, it.file())))
+        .flatMap(it -> it.ofClients().port().map(port -> new ProjectFileMatch(port, it.file())))
         .or(() -> project.image().flatMap(it -> it.ports().stream().findFirst()));
   }
 
   private void ports() {
     SourceFindings source = project.source();
-    boolean choosesPort =
-        project.compose().isEmpty()
-            && source.has(SettingPurpose.CLIENT_PORT, SettingPurpose.LISTEN_ADDRESS);
+    boolean choosesPort = source.has(SettingPurpose.CLIENT_PORT, SettingPurpose.LISTEN_ADDRESS);
     Optional<ProjectFileMatch> fixed = containerPort().or(source::port);
     String client =
         choosesPort || fixed.isEmpty() ? "client" : "{client: " + fixed.get().text() + "}";

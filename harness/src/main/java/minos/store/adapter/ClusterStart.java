@@ -1,0 +1,175 @@
+package minos.store.adapter;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import minos.cluster.ClusterFailed;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node;
+import minos.cluster.NodeRole;
+import minos.cluster.Roles;
+import minos.cluster.StartProgress;
+import minos.host.ServerNode;
+import minos.host.cluster.ClusterReadiness;
+import minos.host.cluster.Servers;
+import minos.store.description.SetupStep;
+import minos.store.description.StartOrder;
+import minos.store.description.StoreDescription;
+import minos.store.request.Placeholders;
+import minos.store.request.RequestDescription;
+import minos.store.request.RequestResult;
+import minos.store.request.RequestTemplate;
+import minos.store.request.TextTemplate;
+
+/** Starts the servers of a described store in their order, and runs the steps of its setup. */
+final class ClusterStart {
+  /**
+   * Services that Compose restarts often exit until the others are up; one that exits more often is
+   * broken.
+   */
+  private static final int RESTARTS_MAX = 5;
+
+  private final StoreDescription store;
+  private final Servers servers;
+  private final ServerProbe probe;
+  private final ServerShell shell;
+  private final ClusterReadiness readiness;
+  private final StartProgress progress;
+
+  /** The nodes that are restarted if they exit, each with its restarts so far. */
+  private final Map<String, Integer> restarts = new ConcurrentHashMap<>();
+
+  ClusterStart(
+      ServerProbe probe, ServerShell shell, ClusterReadiness readiness, StartProgress progress) {
+    this.store = probe.cluster().store();
+    this.servers = probe.servers();
+    this.probe = probe;
+    this.shell = shell;
+    this.readiness = readiness;
+    this.progress = progress;
+  }
+
+  void run() throws ClusterFailed {
+    Roles roles = store.nodeRoles();
+    roles
+        .nodes(role -> role.use() == NodeRole.Use.SPARE)
+        .forEach(node -> servers.node(node).keepDown(true));
+    roles
+        .nodes(role -> role.use() == NodeRole.Use.HELPER)
+        .forEach(node -> servers.node(node).allowToFinish());
+    for (StartOrder.Stage stage : StartOrder.of(store)) {
+      await(stage.healthy(), probe::isHealthy);
+      await(stage.ready(), probe::hasStarted);
+      start(stage.nodes());
+    }
+    await(roles.nodes(role -> role.use() != NodeRole.Use.SPARE), probe::hasStarted);
+    restarts.keySet().forEach(node -> servers.node(node).mayEnd(false));
+    restarts.clear();
+    for (SetupStep step : store.control().setup()) {
+      List<String> nodes = store.role(step.role()).nodes();
+      for (String node : step.onEach() ? nodes : nodes.subList(0, 1)) {
+        perform(step, node);
+      }
+    }
+  }
+
+  private void start(List<String> nodes) throws ClusterFailed {
+    for (String node : nodes) {
+      if (store.roleOf(node).restarts(node) && !store.roleOf(node).server().restarts()) {
+        restarts.put(node, 0);
+        servers.node(node).mayEnd(true);
+      }
+    }
+    if (store.hasRoles()) {
+      progress.at("starting " + titles(nodes), "");
+    }
+    servers.start(nodes, store.hasRoles() ? StartProgress.NONE : progress);
+  }
+
+  private void await(List<String> nodes, Predicate<String> isDone) throws ClusterFailed {
+    if (nodes.isEmpty()) {
+      return;
+    }
+    List<String> late = new CopyOnWriteArrayList<>(nodes);
+    Duration limit =
+        Collections.max(
+            nodes.stream().map(node -> store.roleOf(node).server().startLimit()).toList());
+    String step =
+        store.hasRoles() ? "waiting for " + titles(nodes) : "waiting until the nodes serve";
+    Optional<String> waited =
+        readiness.await(
+            step,
+            limit,
+            () -> {
+              restartExited();
+              late.removeIf(isDone);
+              if (!late.isEmpty()) {
+                progress.at(step, "not ready: " + String.join(" ", late));
+              }
+              return late.isEmpty();
+            });
+    if (waited.isPresent()) {
+      throw servers.notReady(
+          late.getFirst(), probe.whyNotStarted(late.getFirst()) + ", " + waited.get());
+    }
+  }
+
+  private void restartExited() {
+    for (String name : restarts.keySet()) {
+      ServerNode node = servers.node(name);
+      try {
+        if (node.state() == Node.State.GONE) {
+          if (restarts.merge(name, 1, Integer::sum) > RESTARTS_MAX) {
+            node.mayEnd(false);
+          } else {
+            node.start();
+          }
+        }
+      } catch (FaultNotInjected e) { // It has exited again at once; the next look counts that.
+      }
+    }
+  }
+
+  private String titles(List<String> nodes) {
+    return nodes.stream()
+        .map(node -> store.roleOf(node).name())
+        .distinct()
+        .collect(Collectors.joining(", "));
+  }
+
+  private void perform(SetupStep step, String node) throws ClusterFailed {
+    AtomicReference<String> problem = new AtomicReference<>("");
+    Optional<String> unused =
+        readiness.await(
+            "setting up " + node + " (" + step.place() + ")",
+            step.within(),
+            () -> {
+              problem.set(attempt(step, node));
+              return problem.get().isEmpty() || step.within().isZero();
+            });
+    if (!problem.get().isEmpty()) {
+      throw new ClusterFailed(
+          "%s: this step of 'setup' failed on %s: %s".formatted(step.place(), node, problem.get()));
+    }
+  }
+
+  /** Returns what went wrong; empty if nothing did. */
+  private String attempt(SetupStep step, String node) {
+    RequestDescription call = step.request();
+    if (call.request() instanceof RequestTemplate.Command(List<TextTemplate> words)) {
+      Map<String, String> ofCluster = probe.cluster().ofServer(node).texts();
+      ofCluster.keySet().removeAll(Placeholders.values(probe.cluster().inside(node)).keySet());
+      ServerShell.Finished finished = shell.run(words.getFirst().with(ofCluster), node);
+      return finished.succeeded() ? "" : finished.toString();
+    }
+    RequestResult result = probe.ask(call, node, LocalServerShell.LIMIT);
+    return call.isOk(result) ? "" : result.inWords();
+  }
+}

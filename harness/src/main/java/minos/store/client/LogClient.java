@@ -1,0 +1,128 @@
+package minos.store.client;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import minos.cluster.Client;
+import minos.cluster.Client.Completion;
+import minos.history.Op;
+import minos.store.request.ReaderPositions;
+import minos.time.Time;
+import org.jspecify.annotations.Nullable;
+
+/** A client for the workload {@code kafka}: keeps its offset in each log that it was assigned. */
+final class LogClient extends PositionedClient {
+  private static final String EXPECTED =
+      "a poll returns pairs of offset and message by log: {\"3\": [[0, 7]]}";
+
+  private final Shared shared;
+  private Map<String, Long> positions = new TreeMap<>();
+
+  /**
+   * @param ends for each log that a client has sent to, the offset after its last acknowledged
+   *     message
+   */
+  record Shared(Map<String, Long> ends) {}
+
+  LogClient(Client store, Time time, Shared shared) {
+    super(store, time);
+    this.shared = shared;
+  }
+
+  @Override
+  public void prepare(Op read, Runnable ready) {
+    prepareWith(ReaderPositions.sent(read, ReaderPositions.LOGS), ready);
+  }
+
+  @Override
+  public void invoke(Op op, Consumer<Completion> done) {
+    List<?> arguments = op.value() instanceof List<?> list ? list : List.of();
+    switch (op.f()) {
+      case "send" -> {
+        String log = String.valueOf(arguments.getFirst());
+        shared.ends.putIfAbsent(log, 0L);
+        send(
+            op,
+            sent -> {
+              if (sent.type() == Op.Type.OK && sent.value() instanceof Long offset) {
+                shared.ends.merge(log, offset + 1, Math::max);
+              }
+              done.accept(sent);
+            });
+      }
+      case "poll" -> readOnce(new Poll(op, positions), done);
+      case "poll-all" -> readToEnd(new Poll(op, offsets(shared.ends.keySet(), Map.of())), done);
+      default -> assign(op, offsets(arguments, positions), done);
+    }
+  }
+
+  /** Asks the store, too, since a success would otherwise show a store as available that is not. */
+  private void assign(Op op, Map<String, Long> assigned, Consumer<Completion> done) {
+    readOnce(
+        new Poll(op, new TreeMap<>(assigned)),
+        answer -> {
+          if (answer.type() == Op.Type.OK) {
+            positions = assigned;
+          }
+          done.accept(new Completion(answer.type(), op.value(), answer.extra()));
+        });
+  }
+
+  private static Map<String, Long> offsets(Collection<?> logs, Map<String, Long> known) {
+    Map<String, Long> offsets = new TreeMap<>();
+    logs.forEach(
+        log -> offsets.put(String.valueOf(log), known.getOrDefault(String.valueOf(log), 0L)));
+    return offsets;
+  }
+
+  private final class Poll implements Reading {
+    private final Op cause;
+    private final Map<String, Long> offsets;
+    private final Map<String, List<List<?>>> received = new TreeMap<>();
+
+    /**
+     * @param offsets are advanced
+     */
+    Poll(Op cause, Map<String, Long> offsets) {
+      this.cause = cause;
+      this.offsets = offsets;
+      if (offsets.isEmpty()) {
+        offsets.put("0", 0L);
+      }
+    }
+
+    @Override
+    public Op request() {
+      return ReaderPositions.poll(cause, offsets);
+    }
+
+    @Override
+    public boolean take(@Nullable Object result) {
+      if (!(result instanceof Map<?, ?> byLog)) {
+        throw unexpected(result, EXPECTED);
+      }
+      Map<String, Long> before = Map.copyOf(offsets);
+      byLog.forEach((log, messages) -> {
+        for (List<?> message : pairs(messages, EXPECTED)) {
+          received.computeIfAbsent(String.valueOf(log), any -> new ArrayList<>()).add(message);
+          offsets.merge(String.valueOf(log), position(message) + 1, Math::max);
+        }
+      });
+      return !before.equals(offsets);
+    }
+
+    @Override
+    public boolean isComplete() {
+      return shared.ends.entrySet().stream()
+          .allMatch(end -> offsets.getOrDefault(end.getKey(), 0L) >= end.getValue());
+    }
+
+    @Override
+    public Object value() {
+      return received;
+    }
+  }
+}

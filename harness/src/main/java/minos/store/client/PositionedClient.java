@@ -1,0 +1,140 @@
+package minos.store.client;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import minos.cluster.Client;
+import minos.cluster.Client.Completion;
+import minos.cluster.ClientContractViolationException;
+import minos.history.Op;
+import minos.store.request.ClientProgramProtocol;
+import minos.store.request.ReaderPositions;
+import minos.time.Time;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client that remembers how far it has read, and tells the store with each request, so that the
+ * store's own client needs no state.
+ *
+ * @see ReaderPositions
+ */
+public abstract class PositionedClient implements Client {
+  private static final long PAUSE_NANOS = 100_000_000;
+
+  /**
+   * A server may lag behind; after this many answers without news, what is still missing counts as
+   * lost.
+   */
+  private static final int EMPTY_ANSWERS_MAX = 20;
+
+  private final Client store;
+  private final Time time;
+  private boolean closed;
+
+  PositionedClient(Client store, Time time) {
+    this.store = store;
+    this.time = time;
+  }
+
+  /** Returns what turns the plain clients of one run into those that its workload needs. */
+  public static UnaryOperator<Client> of(String workload, Time time) {
+    LogClient.Shared logs = new LogClient.Shared(new TreeMap<>());
+    WatchClient.Shared changes = new WatchClient.Shared(new HashSet<>(), new AtomicLong());
+    return client ->
+        switch (workload) {
+          case ReaderPositions.LOGS -> new LogClient(client, time, logs);
+          case ReaderPositions.WATCHES -> new WatchClient(client, time, changes);
+          default -> client;
+        };
+  }
+
+  /** One or several requests that read from a position. */
+  interface Reading {
+    Op request();
+
+    /** Takes the result of a request, and returns whether it had anything new. */
+    boolean take(@Nullable Object result);
+
+    /** Whether it has got all that was acknowledged. */
+    boolean isComplete();
+
+    /** The value of the operation in the history. */
+    Object value();
+  }
+
+  final void send(Op op, Consumer<Completion> done) {
+    store.invoke(op, done);
+  }
+
+  final void readOnce(Reading reading, Consumer<Completion> done) {
+    store.invoke(
+        reading.request(),
+        answer -> {
+          boolean unused = answer.type() == Op.Type.OK && reading.take(answer.value());
+          done.accept(completion(reading, answer));
+        });
+  }
+
+  final void readToEnd(Reading reading, Consumer<Completion> done) {
+    readToEnd(reading, 0, done);
+  }
+
+  private void readToEnd(Reading reading, int emptyAnswers, Consumer<Completion> done) {
+    if (closed) {
+      return;
+    }
+    store.invoke(
+        reading.request(),
+        answer -> {
+          if (answer.type() == Op.Type.OK && reading.take(answer.value())) {
+            readToEnd(reading, 0, done);
+          } else if (answer.type() != Op.Type.OK
+              || reading.isComplete()
+              || emptyAnswers == EMPTY_ANSWERS_MAX) {
+            done.accept(completion(reading, answer));
+          } else {
+            time.after(PAUSE_NANOS, () -> readToEnd(reading, emptyAnswers + 1, done));
+          }
+        });
+  }
+
+  private static Completion completion(Reading reading, Completion answer) {
+    return new Completion(
+        answer.type(), answer.type() == Op.Type.OK ? reading.value() : null, answer.extra());
+  }
+
+  /** The pairs of a position and a value in a result. */
+  static List<List<?>> pairs(@Nullable Object result, String expected) {
+    if (result instanceof List<?> all
+        && all.stream()
+            .allMatch(each ->
+                each instanceof List<?> pair
+                    && pair.size() == 2
+                    && pair.getFirst() instanceof Long)) {
+      return all.stream().<List<?>>map(each -> (List<?>) each).toList();
+    }
+    throw unexpected(result, expected);
+  }
+
+  static ClientContractViolationException unexpected(@Nullable Object result, String expected) {
+    return new ClientContractViolationException(
+        "the client returned %.100s; %s".formatted(ClientProgramProtocol.text(result), expected));
+  }
+
+  static long position(List<?> pair) {
+    return (Long) pair.getFirst();
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    store.close();
+  }
+
+  final void prepareWith(Op read, Runnable ready) {
+    store.prepare(read, ready);
+  }
+}

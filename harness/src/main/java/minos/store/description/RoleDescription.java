@@ -1,0 +1,124 @@
+package minos.store.description;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import minos.cluster.NodeRole;
+import minos.store.compose.ComposeService;
+import minos.store.request.Placeholders;
+import minos.store.request.RequestDescription;
+import minos.yaml.YamlFields;
+
+/**
+ * Describes the servers of one role.
+ *
+ * @param keys of the role in the file, for messages
+ * @param versions how to start the servers of each version
+ * @param services of a compose file, one for each node; empty without such a file
+ */
+public record RoleDescription(
+    NodeRole role,
+    YamlFields keys,
+    Start start,
+    StoreVersions versions,
+    List<ComposeService> services,
+    Requests requests) {
+
+  /**
+   * @param after the roles that must be ready first
+   * @param joins the role of which these are spare nodes
+   * @param isJob whether its programs end when they have done their work
+   */
+  public record Start(List<String> after, Optional<String> joins, boolean isJob) {}
+
+  /**
+   * How Minos observes and changes the running servers.
+   *
+   * @param ready succeeds once a server is ready (default: its ports accept connections)
+   * @param leads succeeds on the leader
+   * @param members change the members
+   * @param faults that the store defines itself, by name
+   */
+  public record Requests(
+      Optional<RequestDescription> ready,
+      Optional<RequestDescription> leads,
+      Optional<MembershipRequests> members,
+      Map<String, FaultCommand> faults) {}
+
+  public String name() {
+    return role.name();
+  }
+
+  public List<String> nodes() {
+    return role.nodes();
+  }
+
+  /** The file and the line of a key, or of the role if it has none. */
+  public String place(String key) {
+    return keys.place(key);
+  }
+
+  /** How to start a server, in the version that the first one has at the beginning of a run. */
+  public ServerDescription server() {
+    return versions.initial(1).server();
+  }
+
+  /** The number of a node within the role, from 1. */
+  public int index(String node) {
+    return Math.max(0, nodes().indexOf(node)) + 1;
+  }
+
+  public StoreVersion initial(String node) {
+    return versions.initial(index(node));
+  }
+
+  /** The service of the compose file that a node runs; empty if there is none. */
+  public Optional<ComposeService> service(String node) {
+    return services.isEmpty() ? Optional.empty() : Optional.of(services.get(index(node) - 1));
+  }
+
+  /** The image of a node; empty if it runs only as a process. */
+  public Optional<StoreImage> image(String node, StoreVersion version, String store) {
+    return version.image().or(() -> service(node).map(service -> StoreImage.of(service, store)));
+  }
+
+  public boolean hasImage() {
+    return !services.isEmpty() || versions.initial(1).image().isPresent();
+  }
+
+  public boolean hasCommand() {
+    return !server().program().command().isEmpty();
+  }
+
+  public boolean restarts(String node) {
+    return server().restarts()
+        || (keys.node("restart").isEmpty()
+            && service(node).filter(it -> it.start().restarts()).isPresent());
+  }
+
+  /** The file and the line that define what a node runs, for messages. */
+  public String placeOfServer(String node) {
+    return hasCommand() ? place("command") : image(node, initial(node), "").orElseThrow().place();
+  }
+
+  boolean hasPeers() {
+    return server().hasPeers()
+        || services.size() > 1
+        || requests.ready().stream()
+            .anyMatch(call -> call.request().contains(Placeholders.MEMBERS));
+  }
+
+  RoleDescription withNodes(List<String> nodes) {
+    return new RoleDescription(
+        new NodeRole(name(), nodes, role.use(), role.servesClients(), role.hasLeader()),
+        keys,
+        start,
+        versions,
+        services,
+        requests);
+  }
+
+  RoleDescription inImage(StoreImage image) {
+    return new RoleDescription(role, keys, start, versions.inImage(image), services, requests);
+  }
+}

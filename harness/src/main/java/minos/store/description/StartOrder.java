@@ -1,0 +1,117 @@
+package minos.store.description;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import minos.cluster.NodeRole;
+import minos.store.compose.ComposeService;
+import minos.store.compose.ComposeService.Condition;
+
+/**
+ * Sorts the nodes of a store into the stages of its start, by {@code after} and by {@code
+ * depends_on} of a compose file.
+ */
+public final class StartOrder {
+  private final StoreDescription store;
+  private final List<String> nodes;
+  private final Map<String, Integer> levels = new HashMap<>();
+
+  /**
+   * Nodes that start together.
+   *
+   * @param healthy the nodes that must pass their health checks first, or have finished if they are
+   *     jobs
+   * @param ready the nodes that must be ready first
+   */
+  public record Stage(List<String> nodes, List<String> healthy, List<String> ready) {}
+
+  private StartOrder(StoreDescription store) {
+    this.store = store;
+    this.nodes = store.nodeRoles().nodes(role -> role.use() != NodeRole.Use.SPARE);
+  }
+
+  /**
+   * @throws IllegalArgumentException with file and line if nodes wait for one another
+   */
+  public static List<Stage> of(StoreDescription store) {
+    StartOrder order = new StartOrder(store);
+    return order.nodes.stream()
+        .collect(
+            Collectors.groupingBy(
+                node -> order.level(node, List.of()), TreeMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .map(order::stage)
+        .toList();
+  }
+
+  private Stage stage(List<String> together) {
+    return new Stage(
+        together,
+        together.stream()
+            .flatMap(node -> dependencies(node, condition -> condition != Condition.STARTED))
+            .distinct()
+            .toList(),
+        together.stream().flatMap(this::after).distinct().toList());
+  }
+
+  /**
+   * @param waiting the nodes that wait for this one
+   */
+  private int level(String node, List<String> waiting) {
+    List<String> path = Stream.concat(waiting.stream(), Stream.of(node)).toList();
+    if (waiting.contains(node)) {
+      throw new IllegalArgumentException(
+          "%s: %s; remove one of these"
+              .formatted(
+                  place(node),
+                  path.stream()
+                      .skip(path.indexOf(node))
+                      .map(this::title)
+                      .collect(Collectors.joining(" starts after "))));
+    }
+    if (!levels.containsKey(node)) {
+      int level =
+          Stream.concat(after(node), dependencies(node, any -> true))
+              .mapToInt(earlier -> level(earlier, path) + 1)
+              .max()
+              .orElse(0);
+      levels.put(node, level);
+    }
+    return levels.getOrDefault(node, 0);
+  }
+
+  private Stream<String> after(String node) {
+    return store.roleOf(node).start().after().stream()
+        .flatMap(role -> store.role(role).nodes().stream())
+        .filter(nodes::contains);
+  }
+
+  private Stream<String> dependencies(String node, Predicate<Condition> wanted) {
+    Map<String, Condition> services =
+        service(node).map(it -> it.start().dependencies()).orElse(Map.of());
+    return nodes.stream()
+        .filter(
+            other -> service(other).map(it -> services.get(it.name())).filter(wanted).isPresent());
+  }
+
+  private Optional<ComposeService> service(String node) {
+    return store.roleOf(node).service(node);
+  }
+
+  private String title(String node) {
+    return service(node).map(ComposeService::name).orElse(store.roleOf(node).name());
+  }
+
+  private String place(String node) {
+    RoleDescription role = store.roleOf(node);
+    return role.start().after().isEmpty()
+        ? service(node).orElseThrow().place().toString()
+        : role.place("after");
+  }
+}

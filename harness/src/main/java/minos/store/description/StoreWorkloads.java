@@ -1,0 +1,129 @@
+package minos.store.description;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import minos.generate.Generator;
+import minos.history.Op;
+import minos.run.Workload;
+import minos.store.request.ReaderPositions;
+import minos.store.request.StoreOperations;
+
+/**
+ * Finds the workloads that a store can run: all on the class path whose operations it has, and its
+ * own.
+ */
+public record StoreWorkloads(StoreDescription store) {
+  /** Enough that an operation with a share of 5 % is among them. */
+  private static final int SAMPLE = 200;
+
+  private static final int PROCESSES = 6;
+  private static final Map<String, List<Op>> SAMPLES = new ConcurrentHashMap<>();
+
+  /** Delays loading the workloads until a store is described. */
+  private static final class Installed {
+    static final Map<String, Workload> BY_NAME =
+        ServiceLoader.load(Workload.class).stream()
+            .map(ServiceLoader.Provider::get)
+            .collect(
+                Collectors.toMap(Workload::name, it -> it, (first, second) -> first, TreeMap::new));
+  }
+
+  public static boolean isInstalled(String workload) {
+    return Installed.BY_NAME.containsKey(workload);
+  }
+
+  /** The names of all; the store's own come first. */
+  public Stream<String> names() {
+    return Stream.concat(
+        store.clients().ownWorkloads().stream().map(Workload::name),
+        Installed.BY_NAME.keySet().stream().filter(this::has));
+  }
+
+  public boolean has(String workload) {
+    return own(workload).isPresent()
+        || (hasOperations(workload)
+            && Objects.requireNonNull(Installed.BY_NAME.get(workload))
+                .appliesTo(store.isolation()));
+  }
+
+  /**
+   * The workload for a store without compare-and-set; {@code long-fork} finds less than the others
+   * with transactions.
+   */
+  public Optional<String> usual() {
+    return names().filter(name -> !name.equals("long-fork")).findFirst();
+  }
+
+  /** Why it does not have a workload, as the end of a sentence. */
+  public String whyNot(String workload) {
+    String file = store.source().file();
+    if (hasOperations(workload)) {
+      return "%s promises only %s".formatted(file, store.isolation().name());
+    }
+    return store.clients().operations().isEmpty()
+        ? "the client in " + file + " has no other operations"
+        : "%s defines only %s".formatted(file, String.join(", ", store.clients().operations()));
+  }
+
+  private boolean hasOperations(String workload) {
+    return isInstalled(workload)
+        && operations(workload).stream().allMatch(store.clients()::supports);
+  }
+
+  /**
+   * One of each operation that a workload sends to the store, in the order in which they first
+   * come.
+   */
+  public List<Op> operations(String workload) {
+    return own(workload)
+        .map(StoreWorkloads::sample)
+        .orElseGet(() ->
+            isInstalled(workload)
+                ? SAMPLES.computeIfAbsent(
+                    workload,
+                    name ->
+                        sample(Objects.requireNonNull(Installed.BY_NAME.get(name))).stream()
+                            .map(op -> ReaderPositions.sent(op, name))
+                            .toList())
+                : List.of());
+  }
+
+  public Optional<Workload> own(String workload) {
+    return store.clients().ownWorkloads().stream()
+        .filter(it -> it.name().equals(workload))
+        .findFirst();
+  }
+
+  private static List<Op> sample(Workload workload) {
+    Workload.Options options = new Workload.Options(3, PROCESSES, 1);
+    Map<String, Op> byName = new LinkedHashMap<>();
+    for (Generator first : List.of(workload.generator(options), workload.finalGenerator(options))) {
+      Generator generator = first;
+      long nanos = 0;
+      for (int step = 0; step < SAMPLE; step++) {
+        switch (generator.next(new Generator.Context(nanos, step % PROCESSES))) {
+          case Generator.Next.Invoke(Generator.Invocation invocation, Generator rest) -> {
+            Stream.concat(Stream.of(invocation), rest.after(invocation).stream())
+                .map(each -> each.op(0, 0, 0))
+                .forEach(op -> byName.putIfAbsent(StoreOperations.object(op) + " " + op.f(), op));
+            generator = rest;
+          }
+          case Generator.Next.Wait(long until, Generator rest) -> {
+            nanos = until;
+            generator = rest;
+          }
+          case Generator.Next.Done done -> {}
+        }
+      }
+    }
+    return List.copyOf(byName.values());
+  }
+}

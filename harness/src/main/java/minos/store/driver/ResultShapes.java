@@ -1,0 +1,55 @@
+package minos.store.driver;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import minos.cluster.OperationArguments;
+import minos.history.Op;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the arguments and builds the results of operations whose values are maps. */
+final class ResultShapes {
+  private ResultShapes() {}
+
+  /** Reads the messages of a log from an offset on. */
+  interface LogReader<E extends Exception> {
+    List<?> read(String log, long from) throws E;
+  }
+
+  static long field(Op op, String name) {
+    return OperationArguments.number(op, fields(op).get(name));
+  }
+
+  static Map<?, ?> fields(Op op) {
+    if (op.value() instanceof Map<?, ?> fields) {
+      return fields;
+    }
+    throw new IllegalArgumentException(op.f() + " needs a map, not " + op.value());
+  }
+
+  /** The counters that a read names; null for those that do not exist. */
+  static Map<String, @Nullable Object> named(Op read, Map<String, ?> counters) {
+    Map<String, @Nullable Object> found = new TreeMap<>();
+    if (read.value() instanceof List<?> names) {
+      names.forEach(name -> found.put(String.valueOf(name), counters.get(String.valueOf(name))));
+    }
+    return found;
+  }
+
+  /** The result of a poll of logs whose offsets are positions in a list. */
+  static <E extends Exception> Map<String, Object> polled(Op poll, LogReader<E> logs) throws E {
+    Map<String, Object> polled = new TreeMap<>();
+    for (Object log : fields(poll).keySet()) {
+      long from = field(poll, log.toString());
+      List<?> messages = logs.read(log.toString(), from);
+      polled.put(
+          log.toString(),
+          IntStream.range(0, messages.size())
+              .mapToObj(at -> Arrays.asList(from + at, messages.get(at)))
+              .toList());
+    }
+    return polled;
+  }
+}

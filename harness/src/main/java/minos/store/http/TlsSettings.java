@@ -1,0 +1,118 @@
+package minos.store.http;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManagerFactory;
+
+/**
+ * The certificates for connections to a store.
+ *
+ * @param ca file with the certificates that those of the servers must lead to
+ * @param hasCertificate whether clients show one themselves
+ * @param serverName that the certificates of servers must have; empty for any, since addresses
+ *     differ from run to run
+ */
+public record TlsSettings(
+    SSLContext context, Path ca, boolean hasCertificate, Optional<String> serverName) {
+  private static final Pattern KEY = Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]+)-----END");
+  private static final char[] NO_PASSWORD = {};
+
+  /** The PEM files with which clients log in. */
+  public record Identity(Path certificate, Path key) {}
+
+  /**
+   * @throws GeneralSecurityException with one clear line if a file does not have what it should
+   */
+  public static TlsSettings read(Path ca, Optional<Identity> client, Optional<String> serverName)
+      throws IOException, GeneralSecurityException {
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(null, null);
+    for (Certificate trusted : certificates(ca)) {
+      store.setCertificateEntry("ca" + store.size(), trusted);
+    }
+    TrustManagerFactory trust =
+        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+    trust.init(store);
+    if (client.isPresent()) {
+      Certificate[] chain = certificates(client.get().certificate());
+      store.setKeyEntry(
+          "client",
+          key(client.get().key(), chain[0].getPublicKey().getAlgorithm()),
+          NO_PASSWORD,
+          chain);
+    }
+    KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    keys.init(store, NO_PASSWORD);
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+    return new TlsSettings(context, ca, client.isPresent(), serverName);
+  }
+
+  private static Certificate[] certificates(Path file) throws IOException, CertificateException {
+    if (!Files.readString(file, StandardCharsets.ISO_8859_1).contains("BEGIN CERTIFICATE")) {
+      throw new CertificateException(file + " has no certificate in PEM");
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      return CertificateFactory.getInstance("X.509")
+          .generateCertificates(in)
+          .toArray(Certificate[]::new);
+    }
+  }
+
+  private static PrivateKey key(Path file, String algorithm)
+      throws IOException, GeneralSecurityException {
+    Matcher key = KEY.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
+    if (!key.find()) {
+      throw new GeneralSecurityException(
+          file
+              + " has no key in PKCS #8 without a password; convert it with 'openssl pkcs8 -topk8"
+              + " -nocrypt'");
+    }
+    return KeyFactory.getInstance(algorithm)
+        .generatePrivate(new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(key.group(1))));
+  }
+
+  /**
+   * Performs the handshake on a connection.
+   *
+   * @param settings empty for the certificates of this machine, and the name of the host
+   */
+  public static Socket secure(Optional<TlsSettings> settings, Socket plain, String host)
+      throws IOException {
+    SSLSocketFactory factory =
+        settings
+            .map(it -> it.context.getSocketFactory())
+            .orElseGet(() -> (SSLSocketFactory) SSLSocketFactory.getDefault());
+    Optional<String> name = settings.isPresent() ? settings.get().serverName : Optional.of(host);
+    SSLSocket socket =
+        (SSLSocket) factory.createSocket(plain, name.orElse(host), plain.getPort(), true);
+    if (name.isPresent()) {
+      SSLParameters parameters = socket.getSSLParameters();
+      parameters.setEndpointIdentificationAlgorithm("HTTPS");
+      socket.setSSLParameters(parameters);
+    }
+    socket.startHandshake();
+    return socket;
+  }
+}

@@ -1,0 +1,111 @@
+package minos.store.parse;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import minos.text.ClosestMatch;
+import minos.yaml.MalformedYamlException;
+import minos.yaml.YamlFields;
+import minos.yaml.YamlNode;
+
+/**
+ * The variables of a store description, such as {@code variables: {sync: [always, never]}}.
+ *
+ * @param values the chosen one of each
+ */
+record DescriptionVariables(Map<String, String> values) {
+  static final String KEY = "variables";
+
+  private static final Pattern USE = Pattern.compile("(?<!\\$)\\{var\\.([\\w-]+)\\}");
+
+  /**
+   * @param chosen values that replace the first ones
+   * @throws IllegalArgumentException if one of these does not exist
+   */
+  static DescriptionVariables parse(YamlFields root, Map<String, String> chosen)
+      throws MalformedYamlException {
+    Map<String, String> values = new LinkedHashMap<>();
+    for (YamlFields part : root.parts(KEY)) {
+      for (String name : part.mapping().keys().keySet()) {
+        if (!name.matches("[A-Za-z][\\w-]*")) {
+          throw part.error(name, "is not a name of letters, digits, - and _");
+        }
+        List<String> possible = part.texts(name);
+        String value = chosen.getOrDefault(name, possible.getFirst());
+        if (part.node(name).orElseThrow() instanceof YamlNode.Sequence
+            && !possible.contains(value)) {
+          throw new IllegalArgumentException(
+              "--var %s=%s: %s allows %s"
+                  .formatted(name, value, part.place(name), String.join(", ", possible)));
+        }
+        values.put(name, value);
+      }
+    }
+    for (String name : chosen.keySet()) {
+      if (!values.containsKey(name)) {
+        throw new IllegalArgumentException(
+            "--var: %s: %s"
+                .formatted(
+                    root.place(KEY),
+                    ClosestMatch.unknownMessage("variable", name, values.keySet())));
+      }
+    }
+    return new DescriptionVariables(values);
+  }
+
+  /** The same for a compose file: {@code min-replicas} is {@code MIN_REPLICAS}. */
+  Map<String, String> environment() {
+    return values.entrySet().stream()
+        .collect(
+            Collectors.toMap(
+                each -> each.getKey().toUpperCase(Locale.ROOT).replace('-', '_'),
+                Map.Entry::getValue,
+                (first, second) -> first));
+  }
+
+  YamlNode fill(String file, YamlNode node) throws MalformedYamlException {
+    return switch (node) {
+      case YamlNode.Scalar(int line, String text, boolean isNull) ->
+          new YamlNode.Scalar(line, fill(file, line, text), isNull);
+      case YamlNode.Sequence(int line, List<YamlNode> elements) -> {
+        List<YamlNode> filled = new ArrayList<>();
+        for (YamlNode element : elements) {
+          filled.add(fill(file, element));
+        }
+        yield new YamlNode.Sequence(line, filled);
+      }
+      // Without quotation marks, YAML takes {var.sync} for a mapping.
+      case YamlNode.Mapping(int line, Map<String, YamlNode.Entry> keys)
+          when keys.size() == 1 && keys.keySet().iterator().next().startsWith("var.") ->
+          new YamlNode.Scalar(line, fill(file, line, "{" + keys.keySet().iterator().next() + "}"));
+      case YamlNode.Mapping(int line, Map<String, YamlNode.Entry> keys) -> {
+        Map<String, YamlNode.Entry> filled = new LinkedHashMap<>();
+        for (Map.Entry<String, YamlNode.Entry> each : keys.entrySet()) {
+          filled.put(
+              each.getKey(),
+              new YamlNode.Entry(each.getValue().line(), fill(file, each.getValue().value())));
+        }
+        yield new YamlNode.Mapping(line, filled);
+      }
+    };
+  }
+
+  String fill(String file, int line, String text) throws MalformedYamlException {
+    Matcher use = USE.matcher(text);
+    StringBuilder filled = new StringBuilder();
+    while (use.find()) {
+      String value = values.get(use.group(1));
+      if (value == null) {
+        throw new MalformedYamlException(
+            file, line, ClosestMatch.unknownMessage("variable", use.group(1), values.keySet()));
+      }
+      use.appendReplacement(filled, Matcher.quoteReplacement(value));
+    }
+    return use.appendTail(filled).toString();
+  }
+}

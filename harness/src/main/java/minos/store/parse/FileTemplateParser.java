@@ -1,0 +1,84 @@
+package minos.store.parse;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import minos.store.request.FileTemplate;
+import minos.store.request.Placeholders;
+import minos.store.request.TextTemplate;
+import minos.yaml.MalformedYamlException;
+import minos.yaml.YamlFields;
+
+/**
+ * Parses {@code templates}: the name of each file that a server gets, with the file that it is made
+ * from, or its lines.
+ */
+record FileTemplateParser(DescriptionContext context, List<String> known) {
+  static final String KEY = "templates";
+
+  private static final long BYTES_MAX = 1 << 20;
+
+  /**
+   * @param hasImage whether the servers may run in containers, where files may be anywhere
+   */
+  List<FileTemplate> parse(YamlFields role, boolean hasImage) throws MalformedYamlException {
+    List<FileTemplate> templates = new ArrayList<>();
+    for (YamlFields part : role.parts(KEY)) {
+      for (String target : part.mapping().keys().keySet()) {
+        if (!target.matches("/?[\\w.@-]+(/[\\w.@-]+)*")
+            || target.matches("(.*/)?\\.\\.?(/.*)?")
+            || (target.startsWith("/") && !hasImage)) {
+          throw part.error(
+              target,
+              "is not the name of a file in {data}, such as store.conf; only containers can have"
+                  + " files elsewhere");
+        }
+        templates.add(new FileTemplate(target, text(part, target)));
+      }
+    }
+    return templates;
+  }
+
+  private String text(YamlFields part, String target) throws MalformedYamlException {
+    String source = part.required(target, "store.conf.in");
+    if (source.contains("\n")
+        || (!source.matches("[\\w./@~-]+") && !Files.exists(context.file(source)))) {
+      return checked(
+          part.file(), part.line(target) + (source.contains("\n") ? 1 : 0), source + "\n");
+    }
+    Path file = context.file(source);
+    try {
+      if (Files.size(file) > BYTES_MAX) {
+        throw part.error(target, "is made from '" + source + "', which has more than 1 MB");
+      }
+      return checked(file.toString(), 1, Files.readString(file).replaceFirst("^\\x{FEFF}", ""));
+    } catch (IOException e) {
+      throw part.error(
+          target, "is made from '" + source + "', which cannot be read as text in UTF-8");
+    }
+  }
+
+  /** Fills in the variables, and checks all other placeholders. */
+  private String checked(String file, int firstLine, String text) throws MalformedYamlException {
+    List<String> lines = new ArrayList<>();
+    for (String written : text.split("\r?\n", -1)) {
+      int number = firstLine + lines.size();
+      String line = context.variables().fill(file, number, written);
+      for (TextTemplate placeholder : FileTemplate.placeholders(line)) {
+        Optional<String> mistake = Placeholders.mistake(placeholder, known);
+        if (mistake.isPresent()) {
+          throw new MalformedYamlException(
+              file,
+              number,
+              "the template %s; for the text itself, write {%s}"
+                  .formatted(mistake.get(), placeholder.text()));
+        }
+      }
+      lines.add(line);
+    }
+    return String.join("\n", lines);
+  }
+}

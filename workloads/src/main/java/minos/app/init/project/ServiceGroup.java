@@ -1,0 +1,176 @@
+package minos.app.init.project;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import minos.store.compose.ComposeFile;
+import minos.store.compose.ComposeService;
+
+/**
+ * Services of a compose file that most likely do the same, with a guess at what that is.
+ *
+ * @param name for their role
+ */
+record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
+  /**
+   * Words by which the servers of one cluster differ, as in {@code redis-master} and {@code
+   * redis-replica-2}.
+   */
+  private static final Pattern VARIANT =
+      Pattern.compile(
+          "(^|[-_.])(master|primary|leader|seed|first|slave|replica|secondary|follower|standby|arbiter|node|one|two|three)s?(?=$|[-_.])");
+
+  private static final Pattern JOB =
+      Pattern.compile(".*(init|setup|bootstrap|migrat|create|provision|configur).*");
+  private static final Pattern TOOL =
+      Pattern.compile(
+          ".*(grafana|prometheus|pushgateway|exporter|admin|express|dashboard|console|manager|insight|commander|monitor|vision|proxy|nginx|traefik|balancer|bouncer|client|bench|registry|connect|ksql|spark|\\b(ui|gui|web|cli|lb|app)\\b).*");
+  private static final Pattern COORDINATOR =
+      Pattern.compile(
+          ".*(zoo|keeper|etcd|consul|sentinel|controller|meta|cfg|config|coordinator|\\b(pd|zk|zero|yb)\\b(?!-tserver)).*");
+  private static final Pattern GATEWAY = Pattern.compile("(mongos|tidb|vtgate|.*router|.*gateway)");
+
+  /**
+   * The ports for clients, by a word in the name of the service or of the image; the first one that
+   * is found counts.
+   */
+  private static final List<String> PORTS =
+      List.of(
+          "sentinel 26379",
+          "tserver 5433",
+          "zookeeper 2181",
+          "etcd 2379",
+          "redis 6379",
+          "valkey 6379",
+          "postgres 5432",
+          "patroni 5432",
+          "spilo 5432",
+          "mysql 3306",
+          "mariadb 3306",
+          "tidb 4000",
+          "mongo 27017",
+          "kafka 9092",
+          "cockroach 26257",
+          "scylla 9042",
+          "cassandra 9042",
+          "rabbit 5672",
+          "nats 4222",
+          "consul 8500",
+          "elasticsearch 9200",
+          "clickhouse 8123");
+
+  /** In the order in which clients are more likely to talk to them. */
+  enum Kind {
+    GATEWAY,
+    SERVER,
+    COORDINATOR,
+    HELPER,
+    JOB
+  }
+
+  static List<ServiceGroup> of(ComposeFile file) {
+    Map<List<Object>, List<ComposeService>> groups =
+        file.started(List.of()).stream()
+            .collect(
+                Collectors.groupingBy(
+                    service ->
+                        List.of(
+                            imageName(service),
+                            isJob(file, service) ? service.name() : stem(service.name())),
+                    LinkedHashMap::new,
+                    Collectors.toList()));
+    boolean hasCluster =
+        groups.values().stream().anyMatch(group -> ComposeFile.containers(group) > 1);
+    Set<String> names = new HashSet<>(List.of("env", "var"));
+    List<ServiceGroup> all = new ArrayList<>();
+    for (List<ComposeService> group : groups.values()) {
+      String first = group.getFirst().name();
+      String stem = stem(first).isEmpty() ? "node" : stem(first);
+      boolean isTaken =
+          names.contains(stem)
+              || (file.names().contains(stem)
+                  && group.stream().noneMatch(it -> it.name().equals(stem)));
+      String name = group.size() == 1 || isTaken ? first : stem;
+      names.add(name);
+      all.add(new ServiceGroup(name, group, kind(file, group, hasCluster)));
+    }
+    return all;
+  }
+
+  private static String stem(String name) {
+    String unnumbered =
+        name.toLowerCase(Locale.ROOT).replaceFirst("([-_.]?\\d+[a-z]?|[-_.][a-e])$", "");
+    return VARIANT.matcher(unnumbered).replaceAll("").replaceFirst("^[-_.]+", "");
+  }
+
+  private static String imageName(ComposeService service) {
+    return service.image().name().orElse("").replaceFirst(".*/", "").replaceFirst("[:@].*", "");
+  }
+
+  private static boolean isJob(ComposeFile file, ComposeService service) {
+    return file.isAwaitedJob(service.name())
+        || (JOB.matcher(service.name()).matches() && service.network().ports().isEmpty());
+  }
+
+  private static Kind kind(ComposeFile file, List<ComposeService> group, boolean hasCluster) {
+    ComposeService first = group.getFirst();
+    String stem = stem(first.name());
+    String words = (stem + " " + imageName(first)).replace('_', ' ');
+    if (isJob(file, first)) {
+      return Kind.JOB;
+    }
+    if (TOOL.matcher(words).matches()) {
+      return Kind.HELPER;
+    }
+    if (GATEWAY.matcher(stem).matches()) {
+      return Kind.GATEWAY;
+    }
+    if (COORDINATOR.matcher(words).matches()) {
+      return Kind.COORDINATOR;
+    }
+    return ComposeFile.containers(group) > 1 || !hasCluster || usualPort(first).isPresent()
+        ? Kind.SERVER
+        : Kind.HELPER;
+  }
+
+  boolean isHit() {
+    return kind != Kind.HELPER && kind != Kind.JOB;
+  }
+
+  int containers() {
+    return ComposeFile.containers(services);
+  }
+
+  /**
+   * The port that stores of this name have for clients, unless the service has only others; else
+   * its first one.
+   */
+  Optional<String> port() {
+    Optional<String> usual = usualPort(services.getFirst());
+    return usual
+        .filter(port -> writtenPorts().isEmpty() || writtenPorts().contains(port))
+        .or(() -> writtenPorts().stream().findFirst());
+  }
+
+  List<String> writtenPorts() {
+    return services.getFirst().network().ports().stream().map(String::valueOf).toList();
+  }
+
+  private static Optional<String> usualPort(ComposeService service) {
+    return Stream.of(service.name(), imageName(service))
+        .flatMap(name ->
+            PORTS.stream()
+                .map(entry -> entry.split(" ", 2))
+                .filter(entry -> name.contains(entry[0]))
+                .map(entry -> entry[1]))
+        .findFirst();
+  }
+}

@@ -1,0 +1,135 @@
+package minos.store;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import minos.cluster.Cluster;
+import minos.cluster.ClusterFailed;
+import minos.cluster.Deployment;
+import minos.cluster.Members;
+import minos.cluster.Node;
+import minos.cluster.StoreChoices;
+import minos.cluster.SystemUnderTest;
+import minos.cluster.World;
+import minos.time.Attempt;
+import minos.time.RealTime;
+import minos.time.Time;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("A running store with roles")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class StoreWithRolesTest {
+  /** Each part leaves a line in one file. */
+  private static final String STORE =
+      """
+      variables: {step: "echo setup {id}"}
+      roles:
+        data:
+          count: 2
+          after: [meta, schema]
+          templates: {name: "data {index}"}
+          prepare: cat {data}/name >>trace
+          command: sleep 1000
+          ready: {command: "test -e {data}/.minos-prepared"}
+        meta:
+          command: sh -c 'sleep 0.3; echo meta >>trace; touch {data}/up; exec sleep 1000'
+          ready: {command: "test -e {data}/up"}
+          members: automatic
+        schema: {command: "sh -c 'sleep 0.3; echo schema >>trace'", after: [meta], once: true}
+        extra: {joins: meta}
+      clients: data
+      setup:
+        - {command: "{var.step} >>trace"}
+      read: {command: "true"}
+      write: {command: "false"}
+      """;
+
+  @TempDir private Path folder = Path.of(".");
+  private final Time time = new RealTime();
+
+  @Test
+  void starts_in_order_and_prepares_each_server_once() throws Exception {
+    try (Cluster cluster = start(Map.of())) {
+      Node first = cluster.nodes().getFirst();
+      first.kill();
+      besideLoop(() -> {
+        first.start();
+        return first;
+      });
+
+      assertEquals(
+          List.of("meta", "schema", "data", "data", "setup"),
+          trace().stream().map(line -> line.replaceFirst(" .*", "")).toList());
+      assertTrue(trace().containsAll(List.of("data 1", "data 2", "setup n1")), trace()::toString);
+      assertEquals(List.of(), cluster.deaths());
+    }
+  }
+
+  @Test
+  void starts_a_spare_only_when_it_joins() throws Exception {
+    try (Cluster cluster = start(Map.of())) {
+      Node spare = cluster.nodes().getLast();
+      Members members = cluster.members().orElseThrow();
+      assertEquals(Node.State.LOST, spare.state());
+
+      besideLoop(() -> members.ask(List.of(new Members.Wish.Add("n5"))));
+
+      assertEquals(Node.State.RUNNING, spare.state());
+      assertEquals(List.of("n3", "n5"), members.expected(Deployment.nodeNames(5)));
+    }
+  }
+
+  @Test
+  void does_not_start_if_a_step_fails_and_does_not_repeat_that() throws Exception {
+    ClusterFailed failure =
+        assertThrows(
+            ClusterFailed.class,
+            () -> start(Map.of("step", "echo once >>trace; echo no quorum; false")));
+
+    assertTrue(
+        String.valueOf(failure.getMessage())
+            .matches(
+                ".*store.yaml:18: this step of 'setup' failed on n1: .*exit code 1: no quorum"),
+        failure::toString);
+    assertEquals(1, Collections.frequency(trace(), "once"));
+  }
+
+  private List<String> trace() throws IOException {
+    return Files.readAllLines(folder.resolve("trace"));
+  }
+
+  private Cluster start(Map<String, String> variables) throws Exception {
+    Path file = Files.writeString(folder.resolve("store.yaml"), STORE);
+    SystemUnderTest store =
+        new DescribedStoreSystem()
+            .bringing(List.of(file.toString()))
+            .choosing(new StoreChoices(variables, Map.of()));
+    return store.start(
+        new SystemUnderTest.Setup(
+            "test", new Deployment("exec", World.PROCESS, 1, List.of(), "").of(store), 1),
+        time);
+  }
+
+  /** Faults run on threads of their own, and need the event loop meanwhile. */
+  private void besideLoop(Callable<Object> work) {
+    List<Attempt<Object>> done = new ArrayList<>();
+    time.offload(work::call, done::add);
+    assertTrue(time.await(Duration.ofSeconds(60), () -> !done.isEmpty()));
+    assertInstanceOf(Attempt.Succeeded.class, done.getFirst());
+  }
+}
