@@ -116,6 +116,24 @@ scenarios:
     faults: none
     time: 10s
     rate: 60
+  - name: "known bug: with acks=1, a broker that is cut off acknowledges messages, which are lost when another one takes over"
+    system: "kafka@4.1.1-acks1"
+    workload: kafka
+    faults: "partition-one@broker"
+    fault-interval: 12s
+    time: 50s
+    rate: 20
+    concurrency: 3
+    expect: invalid
+    attempts: 3
+  - name: "without the bug: with acks=1, a broker that is cut off acknowledges messages, which are lost when another one takes over"
+    system: "kafka@4.1.1"
+    workload: kafka
+    faults: "partition-one@broker"
+    fault-interval: 12s
+    time: 50s
+    rate: 20
+    concurrency: 3
   - name: "known bug: transactions lose updates at the level REPEATABLE READ"
     system: "mariadb@10.11"
     nodes: 1
@@ -133,6 +151,24 @@ scenarios:
     time: 10s
     rate: 0
     concurrency: 1
+  - name: "known bug: with the write concern 1, a primary that is cut off acknowledges writes, which are rolled back"
+    system: "mongodb@8.0.23-w1"
+    nodes: 3
+    faults: partition-leader
+    fault-interval: 24s
+    time: 70s
+    rate: 30
+    set: "changes-per-key=3"
+    expect: invalid
+    attempts: 3
+  - name: "without the bug: with the write concern 1, a primary that is cut off acknowledges writes, which are rolled back"
+    system: "mongodb@8.0.23"
+    nodes: 3
+    faults: partition-leader
+    fault-interval: 24s
+    time: 70s
+    rate: 30
+    set: "changes-per-key=3"
   - name: "known bug: a compare-and-set succeeds although another write came between"
     system: "nats@2.9.10"
     nodes: 3
@@ -149,6 +185,24 @@ scenarios:
     time: 20s
     rate: 0
     keys: 1
+  - name: "known bug: in its default mode, a leader that is cut off acknowledges transfers, which are lost in the failover"
+    system: "patroni@3.0.2-async"
+    workload: bank
+    faults: "partition-leader@db"
+    fault-interval: 35s
+    time: 100s
+    rate: 30
+    in: docker
+    expect: invalid
+    attempts: 3
+  - name: "without the bug: in its default mode, a leader that is cut off acknowledges transfers, which are lost in the failover"
+    system: "patroni@3.0.2"
+    workload: bank
+    faults: "partition-leader@db"
+    fault-interval: 35s
+    time: 100s
+    rate: 30
+    in: docker
   - name: "known bug: clients read a new value from a replica, and later the old one from another server"
     system: "postgresql@15"
     workload: read-write
@@ -165,10 +219,30 @@ scenarios:
     faults: none
     time: 30s
     keys: 2
+  - name: "known bug: a mirrored queue loses confirmed messages after a partition"
+    system: "rabbitmq@3.10.8-mirrored"
+    workload: queue
+    nodes: 3
+    faults: partition-one
+    fault-interval: 15s
+    time: 60s
+    rate: 30
+    in: docker
+    expect: invalid
+    attempts: 3
+  - name: "without the bug: a mirrored queue loses confirmed messages after a partition"
+    system: "rabbitmq@3.10.8"
+    workload: queue
+    nodes: 3
+    faults: partition-one
+    fault-interval: 15s
+    time: 60s
+    rate: 30
+    in: docker
   - name: "known bug: acknowledged writes are lost after a failover"
     system: "redis@7.0.15"
     nodes: 3
-    faults: partition-leader
+    faults: "partition-leader@redis"
     fault-interval: 24s
     time: 70s
     rate: 40
@@ -181,6 +255,22 @@ scenarios:
     fault-interval: 24s
     time: 20s
     rate: 40
+  - name: "known bug: a master without persistence restarts empty before Sentinel notices, and all data is lost"
+    system: "redis-sentinel@7.0.15-volatile"
+    faults: "kill-leader@redis"
+    fault-interval: 3s
+    time: 20s
+    rate: 40
+    in: docker
+    expect: invalid
+    attempts: 3
+  - name: "without the bug: a master without persistence restarts empty before Sentinel notices, and all data is lost"
+    system: "redis-sentinel@7.0.15"
+    faults: "kill-leader@redis"
+    fault-interval: 3s
+    time: 20s
+    rate: 40
+    in: docker
   - name: "known bug: replicas answer with old values after a synchronous write"
     system: "tarantool@2.6.0"
     workload: read-write

@@ -1,5 +1,3 @@
 FROM debian:bookworm-slim
 COPY root/usr /usr
-WORKDIR /store
-COPY server.sh .
 VOLUME /data

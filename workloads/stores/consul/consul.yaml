@@ -1,10 +1,13 @@
-# Consul servers, whose clients read in the mode "consistent": the leader asks a majority first.
+# Consul servers, whose clients read in the mode "consistent", where the leader asks a majority first, or "stale".
 # The servers connect to each other's real ports, so partitions need containers.
 name: Consul
 build: .
-command: sh server.sh {id} {address} {data} {client} {rpc} {serf} {members}
+variables: {mode: [consistent, stale]}
+command: >-
+  consul agent -server -bootstrap-expect 3 -node {id} -data-dir {data} -bind {ip} -client {ip} -http-port {client}
+  -server-port {rpc} -serf-lan-port {serf} -serf-wan-port -1 -dns-port -1 -hcl disable_update_check=true {members...}
 ports: [client, rpc, serf]
-member: "{address}:{serf}"
+member: "-retry-join={ip}:{serf}"
 start: {within: 60s}
 takeover: 10s
 ready: {http: "GET http://{address}:{client}/v1/status/leader", ok: {has: ':\d'}}
@@ -12,7 +15,7 @@ leads:
   http: GET http://{address}:{client}/v1/agent/self
   ok: {has: '"state":"Leader"'}
   value: /Stats/raft/term
-read: {http: "GET http://{address}:{client}/v1/kv/{key}?raw&consistent", absent: 404}
+read: {http: "GET http://{address}:{client}/v1/kv/{key}?raw&{var.mode}", absent: 404}
 write:
   http: PUT http://{address}:{client}/v1/kv/{key}
   body: "{value}"

@@ -1,7 +1,7 @@
 description: consul.yaml
 promise: linearizability in the mode "consistent"
 versions:
-  1.7.3-stale: {description: consul-stale.yaml}
+  1.7.3-stale: {variables: {mode: stale}}
   1.7.3: {conda: consul=1.7.3}
 bugs:
   - version: 1.7.3-stale

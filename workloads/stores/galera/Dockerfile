@@ -1,5 +1,3 @@
 FROM debian:bookworm-slim
 RUN apt-get update && apt-get install -y --no-install-recommends mariadb-server galera-4
-WORKDIR /store
-COPY server.sh .
 VOLUME /data

@@ -1,7 +1,59 @@
-# MariaDB Galera Cluster: every member accepts writes. With wsrep_sync_wait=0, its default, reads may be stale.
+# MariaDB Galera Cluster: every member accepts writes. With wsrep_sync_wait=0, its default, reads may be stale; with 15 they wait until
+# the member has all earlier writes of the others.
+# If a member is killed, and restarted before the others have given up on it, all three sometimes lose their primary component for
+# good. Minos reports that as DID NOT RECOVER.
 name: Galera
 build: .
-command: sh server.sh {number} {address} {data} {client} {group} {transfer} {members}
+variables:
+  sync-wait: [0, 15]
+  id: 6d696e6f-7300-11f1-8000-00000000000 # with one more digit, of the cluster or of a member
+templates:
+  my.cnf: |
+    [mariadbd]
+    user=root
+    datadir={data}/db
+    tmpdir={data}
+    socket={data}/socket
+    bind-address={ip}
+    port={client}
+    skip-name-resolve
+    innodb-buffer-pool-size=32M
+    innodb-autoinc-lock-mode=2
+    binlog-format=ROW
+    wsrep-on=ON
+    wsrep-sync-wait={var.sync-wait}
+    wsrep-sst-method=skip
+    wsrep-cluster-address=gcomm://{members}
+    wsrep-node-address={ip}
+    wsrep-provider-options="gmcast.listen_addr=tcp://{ip}:{group};ist.recv_addr={ip}:{transfer};gcache.size=16M;pc.wait_prim_timeout=PT80S"
+  init.sql: |
+    SET SESSION wsrep_on = OFF;
+    CREATE DATABASE IF NOT EXISTS minos;
+    CREATE USER IF NOT EXISTS minos IDENTIFIED BY 'minos';
+    GRANT ALL ON minos.* TO minos;
+  # All members begin with the same data, as after a stop of the whole cluster. So none needs a copy.
+  db/grastate.dat: |
+    version: 2.1
+    uuid: {var.id}0
+    seqno: 0
+    safe_to_bootstrap: 0
+  db/gvwstate.dat: |
+    my_uuid: {var.id}{number}
+    #vwbeg
+    view_id: 3 {var.id}1 1
+    bootstrap: 0
+prepare: |
+  base=/usr; [ ! -d root/usr/share/mysql ] || base=$PWD/root/usr # unpacked, not installed
+  printf 'basedir=%s\nlc-messages-dir=%s/share/mysql\n' "$base" "$base" >>{data}/my.cnf
+  { printf 'CREATE DATABASE mysql;\nUSE mysql;\n'; cat "$base"/share/mysql/mysql_system_tables.sql "$base"/share/mysql/mysql_system_tables_data.sql
+  } | mariadbd --defaults-file={data}/my.cnf --wsrep-on=OFF --bootstrap --enforce-storage-engine=
+  echo "wsrep-provider=$base/lib/galera/libgalera_smm.so" >>{data}/my.cnf
+  printf '%s\n' {members...} | awk '{print "member: {var.id}" NR " 0"} END {print "#vwend"}' >>{data}/db/gvwstate.dat
+# After a kill, only the tables know the last transaction; the others then send the later ones.
+command: >-
+  sh -c 'last=$(mariadbd --defaults-file={data}/my.cnf --wsrep-recover --skip-networking 2>&1
+  | sed -n "s/.*Recovered position: {var.id}0:\([0-9][0-9]*\).*/\1/p");
+  exec mariadbd --defaults-file={data}/my.cnf --init-file={data}/init.sql --wsrep-start-position={var.id}0:${last:-0}'
 ports: [client, group, {transfer: optional}]
 member: "{address}:{group}"
 start: {within: 90s}

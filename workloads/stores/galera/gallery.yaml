@@ -5,7 +5,7 @@ description: galera.yaml
 promise: writes are visible on all members at once
 versions:
   "10.11": {debian: [mariadb-server, galera-4], release: bookworm, maven: "org.mariadb.jdbc:mariadb-java-client:3.5.1@jar"}
-  "10.11-sync": {description: galera-sync.yaml}
+  "10.11-sync": {variables: {sync-wait: 15}}
 bugs:
   - version: "10.11"
     violation: members answer with old values after a commit on another one, without any fault

@@ -8,6 +8,6 @@ bugs:
     violation: acknowledged writes are lost after a failover
     shows: [stale read, lost write, lost update, reads that exclude each other, no order]
     report: https://aphyr.com/posts/283-jepsen-redis
-    run: {nodes: 3, faults: partition-leader, fault-interval: 24s, time: 70s, rate: 40}
+    run: {nodes: 3, faults: partition-leader@redis, fault-interval: 24s, time: 70s, rate: 40}
     needs: partition
     clean: {run: {faults: none, time: 20s}}

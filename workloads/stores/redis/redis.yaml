@@ -1,10 +1,44 @@
 # Redis with Sentinel, which replaces a lost master. Clients use the master only.
 name: Redis
 build: .
-command: sh server.sh {id} {address} {data} {redis} {redis.link} {sentinel} {sentinel.link} {members}
-ports: [redis, sentinel]
-member: "{address} {redis.link}"
+roles:
+  redis:
+    count: 3
+    templates:
+      redis.conf: |
+        bind {ip}
+        port {client}
+        dir {data}
+        protected-mode no
+        appendonly yes
+        appendfsync always
+        replica-announce-ip {ip}
+        replica-announce-port {client.link}
+        repl-ping-replica-period 1
+        repl-timeout 5
+        repl-diskless-sync-delay 0
+    prepare: test {index} = 1 || echo replicaof {first} >>{data}/redis.conf
+    command: redis-server {data}/redis.conf
+    ports: [client]
+    member: "{ip} {client.link}"
+    ready: {command: "redis-cli -e -h {address} -p {client} PING"}
+    leads: {command: "redis-cli -h {address} -p {client} ROLE", ok: {status: 0, has: master}}
+  sentinel:
+    count: 3
+    after: [redis]
+    templates:
+      sentinel.conf: |
+        bind {ip}
+        port {client}
+        dir {data}
+        protected-mode no
+        sentinel announce-ip {ip}
+        sentinel announce-port {client.link}
+        sentinel monitor minos {redis.ip} {redis.client} 2
+        sentinel down-after-milliseconds minos 1000
+        sentinel failover-timeout minos 3000
+    command: redis-server {data}/sentinel.conf --sentinel
+    ports: [client]
+clients: redis
 takeover: 10s
-ready: {command: "redis-cli -e -h {address} -p {redis} PING"}
-leads: {command: "redis-cli -h {address} -p {redis} ROLE", ok: {status: 0, has: master}}
-client: {redis: "{address}:{redis}"}
+client: {redis: "{address}:{client}"}

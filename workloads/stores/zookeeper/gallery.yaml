@@ -9,7 +9,7 @@ versions:
       # Its server needs these two, but does not name them.
       - io.dropwizard.metrics:metrics-core:4.1.12.1
       - org.xerial.snappy:snappy-java:1.1.10.5
-  3.9.6-no-sync: {description: zookeeper-no-sync.yaml}
+  3.9.6-no-sync: {variables: {read: read}}
   3.9.6:
     maven:
       - org.apache.zookeeper:zookeeper:3.9.6

@@ -35,6 +35,8 @@ record GalleryFileParser(YamlFields root, Path folder) {
   private static final String RUN = "run";
   private static final String CLEAN = "clean";
   private static final String ATTEMPTS = "attempts";
+  private static final String CONTAINERS = "needs-containers";
+  private static final String VARIABLES = "variables";
   private static final String MIN_NODES = "min-nodes";
 
   private static final Pattern ARTIFACT = Pattern.compile("[\\w.-]+:[\\w.-]+:[\\w.-]+(@jar)?");
@@ -59,7 +61,7 @@ record GalleryFileParser(YamlFields root, Path folder) {
             YamlParser.read(file, text, "it needs 'description', 'promise' and 'versions'"),
             "the file",
             (key, known) -> ClosestMatch.unknownMessage("key", key, known));
-    root.requireKnownKeys(List.of(DESCRIPTION, "promise", MIN_NODES, VERSIONS, "bugs"));
+    root.requireKnownKeys(List.of(DESCRIPTION, "promise", MIN_NODES, CONTAINERS, VERSIONS, "bugs"));
     return new GalleryFileParser(root, folder).store();
   }
 
@@ -89,6 +91,7 @@ record GalleryFileParser(YamlFields root, Path folder) {
         folder,
         root.required("promise", "linearizable writes"),
         count(root, MIN_NODES, 1),
+        root.flag(CONTAINERS),
         List.copyOf(versions),
         List.copyOf(bugs));
   }
@@ -102,7 +105,7 @@ record GalleryFileParser(YamlFields root, Path folder) {
    */
   private GalleryVersion version(String name, YamlFields keys, YamlFields packages)
       throws MalformedYamlException {
-    keys.requireKnownKeys(List.of(DEBIAN, RELEASE, MAVEN, NPM, CONDA, DESCRIPTION));
+    keys.requireKnownKeys(List.of(DEBIAN, RELEASE, MAVEN, NPM, CONDA, DESCRIPTION, VARIABLES));
     List<String> debian = packages.texts(DEBIAN);
     if (!debian.isEmpty() && packages.text(RELEASE).isEmpty()) {
       throw packages.error(
@@ -111,7 +114,11 @@ record GalleryFileParser(YamlFields root, Path folder) {
     List<String> maven = matching(packages, MAVEN, ARTIFACT, "group:name:1.0");
     List<String> npm = matching(packages, NPM, PACKAGE, "name@1.0.0");
     List<String> conda = matching(packages, CONDA, CONDA_PACKAGE, "name=1.0.0");
-    if (debian.isEmpty() && maven.isEmpty() && npm.isEmpty() && conda.isEmpty()) {
+    if (debian.isEmpty()
+        && maven.isEmpty()
+        && npm.isEmpty()
+        && conda.isEmpty()
+        && !root.flag(CONTAINERS)) {
       throw root.error(
           VERSIONS,
           "has nothing to fetch for '" + name + "'; add 'debian', 'maven', 'npm' or 'conda'");
@@ -120,6 +127,7 @@ record GalleryFileParser(YamlFields root, Path folder) {
     return new GalleryVersion(
         name,
         described(keys, keys.text(DESCRIPTION).orElse(usual)),
+        texts(keys, VARIABLES),
         new StorePackages(
             debian, packages.text(RELEASE).orElse(""), withoutVariant(name), maven, npm, conda));
   }
@@ -165,7 +173,7 @@ record GalleryFileParser(YamlFields root, Path folder) {
             CLEAN,
             "quick"));
     String version = known(part, part.required(VERSION, versions.getFirst()), versions);
-    Map<String, String> options = options(part);
+    Map<String, String> options = texts(part, RUN);
     List<String> shows = part.texts("shows");
     if (shows.isEmpty()) {
       throw part.error("shows", "is missing; add how Minos names the violation: [stale read]");
@@ -193,7 +201,7 @@ record GalleryFileParser(YamlFields root, Path folder) {
     YamlFields clean = parts.getFirst();
     clean.requireKnownKeys(List.of(VERSION, RUN));
     Map<String, String> combined = new LinkedHashMap<>(options);
-    combined.putAll(options(clean));
+    combined.putAll(texts(clean, RUN));
     return new GalleryBug.CleanRun(
         known(clean, clean.text(VERSION).orElse(version), versions), combined);
   }
@@ -207,9 +215,10 @@ record GalleryFileParser(YamlFields root, Path folder) {
     return version;
   }
 
-  private static Map<String, String> options(YamlFields part) throws MalformedYamlException {
+  private static Map<String, String> texts(YamlFields part, String key)
+      throws MalformedYamlException {
     Map<String, String> options = new LinkedHashMap<>();
-    for (YamlFields run : part.parts(RUN)) {
+    for (YamlFields run : part.parts(key)) {
       for (String option : run.mapping().keys().keySet()) {
         options.put(option, String.join(",", run.texts(option)));
       }

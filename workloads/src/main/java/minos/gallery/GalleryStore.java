@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param name of its folder
  * @param promise what it promises to clients, in a few words
  * @param minNodes the smallest number of nodes with which it starts
+ * @param needsContainers whether its servers are only installed in its image
  * @param versions the oldest first
  */
 record GalleryStore(
@@ -17,6 +18,7 @@ record GalleryStore(
     Path folder,
     String promise,
     int minNodes,
+    boolean needsContainers,
     List<GalleryVersion> versions,
     List<GalleryBug> bugs) {
 

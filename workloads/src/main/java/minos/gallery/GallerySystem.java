@@ -7,37 +7,84 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
-import minos.cluster.BrokenOff;
-import minos.cluster.Capability;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.KnownBug;
 import minos.cluster.ObservedViolation;
-import minos.cluster.ServerLogFormat;
+import minos.cluster.StoreChoices;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.gallery.fetch.PackagesUnavailableException;
 import minos.gallery.fetch.StoreCache;
 import minos.store.DescribedStoreSystem;
+import minos.store.description.StoreDescription;
+import minos.store.parse.StoreDescriptionParser;
 import minos.time.Time;
+import minos.yaml.MalformedYamlException;
 
 /**
  * One version of a store in the gallery. Its packages are fetched when its first cluster starts.
  */
-final class GallerySystem implements SystemUnderTest {
+final class GallerySystem extends DescribedStoreSystem {
   private final GalleryStore store;
   private final GalleryVersion version;
   private final StoreCache cache;
-  private final DescribedStoreSystem described;
+  private final StoreDescription described;
 
   GallerySystem(GalleryStore store, GalleryVersion version, StoreCache cache) {
+    this(
+        store,
+        version,
+        cache,
+        read(store.folder().resolve(version.description()), version.variables()));
+  }
+
+  private GallerySystem(
+      GalleryStore store, GalleryVersion version, StoreCache cache, StoreDescription described) {
+    super(Optional.of(described));
     this.store = store;
     this.version = version;
     this.cache = cache;
-    this.described = DescribedStoreSystem.described(store.folder().resolve(version.description()));
+    this.described = described;
+  }
+
+  private static StoreDescription read(Path file, Map<String, String> variables) {
+    try {
+      return StoreDescriptionParser.reread(
+          StoreDescriptionParser.read(file), new StoreChoices(variables, Map.of()));
+    } catch (MalformedYamlException | IOException e) {
+      throw new IllegalStateException(
+          file + " comes with Minos but cannot be read: " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public SystemUnderTest choosing(StoreChoices choices) {
+    Map<String, String> variables = new TreeMap<>(version.variables());
+    variables.putAll(choices.variables());
+    return new GallerySystem(
+        store,
+        version,
+        cache,
+        StoreDescriptionParser.reread(described, new StoreChoices(variables, choices.counts())));
+  }
+
+  @Override
+  public String storeName() {
+    return name();
+  }
+
+  @Override
+  public boolean needsProgram() {
+    return false;
+  }
+
+  @Override
+  public SystemUnderTest bringing(List<String> program) {
+    return this;
   }
 
   @Override
@@ -57,7 +104,9 @@ final class GallerySystem implements SystemUnderTest {
   /** The options that find the version's known bug, or show that it is fixed. */
   @Override
   public Map<String, String> defaultOptions() {
-    Map<String, String> options = new LinkedHashMap<>(Map.of("in", World.PROCESS.label()));
+    Map<String, String> options =
+        new LinkedHashMap<>(
+            Map.of("in", (store.needsContainers() ? World.DOCKER : World.PROCESS).label()));
     store.bugs(version).stream()
         .map(GalleryBug::options)
         .findFirst()
@@ -67,7 +116,7 @@ final class GallerySystem implements SystemUnderTest {
                 .filter(run -> run.version().equals(version.name()))
                 .map(GalleryBug.CleanRun::options)
                 .findFirst())
-        .or(() -> Optional.of(described.defaultOptions()))
+        .or(() -> Optional.of(super.defaultOptions()))
         .ifPresent(options::putAll);
     return options;
   }
@@ -82,14 +131,12 @@ final class GallerySystem implements SystemUnderTest {
 
   @Override
   public Set<World> worlds() {
-    return described.worlds();
+    return store.needsContainers() ? Set.of(World.DOCKER) : super.worlds();
   }
 
   @Override
   public Optional<String> unavailable(World world) {
-    return cache
-        .unavailable(store.name(), version.packages())
-        .or(() -> described.unavailable(world));
+    return cache.unavailable(store.name(), version.packages()).or(() -> super.unavailable(world));
   }
 
   @Override
@@ -103,101 +150,14 @@ final class GallerySystem implements SystemUnderTest {
     } catch (IOException | SQLException e) {
       throw new ClusterFailed("cannot use the JDBC driver of " + name() + ": " + e.getMessage(), e);
     }
-    return DescribedStoreSystem.described(folder.resolve(version.description())).start(setup, time);
-  }
-
-  @Override
-  public Optional<String> faults() {
-    return described.faults();
-  }
-
-  @Override
-  public Map<String, String> customFaults() {
-    return described.customFaults();
-  }
-
-  @Override
-  public Optional<String> workload() {
-    return described.workload();
-  }
-
-  @Override
-  public Optional<String> refuses(String workload) {
-    return described.refuses(workload);
-  }
-
-  @Override
-  public Optional<String> isolation() {
-    return described.isolation();
-  }
-
-  @Override
-  public boolean pipelinesRequests() {
-    return described.pipelinesRequests();
-  }
-
-  @Override
-  public Optional<ServerLogFormat> logFormat() {
-    return described.logFormat();
-  }
-
-  @Override
-  public boolean hasCostlyClients() {
-    return described.hasCostlyClients();
-  }
-
-  @Override
-  public boolean clientsSwitchNodes() {
-    return described.clientsSwitchNodes();
-  }
-
-  @Override
-  public Optional<String> promisedChecks(String workload) {
-    return described.promisedChecks(workload);
-  }
-
-  @Override
-  public boolean hasPeers() {
-    return described.hasPeers();
+    return new DescribedStoreSystem(
+            Optional.of(read(folder.resolve(version.description()), Map.of())))
+        .choosing(new StoreChoices(variables(), roles().counts()))
+        .start(setup, time);
   }
 
   @Override
   public int minNodes() {
     return store.minNodes();
-  }
-
-  @Override
-  public OptionalInt definedNodes() {
-    return described.definedNodes();
-  }
-
-  @Override
-  public boolean tellsWhoLeads() {
-    return described.tellsWhoLeads();
-  }
-
-  @Override
-  public boolean runsSideBySide(World world) {
-    return described.runsSideBySide(world);
-  }
-
-  @Override
-  public Map<Capability, String> lacks(World world) {
-    return described.lacks(world);
-  }
-
-  @Override
-  public Map<Capability, String> means(World world) {
-    return described.means(world);
-  }
-
-  @Override
-  public List<String> removeLeftovers(World world, List<BrokenOff> broken) throws ClusterFailed {
-    return described.removeLeftovers(world, broken);
-  }
-
-  @Override
-  public Optional<String> promisesNothingUnder(String family) {
-    return described.promisesNothingUnder(family);
   }
 }

@@ -1,5 +1,6 @@
 package minos.gallery;
 
+import java.util.Map;
 import minos.gallery.fetch.StorePackages;
 
 /**
@@ -7,5 +8,7 @@ import minos.gallery.fetch.StorePackages;
  *
  * @param name such as {@code 2.9.10}
  * @param description name of its store description
+ * @param variables of that description, as far as they differ from its first values
  */
-record GalleryVersion(String name, String description, StorePackages packages) {}
+record GalleryVersion(
+    String name, String description, Map<String, String> variables, StorePackages packages) {}

@@ -14,7 +14,7 @@ final class BugPage {
       """
       # Bugs that Minos finds
 
-      Each command fetches the store on first use, without installing it, and ends with `known bug: ...`. It runs as plain processes
+      Each command fetches the store on first use, without installing it, and ends with `known bug: ...`. Most run as plain processes
       on this machine. `minos suite gallery` runs all of them, and each store also without its bug, which has to be valid.
       The times are those of the last recorded runs, from the first operation to the verdict, with the load of the machine. The start of
       a store takes some seconds more, and its first use up to two minutes. A run can miss the bug, above all on a busy machine; the suite

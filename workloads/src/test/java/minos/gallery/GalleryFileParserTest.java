@@ -75,7 +75,7 @@ class GalleryFileParserTest {
         "description: kv.yaml | description: no.yaml | 1: 'description' is 'no.yaml', which is not"
             + " in the same folder",
         "promise: | promised: | 2: unknown key 'promised'; did you mean 'promise'? (known:"
-            + " description, promise, min-nodes, versions, bugs)",
+            + " description, promise, min-nodes, needs-containers, versions, bugs)",
         "org.kv:kv:1.0 | org.kv:kv | 4: 'maven' has 'org.kv:kv'; expected an exact version:"
             + " group:name:1.0",
         "npm: kv@1.1.0 | npm: kv@latest | 5: 'npm' has 'kv@latest'; expected an exact version:"

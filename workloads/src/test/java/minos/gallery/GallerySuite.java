@@ -1,6 +1,7 @@
 package minos.gallery;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -49,19 +50,27 @@ final class GallerySuite {
               scenario(
                   "known bug: " + bug.known().violation(),
                   store.system(bug.version()),
-                  bug.options(),
+                  options(store, bug.options()),
                   List.of("expect: invalid", "attempts: " + bug.attempts())));
           GalleryBug.CleanRun clean = bug.clean();
           scenarios.add(
               scenario(
                   "without the bug: " + bug.known().violation(),
                   store.system(clean.version()),
-                  clean.options(),
+                  options(store, clean.options()),
                   List.of()));
         }
       }
     }
     return String.join("", scenarios);
+  }
+
+  private static Map<String, String> options(GalleryStore store, Map<String, String> own) {
+    Map<String, String> options = new LinkedHashMap<>(own);
+    if (store.needsContainers()) {
+      options.put("in", "docker");
+    }
+    return options;
   }
 
   private static String scenario(

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import minos.gallery.fetch.StoreCache;
 import minos.gallery.fetch.StorePackages;
 import org.junit.jupiter.api.DisplayName;
@@ -36,10 +37,12 @@ class GallerySystemTest {
         new GalleryVersion(
             "1.0",
             "kv.yaml",
+            Map.of(),
             new StorePackages(List.of(), "", "1.0", List.of(), List.of(), List.of("kv=1.0")));
     GallerySystem system =
         new GallerySystem(
-            new GalleryStore("kv", folder, "linearizability", 1, List.of(version), List.of()),
+            new GalleryStore(
+                "kv", folder, "linearizability", 1, false, List.of(version), List.of()),
             version,
             new StoreCache(folder, ""));
 

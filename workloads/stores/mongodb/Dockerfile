@@ -1,0 +1,6 @@
+FROM debian:bookworm-slim
+COPY root/usr /opt/conda
+ENV PATH=/opt/conda/bin:$PATH
+WORKDIR /store
+COPY client.py .
+VOLUME /data

@@ -1,0 +1,29 @@
+# PostgreSQL under Patroni, which keeps the name of the leader in etcd. With synchronous=true, a commit waits for a replica, and only
+# that replica may take over.
+name: Patroni
+build: .
+variables: {synchronous: ["true", "false"]}
+start: {within: 120s}
+roles:
+  etcd:
+    count: 3
+    command: >-
+      etcd --name {id} --data-dir {data}/etcd --initial-cluster {members} --enable-v2
+      --listen-client-urls http://{ip}:{client} --advertise-client-urls http://{ip}:{client}
+      --listen-peer-urls http://{ip}:{peer} --initial-advertise-peer-urls http://{ip}:{peer}
+    ports: [client, peer]
+    member: "{id}=http://{ip}:{peer}"
+    ready: {http: "GET http://{address}:{client}/health", ok: {has: '"health":"true"'}}
+  db:
+    count: 3
+    after: [etcd]
+    templates: {patroni.yml: patroni.yml.in}
+    command: patroni {data}/patroni.yml
+    ports: [client, api]
+    ready: {http: "GET http://{address}:{api}/readiness"}
+    leads: {http: "GET http://{address}:{api}/primary", value: /timeline}
+clients: db
+takeover: 45s # the key of the leader lives for 20 s
+client: {jdbc: "jdbc:postgresql://{address}:{client}/postgres", user: postgres}
+promises: {txn: snapshot-isolation}
+logs-must-not: ['PANIC:']

@@ -1,0 +1,33 @@
+# RabbitMQ. A quorum queue confirms a message when a majority has it. A mirrored queue goes on at both sides of a partition, and one
+# side loses its messages when the cluster heals.
+name: RabbitMQ
+build: .
+variables: {queue: [quorum, classic]}
+templates:
+  rabbitmq.conf: |
+    listeners.tcp.default = {client}
+    loopback_users = none
+    net_ticktime = 4
+    cluster_partition_handling = autoheal
+    log.console = true
+  enabled_plugins: "[]."
+environment:
+  RABBITMQ_NODENAME: rabbit@{address}
+  RABBITMQ_CONFIG_FILE: "{data}/rabbitmq.conf"
+  RABBITMQ_ENABLED_PLUGINS_FILE: "{data}/enabled_plugins"
+  RABBITMQ_MNESIA_BASE: "{data}/mnesia"
+  RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: +S 1 +sbwt none +sbwtdcpu none +sbwtdio none
+prepare: |
+  echo minos >{data}/.erlang.cookie && chmod 400 {data}/.erlang.cookie
+  printf '%s\n' {members...} | awk '{print "cluster_formation.classic_config.nodes." NR " = " $0}' >>{data}/rabbitmq.conf
+command: rabbitmq-server
+ports: [{client: 5672}]
+member: rabbit@{address}
+start: {within: 180s}
+setup:
+  - {command: "rabbitmqctl await_online_nodes $(echo {members...} | wc -w)", within: 60s}
+  - command: rabbitmqctl set_policy mirrored ^classic '{"ha-mode":"all","ha-sync-mode":"automatic"}'
+takeover: 20s
+client: python3 client.py {address} {client} {var.queue}
+operations: [enqueue, dequeue]
+promises: {queue: at-least-once}
