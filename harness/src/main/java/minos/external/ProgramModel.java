@@ -102,7 +102,7 @@ public final class ProgramModel implements Model<String> {
     if ("impossible".equals(answer.textValue())) {
       return Optional.empty();
     }
-    if (!answer.has("state")) {
+    if (!answer.has("state") || answer.size() > 1) {
       throw program.wrongLine(line, "not {\"state\": ...} or \"impossible\"");
     }
     return Optional.of(JsonLines.value(UserProgram.value(answer.get("state"))));

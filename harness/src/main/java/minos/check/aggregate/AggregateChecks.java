@@ -96,12 +96,13 @@ public final class AggregateChecks {
                       total(options),
                       options.contains(BELOW_ZERO),
                       options.contains(STRICT))),
-          plain(
+          new Entry(
               "transfers",
               Scope.HISTORY,
-              TransfersCheck::of,
               "as bank, for accounts that begin at 0; one that only receives has each acknowledged"
-                  + " transfer in the end"),
+                  + " transfer in the end",
+              List.of(LINEARIZABLE),
+              (part, options) -> TransfersCheck.of(part, options.contains(LINEARIZABLE))),
           plain(
               "watch",
               Scope.HISTORY,
@@ -128,11 +129,12 @@ public final class AggregateChecks {
               Scope.OBJECT,
               MonotonicCheck::of,
               "values that only rise are never seen to fall"),
-          plain(
+          new Entry(
               "adya-g2",
               Scope.OBJECT,
-              AdyaG2Check::of,
-              "of two inserts that each look for the other's row, at most one succeeds"),
+              "of two inserts that each look for the other's row, at most one succeeds",
+              List.of(LINEARIZABLE),
+              (part, options) -> AdyaG2Check.of(part, options.contains(LINEARIZABLE))),
           plain(
               "causal",
               Scope.OBJECT,

@@ -2,9 +2,11 @@ package minos.check.aggregate;
 
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -23,7 +25,10 @@ final class TransfersCheck {
     this.findings = bank.check(Optional.of(0L), (read, first) -> {});
   }
 
-  static CheckFindings of(ObjectHistory part) {
+  /**
+   * @param inRealTime whether each read must have the transfers that ended before it began
+   */
+  static CheckFindings of(ObjectHistory part, boolean inRealTime) {
     TransfersCheck check = new TransfersCheck(part);
     List<Integer> transfers =
         part.operations().filter(it -> part.f(it).equals("transfer")).boxed().toList();
@@ -47,7 +52,42 @@ final class TransfersCheck {
         }
       }
     }
+    if (inRealTime) {
+      check.checkEachRead(received.keySet());
+    }
     return check.findings;
+  }
+
+  private void checkEachRead(Set<Long> receiving) {
+    Map<Long, Long> acknowledged = new TreeMap<>();
+    Map<Long, Integer> latest = new TreeMap<>();
+    for (int event : part.events()) {
+      int operation = event >> 1;
+      boolean isEnd = (event & 1) == 1;
+      if (!part.isOk(operation) || isEnd == part.f(operation).equals("read")) {
+        continue;
+      }
+      if (isEnd) {
+        long account = field(operation, "to");
+        if (receiving.contains(account)) {
+          acknowledged.merge(account, field(operation, "amount"), Long::sum);
+          latest.put(account, operation);
+        }
+        continue;
+      }
+      Map<Long, Long> found = balances(operation);
+      for (Map.Entry<Long, Long> least : acknowledged.entrySet()) {
+        long balance = found.getOrDefault(least.getKey(), 0L);
+        if (balance < least.getValue()) {
+          findings.wrong(
+              "%s found %d in account %d, which only receives, but transfers of %d to it had been acknowledged before."
+                  .formatted(part.describe(operation), balance, least.getKey(), least.getValue()),
+              operation,
+              latest.getOrDefault(least.getKey(), operation));
+          return;
+        }
+      }
+    }
   }
 
   /** Some servers may lag behind, so the best of the last reads counts. */
@@ -83,10 +123,17 @@ final class TransfersCheck {
   }
 
   private long balance(int read, long account) {
-    return bank.balances(read).entrySet().stream()
-        .filter(each -> String.valueOf(each.getKey()).equals(String.valueOf(account)))
-        .mapToLong(each -> each.getValue() instanceof Number number ? number.longValue() : 0)
-        .sum();
+    return balances(read).getOrDefault(account, 0L);
+  }
+
+  private Map<Long, Long> balances(int read) {
+    Map<Long, Long> balances = new HashMap<>();
+    bank.balances(read)
+        .forEach((account, balance) ->
+            balances.put(
+                Long.valueOf(String.valueOf(account)),
+                balance instanceof Number number ? number.longValue() : 0L));
+    return balances;
   }
 
   private long field(int transfer, String name) {

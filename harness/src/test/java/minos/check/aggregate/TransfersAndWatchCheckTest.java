@@ -37,6 +37,7 @@ class TransfersAndWatchCheckTest {
     add("read", null, Op.Type.OK, List.of(-found, found));
 
     assertEquals(expected, check("transfers").validity());
+    assertEquals(Validity.INVALID, check("transfers:linearizable").validity());
   }
 
   @Test

@@ -3,7 +3,6 @@ package minos.workload.visibility;
 import java.util.List;
 import java.util.Map;
 import minos.check.Checker;
-import minos.check.aggregate.AggregateChecks;
 import minos.check.anomaly.Isolation;
 import minos.generate.Generator;
 import minos.generate.Generator.Context;
@@ -47,7 +46,7 @@ public final class AdyaG2Workload implements Workload {
 
   @Override
   public Checker checker(Options options) {
-    return AggregateChecks.named("adya-g2").orElseThrow();
+    return RealTimeChecks.named("adya-g2", options);
   }
 
   /**

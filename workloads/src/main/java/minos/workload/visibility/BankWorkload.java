@@ -3,7 +3,6 @@ package minos.workload.visibility;
 import java.time.Duration;
 import java.util.Map;
 import minos.check.Checker;
-import minos.check.aggregate.AggregateChecks;
 import minos.check.anomaly.Isolation;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
@@ -73,6 +72,6 @@ public final class BankWorkload implements Workload {
 
   @Override
   public Checker checker(Options options) {
-    return AggregateChecks.named("transfers").orElseThrow();
+    return RealTimeChecks.named("transfers", options);
   }
 }

@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import minos.check.Checker;
+import minos.check.ComposedChecker;
 import minos.check.aggregate.AggregateChecks;
 import minos.check.anomaly.Isolation;
+import minos.check.anomaly.checker.IsolationChecker;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
@@ -70,8 +72,13 @@ public final class LongForkWorkload implements Workload {
     return Generators.once(read(0));
   }
 
+  /** Its transactions are ordinary ones, so all else that the store promises is checked, too. */
   @Override
   public Checker checker(Options options) {
-    return AggregateChecks.named("long-fork:strict").orElseThrow();
+    return new ComposedChecker(
+        name(),
+        List.of(
+            AggregateChecks.named("long-fork:strict").orElseThrow(),
+            new IsolationChecker(options.isolation())));
   }
 }

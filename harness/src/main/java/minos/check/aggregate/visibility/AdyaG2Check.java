@@ -12,7 +12,10 @@ import minos.check.aggregate.ObjectHistory;
 public final class AdyaG2Check {
   private AdyaG2Check() {}
 
-  public static CheckFindings of(ObjectHistory part) {
+  /**
+   * @param inRealTime whether a read must find the row of an insert that ended before it began
+   */
+  public static CheckFindings of(ObjectHistory part, boolean inRealTime) {
     part.each("adya-g2", List.of("insert", "read"), operation -> {});
     if (part.operations()
         .anyMatch(insert -> part.columns().keyAt(part.columns().key(insert)) == null)) {
@@ -35,6 +38,19 @@ public final class AdyaG2Check {
                 "%s found the rows of both inserts, so neither saw that of the other (G2)."
                     .formatted(part.describe(read)),
                 read));
+    if (inRealTime && inserts.size() == 1) {
+      int insert = inserts.getFirst();
+      part.okByEnd("read").stream()
+          .filter(read ->
+              part.completed(insert) < part.invoked(read)
+                  && !part.list(read).orElse(List.of()).contains(part.element(insert)))
+          .findFirst()
+          .ifPresent(read ->
+              findings.wrong(
+                  "%s lacks the row of %s.".formatted(part.describe(read), part.describe(insert)),
+                  read,
+                  insert));
+    }
     return findings;
   }
 }
