@@ -38,7 +38,7 @@ record ComposeCluster(String file, List<ServiceGroup> groups, List<String> ignor
   ServiceGroup ofClients() {
     return Collections.min(
         groups,
-        Comparator.comparing(ServiceGroup::kind).thenComparing(group -> -group.containers()));
+        Comparator.comparing(ServiceGroup::kind).thenComparingInt(group -> -group.containers()));
   }
 
   boolean isCluster() {
