@@ -15,6 +15,7 @@ roles:
         node.id={number}
         log.dirs={data}/log
         listeners=CONTROLLER://{ip}:{quorum}
+        advertised.listeners=CONTROLLER://{ip}:{quorum.link}
         controller.listener.names=CONTROLLER
         controller.quorum.voters={members}
         broker.session.timeout.ms=4000

@@ -2,13 +2,13 @@
 # side loses its messages when the cluster heals.
 name: RabbitMQ
 build: .
-variables: {queue: [quorum, classic]}
+variables: {queue: [quorum, classic], healing: [ignore, autoheal]}
 templates:
   rabbitmq.conf: |
     listeners.tcp.default = {client}
     loopback_users = none
     net_ticktime = 4
-    cluster_partition_handling = autoheal
+    cluster_partition_handling = {var.healing}
     log.console = true
   enabled_plugins: "[]."
 environment:

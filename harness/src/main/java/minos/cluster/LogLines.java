@@ -11,5 +11,8 @@ import java.util.regex.Pattern;
  * @param required those without which a run has not tested what it should
  */
 public record LogLines(List<Pattern> triggers, List<Pattern> forbidden, List<Pattern> required) {
+  /** The name of the verdict on them. */
+  public static final String CHECK = "log lines";
+
   public static final LogLines NONE = new LogLines(List.of(), List.of(), List.of());
 }

@@ -26,7 +26,7 @@ import minos.results.logs.NodeLogMerger;
  * @param faults of the run
  */
 record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
-  private static final String NAME = "log lines";
+  private static final String NAME = LogLines.CHECK;
 
   /** Adds the verdict on the lines to the verdict on the run. */
   Verdict extend(Verdict ofRun, RunFolder folder, RunInfo info, History history)

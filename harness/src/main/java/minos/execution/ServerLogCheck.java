@@ -1,5 +1,6 @@
 package minos.execution;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -162,11 +163,9 @@ final class ServerLogCheck {
 
   static String quoted(NodeLogMerger.Line line) {
     String text = line.text().strip();
-    return String.format(
-        Locale.ROOT,
-        "%s logged \"%s\" at %.3f s",
-        line.node(),
-        text.length() > 200 ? text.substring(0, 200) + "…" : text,
-        line.nanos() / 1e9);
+    boolean hasTime = line.nanos() > -Duration.ofDays(1).toNanos();
+    return "%s logged \"%s\""
+            .formatted(line.node(), text.length() > 200 ? text.substring(0, 200) + "…" : text)
+        + (hasTime ? String.format(Locale.ROOT, " at %.3f s", line.nanos() / 1e9) : "");
   }
 }

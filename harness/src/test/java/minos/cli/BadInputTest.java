@@ -40,7 +40,7 @@ class BadInputTest {
           run --flaw RD02 | unknown flaw of raft-kv 'RD02'; did you mean 'RD01'?
           run --nodes 0 | --nodes 0: must be at least 1
           run --nodes -3 | --nodes -3: must be at least 1
-          run --nodes five | Invalid value for option '--nodes': 'five' is not an int
+          run --nodes five | Invalid value for option '--nodes': 'five' is not a number
           run --nodes 1000 | --nodes 1000: must be at most 99
           run --time 0s | --time 0s: must be longer than 0
           run --time 30 | Invalid value for option '--time': '30' is not a duration; use a form such as 500ms, 30s, 5m, 1h or 2d

@@ -22,6 +22,7 @@ import minos.cli.options.OptionConverters;
 import minos.cli.run.RunCommand;
 import minos.cli.suite.CaseParser;
 import minos.cluster.Cluster;
+import minos.cluster.StoreChoices;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.execution.RunRequest;
@@ -70,6 +71,7 @@ class RepeatCommandBuilderTest {
           Map.entry("--workload", List.of("--in", "sim", "--workload", "set")),
           Map.entry("--program", mine("--program", "./kv --name 'it is' \"it's\"")),
           Map.entry("--latency", mine("--program", "./kv", "--latency", "uniform:100ms")),
+          Map.entry("--var", mine("--program", "./kv", "--var", "sync=never,size=1 kB")),
           Map.entry("--nodes", List.of("--in", "sim", "--nodes", "3")),
           Map.entry("--faults", List.of("--in", "sim", "--faults", "none")),
           Map.entry(
@@ -245,7 +247,10 @@ class RepeatCommandBuilderTest {
     RunCommand run = new RunCommand(quiet(), catalogue);
     CommandLine.ParseResult parsed =
         OptionConverters.readBy(new CommandLine(run)).parseArgs(words.toArray(String[]::new));
-    SystemUnderTest system = catalogue.system(parsed.matchedOptionValue("--system", "raft-kv"));
+    SystemUnderTest system =
+        catalogue
+            .system(parsed.matchedOptionValue("--system", "raft-kv"))
+            .choosing(new StoreChoices(parsed.matchedOptionValue("--var", Map.of()), Map.of()));
     World world = parsed.matchedOptionValue("--in", World.SIM);
     return run.request(world, system, TestCommandLine.REGISTERS);
   }
@@ -285,7 +290,17 @@ class RepeatCommandBuilderTest {
   }
 
   /** All but the first have defaults of their own. */
-  private record NeverStarted(String name) implements SystemUnderTest {
+  private record NeverStarted(String name, Map<String, String> variables)
+      implements SystemUnderTest {
+    NeverStarted(String name) {
+      this(name, Map.of());
+    }
+
+    @Override
+    public SystemUnderTest choosing(StoreChoices choices) {
+      return new NeverStarted(name, choices.variables());
+    }
+
     @Override
     public String summary() {
       return "never started";

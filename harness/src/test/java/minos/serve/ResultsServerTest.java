@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.InetAddress;
@@ -14,11 +15,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -253,14 +256,18 @@ class ResultsServerTest {
     assertEquals(0, reply.body().length());
   }
 
-  /** All files except the cache, with their modification times. */
-  private Map<String, FileTime> everything() throws IOException {
+  /**
+   * All files except the cache, with their modification times. The server may rename that
+   * meanwhile, which a walk would not survive.
+   */
+  private Map<String, FileTime> everything() {
     Map<String, FileTime> times = new TreeMap<>();
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : (Iterable<Path>) files::iterator) {
-        if (Files.isRegularFile(file) && !file.getFileName().toString().startsWith(".runs.tsv")) {
-          times.put(file.toString(), Files.getLastModifiedTime(file));
-        }
+    for (Deque<File> open = new ArrayDeque<>(List.of(folder.toFile())); !open.isEmpty(); ) {
+      File file = open.remove();
+      if (file.isDirectory()) {
+        open.addAll(List.of(Objects.requireNonNull(file.listFiles())));
+      } else if (!file.getName().startsWith(".runs.tsv")) {
+        times.put(file.toString(), FileTime.fromMillis(file.lastModified()));
       }
     }
     return times;

@@ -60,6 +60,8 @@ class ShippedSuitesTest {
     String commands = String.join(" ", commands("faults")) + " ";
     Arrays.stream(BuiltInFaultType.values())
         .filter(group -> group != BuiltInFaultType.KILL_FOR_GOOD)
+        .filter(group ->
+            group != BuiltInFaultType.MEMBERS_JOIN) // the reference store has no spare nodes
         .map(BuiltInFaultType::label)
         .forEach(fault -> assertTrue(commands.contains("--faults " + fault + " "), fault));
   }

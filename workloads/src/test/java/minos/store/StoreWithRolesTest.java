@@ -128,7 +128,7 @@ class StoreWithRolesTest {
   /** Faults run on threads of their own, and need the event loop meanwhile. */
   private void besideLoop(Callable<Object> work) {
     List<Attempt<Object>> done = new ArrayList<>();
-    time.offload(work::call, done::add);
+    time.offload(work, done::add);
     assertTrue(time.await(Duration.ofSeconds(60), () -> !done.isEmpty()));
     assertInstanceOf(Attempt.Succeeded.class, done.getFirst());
   }

@@ -93,6 +93,11 @@ public final class CaseRunResultFactory {
             .map(StoreFailure::words)
             .or(() -> Contradiction.of(outcome.verdict()).map(Contradiction::rule))
             .orElse("not linearizable");
+    // All aggregate checks have this one name for what they find.
+    anomaly =
+        anomaly.equals("miscount")
+            ? "miscount in " + outcome.info().test().clients().workload()
+            : anomaly;
     String circumstances =
         report
             .contradiction()

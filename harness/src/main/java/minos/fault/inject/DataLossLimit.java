@@ -2,6 +2,7 @@ package minos.fault.inject;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import minos.cluster.Roles;
@@ -51,7 +52,7 @@ final class DataLossLimit {
   }
 
   private List<String> within(List<String> wanted) {
-    SortedSet<String> missed = new TreeSet<>(broken);
+    Set<String> missed = new TreeSet<>(broken);
     missed.addAll(away);
     List<String> chosen = new ArrayList<>();
     for (String node : wanted) {

@@ -1,12 +1,15 @@
 package minos.report.terminal;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import minos.check.StoreFailure;
 import minos.check.Validity;
+import minos.check.Verdict;
 import minos.check.anomaly.Isolation;
 import minos.cluster.Deployment;
+import minos.cluster.LogLines;
 import minos.fault.Fault;
 import minos.report.Contradiction;
 import minos.report.FaultPeriod;
@@ -32,7 +35,19 @@ public final class VerdictLine {
   public static String verdict(RunReport run) {
     return StoreFailure.in(run.verdict())
         .map(failure -> failure.words().toUpperCase(Locale.ROOT))
-        .orElseGet(() -> verdict(run.verdict().validity(), property(run.verdict().checker())));
+        .orElseGet(() ->
+            verdict(
+                run.verdict().validity(),
+                isOnlyAboutLogs(run.verdict()) ? "valid" : property(run.verdict().checker())));
+  }
+
+  /** A forbidden line says nothing about what clients saw. */
+  private static boolean isOnlyAboutLogs(Verdict verdict) {
+    return verdict.parts().stream()
+        .filter(part -> part.validity() == Validity.INVALID)
+        .map(Verdict::checker)
+        .toList()
+        .equals(List.of(LogLines.CHECK));
   }
 
   public static String verdict(Validity validity) {

@@ -27,6 +27,7 @@ import minos.store.request.RequestDescription;
 import minos.store.request.RequestResult;
 import minos.store.request.RequestTemplate;
 import minos.store.request.TextTemplate;
+import minos.time.RealTime;
 
 /** Starts the servers of a described store in their order, and runs the steps of its setup. */
 final class ClusterStart {
@@ -122,7 +123,7 @@ final class ClusterStart {
   }
 
   private void restartExited() {
-    for (String name : restarts.keySet()) {
+    for (String name : List.copyOf(restarts.keySet())) {
       ServerNode node = servers.node(name);
       try {
         if (node.state() == Node.State.GONE) {
@@ -146,13 +147,14 @@ final class ClusterStart {
 
   private void perform(SetupStep step, String node) throws ClusterFailed {
     AtomicReference<String> problem = new AtomicReference<>("");
+    RealTime clock = new RealTime();
     Optional<String> unused =
         readiness.await(
             "setting up " + node + " (" + step.place() + ")",
             step.within(),
             () -> {
               problem.set(attempt(step, node));
-              return problem.get().isEmpty() || step.within().isZero();
+              return problem.get().isEmpty() || clock.nanos() >= step.within().toNanos();
             });
     if (!problem.get().isEmpty()) {
       throw new ClusterFailed(

@@ -33,10 +33,6 @@ public record ServerDescription(
     Duration startLimit,
     boolean restarts) {
 
-  /** Gets the marker file, the script that prepares, and the command. */
-  private static final String PREPARING =
-      "[ -e \"$0\" ] || { sh -ec \"$1\" >&2 || exit; : >\"$0\"; %s}; shift; exec \"$@\"";
-
   private static final String MARKER = ".minos-prepared";
   private static final List<String> NOT_AS_ROOT =
       List.of("unshare", "--user", "--map-user=1000", "--map-group=1000");
@@ -68,8 +64,11 @@ public record ServerDescription(
 
   /** Whether the command line or the files of a server name the other servers. */
   boolean hasPeers() {
-    return texts()
-        .flatMap(text -> text.placeholders().stream())
+    return texts().anyMatch(this::namesPeers);
+  }
+
+  boolean namesPeers(TextTemplate text) {
+    return text.placeholders().stream()
         .anyMatch(place ->
             place.startsWith(Placeholders.MEMBERS)
                 || place.startsWith(Placeholders.OTHERS)
@@ -123,11 +122,15 @@ public record ServerDescription(
       return command;
     }
     Map<String, String> texts = values.texts();
+    // Gets the marker file, the script that prepares, and the command.
+    String script =
+        "[ -e \"$0\" ] || { sh -ec \"$1\" >&2 || exit; : >\"$0\"; %s}; shift; exec \"$@\""
+            .formatted(syncs ? "sync -f \"$0\"; " : "");
     return Stream.concat(
             Stream.of(
                 "sh",
                 "-c",
-                PREPARING.formatted(syncs ? "sync -f \"$0\"; " : ""),
+                script,
                 texts.get(Placeholders.DATA) + "/" + MARKER,
                 program.prepare.get().asScript().fill(texts)),
             command.stream())

@@ -13,7 +13,6 @@ import minos.cluster.NodeRole;
 import minos.cluster.Roles;
 import minos.cluster.Secrets;
 import minos.cluster.ServerLogFormat;
-import minos.store.request.Placeholders;
 
 /**
  * Describes a store: how to start its servers, and how to read and write.
@@ -115,7 +114,9 @@ public record StoreDescription(
         ? nodeRoles().nodeCount() > 1
         : mainRole().hasPeers()
             || control.setup().stream()
-                .anyMatch(step -> step.request().request().contains(Placeholders.MEMBERS));
+                .anyMatch(step ->
+                    step.request().request().texts().stream()
+                        .anyMatch(mainRole().server()::namesPeers));
   }
 
   /** A copy in which the roles that faults hit use another image. */

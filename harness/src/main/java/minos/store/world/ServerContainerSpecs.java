@@ -125,7 +125,7 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
     NodeSpec container =
         new NodeSpec(
             node,
-            described.prepared(words(node, composed, image, described, values), values, hasOwnDisk),
+            described.prepared(words(composed, image, described, values), values, hasOwnDisk),
             environment,
             List.copyOf(server.ports().values()),
             server.data().toString(),
@@ -149,7 +149,6 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
    * description, in this order.
    */
   private List<String> words(
-      String node,
       Optional<ComposeContainer> composed,
       ImageDefaults image,
       ServerDescription described,
