@@ -119,6 +119,7 @@ scenarios:
   - name: "known bug: with acks=1, a broker that is cut off acknowledges messages, which are lost when another one takes over"
     system: "kafka@4.1.1-acks1"
     workload: kafka
+    nodes: 3
     faults: "partition-one@broker"
     fault-interval: 12s
     time: 50s
@@ -129,6 +130,7 @@ scenarios:
   - name: "without the bug: with acks=1, a broker that is cut off acknowledges messages, which are lost when another one takes over"
     system: "kafka@4.1.1"
     workload: kafka
+    nodes: 3
     faults: "partition-one@broker"
     fault-interval: 12s
     time: 50s
@@ -188,6 +190,7 @@ scenarios:
   - name: "known bug: in its default mode, a leader that is cut off acknowledges transfers, which are lost in the failover"
     system: "patroni@3.0.2-async"
     workload: bank
+    nodes: 3
     faults: "partition-leader@db"
     fault-interval: 35s
     time: 100s
@@ -198,6 +201,7 @@ scenarios:
   - name: "without the bug: in its default mode, a leader that is cut off acknowledges transfers, which are lost in the failover"
     system: "patroni@3.0.2"
     workload: bank
+    nodes: 3
     faults: "partition-leader@db"
     fault-interval: 35s
     time: 100s
@@ -257,6 +261,7 @@ scenarios:
     rate: 40
   - name: "known bug: a master without persistence restarts empty before Sentinel notices, and all data is lost"
     system: "redis-sentinel@7.0.15-volatile"
+    nodes: 3
     faults: "kill-leader@redis"
     fault-interval: 3s
     time: 20s
@@ -266,6 +271,7 @@ scenarios:
     attempts: 3
   - name: "without the bug: a master without persistence restarts empty before Sentinel notices, and all data is lost"
     system: "redis-sentinel@7.0.15"
+    nodes: 3
     faults: "kill-leader@redis"
     fault-interval: 3s
     time: 20s

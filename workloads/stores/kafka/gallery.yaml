@@ -8,6 +8,6 @@ bugs:
     violation: with acks=1, a broker that is cut off acknowledges messages, which are lost when another one takes over
     shows: [miscount]
     report: https://kafka.apache.org/41/configuration/producer-configs/#producerconfigs_acks
-    run: {workload: kafka, faults: partition-one@broker, fault-interval: 12s, time: 50s, rate: 20, concurrency: 3}
+    run: {workload: kafka, nodes: 3, faults: partition-one@broker, fault-interval: 12s, time: 50s, rate: 20, concurrency: 3}
     needs: partition
     clean: {version: 4.1.1}

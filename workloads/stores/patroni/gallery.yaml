@@ -9,6 +9,6 @@ bugs:
     violation: in its default mode, a leader that is cut off acknowledges transfers, which are lost in the failover
     shows: [miscount]
     report: https://patroni.readthedocs.io/en/latest/replication_modes.html
-    run: {workload: bank, faults: partition-leader@db, fault-interval: 35s, time: 100s, rate: 30}
+    run: {workload: bank, nodes: 3, faults: partition-leader@db, fault-interval: 35s, time: 100s, rate: 30}
     needs: partition
     clean: {version: 3.0.2}

@@ -26,9 +26,9 @@ class ComposeClusterTest {
   private static final String COMPOSE =
       """
       services:
-        init: {image: %1$s, command: "true"}
+        init: {image: IMAGE, command: "true"}
         db:
-          image: %1$s
+          image: IMAGE
           user: nobody
           command: [bash, -c, "test -e /tmp/second || { touch /tmp/second; exit 1; }; echo changed >>/etc/db.conf; cat /etc/db.conf /etc/own.conf; exec sleep 600"]
           healthcheck: {test: grep -q changed /etc/db.conf}
@@ -54,7 +54,7 @@ class ComposeClusterTest {
 
   @Test
   void starts_as_Compose_would_and_leaves_the_files_of_the_user_alone() throws Exception {
-    Files.writeString(folder.resolve("compose.yaml"), COMPOSE.formatted(Images.BASE));
+    Files.writeString(folder.resolve("compose.yaml"), COMPOSE.replace("IMAGE", Images.BASE));
     Files.writeString(folder.resolve("db.conf"), "original\n");
     SystemUnderTest store =
         new DescribedStoreSystem()
