@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import minos.check.StoreFailure;
 import minos.check.Validity;
 import minos.check.Verdict;
+import minos.cluster.Capability;
 import minos.run.RunResult;
 
 /**
@@ -139,6 +140,14 @@ public final class RunTrustCheck {
                 && fault.service().ok() == 0
                 && fault.service().operations() >= OPERATIONS_MIN)
         .filter(fault -> fault.inForceNanos() >= result.servers().takeoverNanos())
+        // A server may rightly stop long after its files were damaged, and is then missing from the
+        // majority.
+        .filter(fault ->
+            result.faults().stream()
+                .noneMatch(it ->
+                    it.fault().needs() == Capability.DISK_ROT
+                        && it.proven()
+                        && it.askedNanos() < fault.askedNanos()))
         .filter(fault ->
             result.faults().stream().noneMatch(it -> !it.equals(fault) && it.overlaps(fault)))
         .map(fault ->

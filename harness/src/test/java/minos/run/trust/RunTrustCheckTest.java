@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import minos.check.Validity;
 import minos.check.Verdict;
+import minos.fault.Fault;
 import minos.fault.FaultRecord;
 import minos.fault.StoredFaults;
 import minos.generate.Generator;
@@ -217,7 +218,8 @@ class RunTrustCheckTest {
     runs.time.after(1_990_000_000L, () -> runs.system.vice = Vice.FAILS);
     runs.time.after(9_000_000_000L, () -> runs.system.vice = Vice.NONE);
 
-    List<String> reasons = RunTrustCheck.of(runs.run()).reasons();
+    RunResult result = runs.run();
+    List<String> reasons = RunTrustCheck.of(result).reasons();
 
     assertTrue(
         reasons
@@ -226,6 +228,11 @@ class RunTrustCheckTest {
                 "Fault kill-minority at 2.0 s left a majority intact for [3-6].\\d s, but none of"
                     + " \\d+ operations succeeded in that time."),
         reasons::toString);
+    Fault flip = Fault.byLabel("disk-flip-log-one").orElseThrow();
+    FaultRecord damage =
+        StoredFaults.record(
+            flip, null, 1, 2L, List.of("x"), 3L, List.of("x"), List.of(), 1, 1, false);
+    assertEquals(List.of(), reasons(result, damage, result.faults().getFirst()), "may be down");
   }
 
   @Test
