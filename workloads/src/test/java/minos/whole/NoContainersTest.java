@@ -59,8 +59,8 @@ class NoContainersTest {
 
       assertEquals(254, exit, run.said());
       assertEquals(
-          "minos: --workload queue: etcd supports only cas-register, key-value, read-write,"
-              + " register, set",
+          "minos: --workload queue: etcd supports only cas-register, key-value, lin-kv,"
+              + " read-write, register, set, watch",
           run.complaints());
     }
   }

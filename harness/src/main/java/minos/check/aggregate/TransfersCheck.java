@@ -15,6 +15,9 @@ import java.util.stream.Collectors;
  * not those that were lost or repeated as a whole. An account that only receives shows them.
  */
 final class TransfersCheck {
+  /** Without real time, reads so soon after the last transfer may be stale. */
+  private static final long LAG_NANOS = 2_000_000_000L;
+
   private final ObjectHistory part;
   private final BankCheck bank;
   private final CheckFindings findings;
@@ -40,11 +43,15 @@ final class TransfersCheck {
     transfers.forEach(it -> received.remove(check.field(it, "from")));
     List<Integer> last =
         part.okByEnd("read").stream()
-            .filter(read -> transfers.isEmpty() || read > transfers.getLast())
+            .filter(read ->
+                transfers.isEmpty()
+                    || (read > transfers.getLast()
+                        && (inRealTime
+                            || check.began(read) - check.began(transfers.getLast()) >= LAG_NANOS)))
             .toList();
     if (last.isEmpty()) {
       check.findings.unsure(
-          "Not checked for lost transfers: no read completed after the last one.");
+          "Not checked for lost transfers: no read completed well after the last one.");
     } else {
       for (Map.Entry<Long, List<Integer>> its : received.entrySet()) {
         if (!check.isRight(its.getKey(), its.getValue(), last)) {
@@ -116,6 +123,10 @@ final class TransfersCheck {
           read);
     }
     return least <= found && found <= most;
+  }
+
+  private long began(int operation) {
+    return part.columns().time(part.invoked(operation));
   }
 
   private long sum(List<Integer> transfers) {

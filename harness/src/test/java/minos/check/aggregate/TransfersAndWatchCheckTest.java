@@ -91,11 +91,20 @@ class TransfersAndWatchCheckTest {
 
   private void add(String f, @Nullable Object argument, Op.Type outcome, @Nullable Object result) {
     int process = (int) ops.stream().filter(op -> op.type() == Op.Type.INFO).count();
-    ops.add(new Op(ops.size(), ops.size(), process, Op.Type.INVOKE, f, null, argument, Map.of()));
     ops.add(
         new Op(
             ops.size(),
+            ops.size() * 1_000_000_000L,
+            process,
+            Op.Type.INVOKE,
+            f,
+            null,
+            argument,
+            Map.of()));
+    ops.add(
+        new Op(
             ops.size(),
+            ops.size() * 1_000_000_000L,
             process,
             outcome,
             f,

@@ -110,7 +110,8 @@ class ObjectAnomalyTypeTest {
               "0 write 1, 0 ok @n1, 0 write 2, 0 ok @n1, 1 read, 1 ok 2 @n2, 1 read, 1 ok 1 @n1,"
                   + " 1 read, 1 ok 1 @n2",
               "lost write: process 1 read 1 (ops 6-7), although process 0 wrote 2 (ops 2-3) before"
-                  + " that read began. The last read on every node found the old value."),
+                  + " that read began. The last read on every node that answered found the old"
+                  + " value."),
           new Example(
               ObjectAnomalyType.STALE_READ,
               new Register(),
