@@ -43,9 +43,8 @@ class ProvingGroundTest {
         Files.writeString(
             folder.resolve("store.yaml"),
             description
-                + "environment: {BUG: '"
-                + bug
-                + "'}\nfaults-after: [became follower]\ntakeover: 5s\n");
+                + (bug.isEmpty() ? "" : "environment: {BUG: " + bug + "}\n")
+                + "faults-after: [became follower]\ntakeover: 5s\n");
     return MinosProcess.start(
         folder.resolve("results"),
         Stream.concat(
