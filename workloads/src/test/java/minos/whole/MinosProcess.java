@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import minos.cli.ExitCode;
 import minos.time.Polling;
 
 /**
@@ -53,6 +54,26 @@ record MinosProcess(Process process, Path results, Path transcript) implements A
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(transcript.toFile());
     builder.environment().putAll(environment);
     return new MinosProcess(builder.start(), results, transcript);
+  }
+
+  record Ended(int exit, String said) {}
+
+  /**
+   * Runs it to its end; once more if Minos says that an overloaded machine kept it from a verdict.
+   */
+  static Ended complete(Path results, Map<String, String> environment, String... words)
+      throws IOException, InterruptedException {
+    Ended first = once(results, environment, words);
+    return first.exit() == ExitCode.UNKNOWN && first.said().contains("overloaded")
+        ? once(results, environment, words)
+        : first;
+  }
+
+  private static Ended once(Path results, Map<String, String> environment, String... words)
+      throws IOException, InterruptedException {
+    try (MinosProcess run = start(results, environment, words)) {
+      return new Ended(run.exit(), run.said());
+    }
   }
 
   /** Waits for its end; its exit code. */

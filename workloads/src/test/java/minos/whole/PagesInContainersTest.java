@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import minos.DocPage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -30,9 +31,8 @@ class PagesInContainersTest {
     for (DocPage.Example example : examples) {
       String quick = example.command().replace("--time 60s", "--time 10s");
       String[] words = quick.substring("./minos ".length()).split(" +");
-      try (MinosProcess run = MinosProcess.start(results, words)) {
-        assertEquals(0, run.exit(), run.said());
-      }
+      MinosProcess.Ended run = MinosProcess.complete(results, Map.of(), words);
+      assertEquals(0, run.exit(), run.said());
     }
     assertTrue(examples.size() >= 3, examples::toString);
   }
