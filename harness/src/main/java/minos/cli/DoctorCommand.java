@@ -1,9 +1,11 @@
 package minos.cli;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import minos.check.knossos.KnossosInstaller;
 import minos.check.knossos.KnossosMissingException;
+import minos.cli.options.HostsOption;
 import minos.cli.options.ResultsOption;
 import minos.cluster.ClusterFailed;
 import minos.docker.ContainerCluster;
@@ -27,8 +29,8 @@ import picocli.CommandLine.Option;
     description = "",
     mixinStandardHelpOptions = true,
     exitCodeList = {
-      "0:containers can be used",
-      "2:containers cannot be used, only the simulation",
+      "0:containers, or the machines of --hosts, can be used",
+      "2:they cannot be used",
       "255:--fix failed"
     })
 final class DoctorCommand implements Callable<Integer> {
@@ -43,7 +45,8 @@ final class DoctorCommand implements Callable<Integer> {
       names = "--fix",
       description =
           "First install a Docker engine and a base image (Debian and derivatives, as root), and"
-              + " fetch Knossos (with Maven).")
+              + " fetch Knossos (with Maven). With --hosts, mark the machines for tests, after"
+              + " asking.")
   private boolean fix;
 
   @Option(
@@ -59,6 +62,8 @@ final class DoctorCommand implements Callable<Integer> {
       description = "Maven repository with Knossos, such as a mirror (default: ${DEFAULT-VALUE}).")
   private String repository = KnossosInstaller.CLOJARS;
 
+  @Mixin private HostsOption hosts = new HostsOption();
+
   @Mixin private ResultsOption results = new ResultsOption();
 
   DoctorCommand(Console console) {
@@ -72,7 +77,12 @@ final class DoctorCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
+  public Integer call() throws BadArguments, IOException {
+    if (hosts.isSet()) {
+      return new HostsCheck(console, TABLE).run(hosts.all(), fix)
+          ? EXIT_USABLE
+          : EXIT_SIMULATION_ONLY;
+    }
 
     if (fix && only != Part.CONTAINERS && !hasKnossos() && only == Part.KNOSSOS) {
       return EXIT_FAILED;

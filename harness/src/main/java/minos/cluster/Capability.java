@@ -38,6 +38,8 @@ public enum Capability {
   PAUSE,
   /** A process is stopped gracefully. */
   STOP,
+  /** The pod of a node is deleted, and another takes its place. */
+  POD_DELETION,
   /** A node loses its whole disk. */
   WIPE,
   /** A node loses its whole disk, and is restarted at once under its old name. */
@@ -86,7 +88,7 @@ public enum Capability {
   public boolean needsHelp() {
     return switch (this) {
       case KILL_FOR_GOOD, WIPE, WIPE_RESTART, POWER_LOSS, TORN_WRITES, CRASH_POINT -> true;
-      case CLOCK_WALL, CLOCK_RATE, HELD_DATA -> true;
+      case CLOCK_WALL, CLOCK_RATE, HELD_DATA, POD_DELETION -> true;
       case DISK_ROT, DISK_SLOW, DISK_TROUBLE -> true;
       case MEMBERSHIP, MEMBER_ROLES, SPARES, UPGRADE, CUSTOM_FAULTS -> true;
       case PARTITION, REJECT, PARTITION_CLIENT -> false;

@@ -70,6 +70,15 @@ public interface Cluster
     return List.of();
   }
 
+  /**
+   * Removes what clients have written, if the store outlives the run. Asked after the run.
+   *
+   * @return what was removed and what remains, in one line
+   */
+  default Optional<String> removeOwnData() {
+    return Optional.empty();
+  }
+
   /** Copies the logs of all nodes, also of those that are down, to {@code folder/<node>/...}. */
   void collectLogs(Path folder) throws IOException;
 

@@ -19,6 +19,7 @@ import minos.cluster.capability.StoreVariants;
  * @param firstNode number in the name of the first node: 1 for {@code n1}
  * @param roles of the nodes; none if they are all alike
  * @param variables of the store, by name
+ * @param hosts the machines of the nodes, as {@code --hosts} names them
  */
 public record Deployment(
     String system,
@@ -31,7 +32,26 @@ public record Deployment(
     boolean swarm,
     int firstNode,
     Roles roles,
-    Map<String, String> variables) {
+    Map<String, String> variables,
+    List<String> hosts) {
+
+  /** Creates a deployment without machines of the user. */
+  public Deployment(
+      String system,
+      World world,
+      int nodes,
+      List<String> flaws,
+      String image,
+      List<String> program,
+      Optional<Latency> latency,
+      boolean swarm,
+      int firstNode,
+      Roles roles,
+      Map<String, String> variables) {
+    this(
+        system, world, nodes, flaws, image, program, latency, swarm, firstNode, roles, variables,
+        List.of());
+  }
 
   /** Creates a deployment without roles and variables. */
   public Deployment(
@@ -78,17 +98,37 @@ public record Deployment(
 
   public Deployment in(World other) {
     return new Deployment(
-        system, other, nodes, flaws, image, program, latency, swarm, firstNode, roles, variables);
+        system, other, nodes, flaws, image, program, latency, swarm, firstNode, roles, variables,
+        hosts);
+  }
+
+  /** A copy on these machines. */
+  public Deployment on(List<String> machines) {
+    return new Deployment(
+        system,
+        world,
+        nodes,
+        flaws,
+        image,
+        program,
+        latency,
+        swarm,
+        firstNode,
+        roles,
+        variables,
+        List.copyOf(machines));
   }
 
   public Deployment withNodes(int count) {
     return new Deployment(
-        system, world, count, flaws, image, program, latency, swarm, firstNode, roles, variables);
+        system, world, count, flaws, image, program, latency, swarm, firstNode, roles, variables,
+        hosts);
   }
 
   public Deployment withFlaws(List<String> ids) {
     return new Deployment(
-        system, world, nodes, ids, image, program, latency, swarm, firstNode, roles, variables);
+        system, world, nodes, ids, image, program, latency, swarm, firstNode, roles, variables,
+        hosts);
   }
 
   /** A copy whose nodes are started by this command. */
@@ -104,25 +144,29 @@ public record Deployment(
         swarm,
         firstNode,
         roles,
-        variables);
+        variables,
+        hosts);
   }
 
   /** A copy with this latency between nodes. */
   public Deployment apart(Optional<Latency> between) {
     return new Deployment(
-        system, world, nodes, flaws, image, program, between, swarm, firstNode, roles, variables);
+        system, world, nodes, flaws, image, program, between, swarm, firstNode, roles, variables,
+        hosts);
   }
 
   /** A copy with random or with default settings of the simulation. */
   public Deployment inSwarm(boolean drawn) {
     return new Deployment(
-        system, world, nodes, flaws, image, program, latency, drawn, firstNode, roles, variables);
+        system, world, nodes, flaws, image, program, latency, drawn, firstNode, roles, variables,
+        hosts);
   }
 
   /** A copy whose first node has this number. */
   public Deployment numberedFrom(int first) {
     return new Deployment(
-        system, world, nodes, flaws, image, program, latency, swarm, first, roles, variables);
+        system, world, nodes, flaws, image, program, latency, swarm, first, roles, variables,
+        hosts);
   }
 
   /** A copy with the roles and the variables of a store. */
@@ -142,7 +186,8 @@ public record Deployment(
         swarm,
         firstNode,
         others,
-        values);
+        values,
+        hosts);
   }
 
   /** The choices that give the store of this deployment again. */

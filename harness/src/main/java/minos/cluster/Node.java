@@ -32,6 +32,11 @@ public interface Node {
     throw cannot("be killed for good");
   }
 
+  /** Deletes its pod; {@link #start} brings another with the same data, and a new address. */
+  default void deletePod() throws FaultNotInjected {
+    throw cannot("have its pod deleted");
+  }
+
   /** The clocks of the node. */
   default NodeClock clock() throws FaultNotInjected {
     throw cannot("have its clocks set");

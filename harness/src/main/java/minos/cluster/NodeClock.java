@@ -2,9 +2,15 @@ package minos.cluster;
 
 /**
  * Reads and sets the clocks of one node, as its own process sees them; the clocks of the machine
- * are never changed.
+ * that runs Minos are never changed.
  */
 public interface NodeClock {
+  /**
+   * With the name of a node, the field of {@link Cluster#description} that says by how many
+   * milliseconds its machine was ahead of this one at the start.
+   */
+  String OFFSET_FIELD = "clock-offset-";
+
   /**
    * Sets the clocks; replaces an earlier setting.
    *

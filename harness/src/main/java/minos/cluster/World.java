@@ -6,16 +6,24 @@ import java.util.Set;
 /** Where nodes run, in the order in which Minos chooses. Code asks for its properties. */
 public enum World {
   /** Nodes run as processes in containers, in real time. */
-  DOCKER("a Docker engine answers", Property.IMAGES, Property.OUTLIVES_MINOS),
+  DOCKER("a Docker engine answers", Property.IMAGES, Property.OUTLIVES_MINOS, Property.JOURNAL),
   /** Nodes are simulated in one thread, in virtual time, with all randomness from one seed. */
   SIM("simulated nodes", Property.VIRTUAL_TIME),
   /** Nodes run as plain processes on this machine, on a network that Minos provides. */
-  PROCESS("processes on this machine", Property.RELAYED_MESSAGES);
+  PROCESS("processes on this machine", Property.RELAYED_MESSAGES),
+  /** Nodes are running already; Minos only connects to them. */
+  ATTACH("servers that are running", Property.OUTLIVES_MINOS),
+  /** Nodes run on machines that Minos reaches by ssh. */
+  SSH("machines", Property.OUTLIVES_MINOS, Property.REMOTE),
+  /** Nodes run in pods of the cluster that kubectl names. */
+  KUBERNETES("pods", Property.IMAGES, Property.OUTLIVES_MINOS, Property.REMOTE);
 
   private enum Property {
     VIRTUAL_TIME,
     IMAGES,
     OUTLIVES_MINOS,
+    JOURNAL,
+    REMOTE,
     RELAYED_MESSAGES
   }
 
@@ -49,9 +57,7 @@ public enum World {
     return properties.contains(Property.IMAGES);
   }
 
-  /**
-   * Whether nodes and faults remain if Minos is killed, so that they need a journal and healing.
-   */
+  /** Whether faults are outside Minos, so that a run has to heal them however it ends. */
   public boolean outlivesMinos() {
     return properties.contains(Property.OUTLIVES_MINOS);
   }
@@ -59,5 +65,15 @@ public enum World {
   /** Whether real programs send their messages through Minos, which can delay and record them. */
   public boolean relaysMessages() {
     return properties.contains(Property.RELAYED_MESSAGES);
+  }
+
+  /** Whether the next start of Minos heals the faults of a run that was killed. */
+  public boolean keepsJournal() {
+    return properties.contains(Property.JOURNAL);
+  }
+
+  /** Whether runs change other machines, so that Minos never chooses it by itself. */
+  public boolean isRemote() {
+    return properties.contains(Property.REMOTE);
   }
 }

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -93,7 +94,10 @@ final class LoadPhase {
     if (obstacle.isPresent()) {
       throw new ClusterFailed(obstacle.get());
     }
-    lacks.values().stream()
+    Set<Capability> needed = request.run().setup("", false, false).needs();
+    lacks.entrySet().stream()
+        .filter(lack -> needed.contains(lack.getKey()))
+        .map(Map.Entry::getValue)
         .distinct()
         .forEach(why -> listener.notice("leaving out some faults: " + why));
   }

@@ -3,6 +3,7 @@ package minos.execution;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -158,6 +159,7 @@ public final class RunExecution {
         cluster.howToReach().forEach(listener::notice);
       }
       cluster.remarks().forEach(listener::notice);
+      cluster.removeOwnData().ifPresent(listener::notice);
       // If the history could not be written, the disk is full for all other files, too.
       sink.verify();
       ended.info().writeTo(folder);
@@ -191,7 +193,7 @@ public final class RunExecution {
 
   /** Starts a fault journal if faults outlive a killed process. */
   private ActiveFaultJournal journal(RunFolder folder) throws FileAccessException {
-    return request.test().deployment().world().outlivesMinos()
+    return request.test().deployment().world().keepsJournal()
         ? ActiveFaultJournalFile.begin(folder, name(folder), request.keepsCluster())
         : ActiveFaultJournal.NONE;
   }
@@ -206,7 +208,7 @@ public final class RunExecution {
       return;
     }
     try {
-      KilledRuns.find(request.results())
+      (world.keepsJournal() ? KilledRuns.find(request.results()) : new KilledRuns(List.of()))
           .cleanUp(broken -> request.system().removeLeftovers(world, broken))
           .forEach(this::warn);
     } catch (ClusterFailed | FileAccessException e) {

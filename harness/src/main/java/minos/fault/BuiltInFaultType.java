@@ -169,7 +169,8 @@ public enum BuiltInFaultType implements FaultType {
   UPGRADE(
       Family.UPGRADE,
       Capability.UPGRADE,
-      "restarts one node after the other with the next version of the store");
+      "restarts one node after the other with the next version of the store"),
+  DELETE_POD(Family.KILL, Node::deletePod, Capability.POD_DELETION, "a new pod at a new address");
 
   /** The names of operations that cannot be derived from the family or the label of their type. */
   private static final Map<BuiltInFaultType, String> OWN_OPERATIONS =
@@ -192,11 +193,6 @@ public enum BuiltInFaultType implements FaultType {
 
   /** Kept, since a hunt looks faults up by name hundreds of times for each test that it draws. */
   private static final Map<BuiltInFaultType, List<Fault>> FAULTS = new ConcurrentHashMap<>();
-
-  /** About the shortest election timeout that stores have. */
-  private static final long LATE_MIN_MILLIS = 300;
-
-  private static final long LATE_MAX_MILLIS = 1_500;
 
   private final Family family;
   private final Capability needs;
@@ -316,9 +312,7 @@ public enum BuiltInFaultType implements FaultType {
    */
   @Override
   public boolean isSelectedWithFamily() {
-    return this != WIPE_RESTART
-        && this != PACKETS_LATE
-        && this != MEMBERS_JOIN
+    return !Set.of(WIPE_RESTART, PACKETS_LATE, MEMBERS_JOIN, DELETE_POD).contains(this)
         && needs != Capability.HELD_DATA
         && !revertsFile();
   }
@@ -330,9 +324,7 @@ public enum BuiltInFaultType implements FaultType {
 
   @Override
   public long drawTrouble(Seed seed) {
-    return this == PACKETS_LATE
-        ? seed.between(LATE_MIN_MILLIS, LATE_MAX_MILLIS)
-        : FaultType.super.drawTrouble(seed);
+    return this == PACKETS_LATE ? NodeChanges.lateMillis(seed) : FaultType.super.drawTrouble(seed);
   }
 
   @Override

@@ -34,4 +34,9 @@ final class NodeChanges {
   static NodeChange memory(Seed seed) {
     return new NodeChange.MemoryLimit(seed.between(4, 32) * (1 << 20));
   }
+
+  /** A delay of packets, from about the shortest election timeout that stores have. */
+  static long lateMillis(Seed seed) {
+    return seed.between(300, 1_500);
+  }
 }

@@ -2,6 +2,7 @@ package minos.host;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import minos.cluster.FaultNotInjected;
 import minos.local.CommandResult;
 
@@ -30,6 +31,19 @@ public interface Host {
 
   /** Writes a file into an existing folder, also while the server is down. */
   void put(String folder, String file, String text) throws FaultNotInjected;
+
+  /**
+   * The port of the connection by which Minos controls it, which no fault may cut; empty if that
+   * takes another way.
+   */
+  default OptionalInt controlPort() {
+    return OptionalInt.empty();
+  }
+
+  /** Whether it has the same clock as all other hosts. */
+  default boolean sharesClock() {
+    return true;
+  }
 
   /** Whether it keeps its rules of iptables while the server is down; a container does not. */
   boolean outlivesServer();

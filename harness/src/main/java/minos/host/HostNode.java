@@ -107,6 +107,19 @@ public class HostNode implements ServerNode {
     }
   }
 
+  /** For faults that end the server from outside its host: its next exit is explained. */
+  protected final synchronized void expectEnd() throws FaultNotInjected {
+    noteDeath();
+    started = false;
+  }
+
+  /** For a server that somebody else has started again, on a new host. */
+  protected final void hasReturned() throws FaultNotInjected {
+    if (listener.isPresent()) {
+      listener.get().afterStart(host);
+    }
+  }
+
   /** Starts it while the cluster starts, when it may be allowed to exit at once. */
   public void startFirst() throws FaultNotInjected {
     try {
@@ -120,16 +133,14 @@ public class HostNode implements ServerNode {
 
   @Override
   public synchronized void kill() throws FaultNotInjected {
-    noteDeath();
-    started = false;
+    expectEnd();
     process.signal(Signal.KILL);
     requireGone();
   }
 
   @Override
   public synchronized void stop() throws FaultNotInjected {
-    noteDeath();
-    started = false;
+    expectEnd();
     process.signal(Signal.TERM);
     process.signal(Signal.CONT); // A paused process receives the signal only when it resumes.
     requireGone();

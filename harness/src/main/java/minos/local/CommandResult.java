@@ -4,7 +4,7 @@ package minos.local;
 public record CommandResult(int exit, String output) {
   public static final int TIMED_OUT = 124;
   private static final int NOT_EXECUTABLE = 126;
-  static final int NOT_FOUND = 127;
+  public static final int NOT_FOUND = 127;
 
   public boolean succeeded() {
     return exit == 0;

@@ -13,6 +13,15 @@ import java.util.stream.Stream;
 public final class Folders {
   private Folders() {}
 
+  /** Creates a temporary folder that only this user can enter. */
+  public static Path createTemporary(String prefix) {
+    try {
+      return Files.createTempDirectory(prefix);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot create a temporary folder: " + e.getMessage(), e);
+    }
+  }
+
   /** Deletes a folder or a file, if it exists; does not follow links. */
   public static void delete(Path folder) throws IOException {
     deleteUnless(folder, file -> false);

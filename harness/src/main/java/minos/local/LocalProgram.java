@@ -2,6 +2,7 @@ package minos.local;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,7 +107,7 @@ public record LocalProgram(List<String> words, Path folder, Map<String, String> 
     try {
       Process process = start();
       CompletableFuture<String> output = new CompletableFuture<>();
-      Thread.ofVirtual().start(() -> output.complete(drain(process)));
+      Thread.ofVirtual().start(() -> output.complete(drain(process.getInputStream())));
       try (var in = process.getOutputStream()) {
         in.write(input.getBytes(StandardCharsets.UTF_8));
       } catch (IOException e) {
@@ -114,6 +115,30 @@ public record LocalProgram(List<String> words, Path folder, Map<String, String> 
       }
       int exit = await(process, limit);
       return new CommandResult(exit, output.join());
+    } catch (IOException e) {
+      return new CommandResult(CommandResult.NOT_FOUND, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /**
+   * Runs it like {@link #run}, with files of any content as its input and output.
+   *
+   * @return its errors as the output
+   */
+  public CommandResult transfer(Duration limit, Optional<Path> input, Optional<Path> output) {
+    try {
+      ProcessBuilder builder = builder();
+      input.ifPresent(file -> builder.redirectInput(file.toFile()));
+      builder.redirectOutput(
+          output
+              .map(file -> ProcessBuilder.Redirect.to(file.toFile()))
+              .orElse(ProcessBuilder.Redirect.DISCARD));
+      Process process = builder.start();
+      process.getOutputStream().close();
+      CompletableFuture<String> errors =
+          CompletableFuture.supplyAsync(
+              () -> drain(process.getErrorStream()), Thread::startVirtualThread);
+      return new CommandResult(await(process, limit), errors.join());
     } catch (IOException e) {
       return new CommandResult(CommandResult.NOT_FOUND, String.valueOf(e.getMessage()));
     }
@@ -133,8 +158,8 @@ public record LocalProgram(List<String> words, Path folder, Map<String, String> 
     }
   }
 
-  private static String drain(Process process) {
-    try (var out = process.getInputStream()) {
+  private static String drain(InputStream out) {
+    try (out) {
       return new String(out.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       return ""; // Killing the process has closed the stream.

@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import minos.check.Limits;
 import minos.cluster.Deployment;
 import minos.cluster.Latency;
 import minos.fault.schedule.FaultTiming;
 import minos.fault.schedule.SchedulePattern;
+import minos.local.ShellText;
 import minos.run.RunChecker;
 import minos.run.Test;
 import minos.run.WorkloadSettings;
@@ -26,7 +26,7 @@ import minos.time.Durations;
  * holds every option in full, since another version of Minos may have other defaults.
  */
 public final class RepeatCommandBuilder {
-  private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
+
   private static final Set<String> FLAGS = Set.of("swarm", "fail-fast");
 
   private final List<Option> options = new ArrayList<>();
@@ -95,6 +95,7 @@ public final class RepeatCommandBuilder {
   private void addSystem(Test test) {
     Deployment deployment = test.deployment();
     addNaming("in", deployment.world().label(), "");
+    add("hosts", String.join(",", deployment.hosts()), "");
     addNaming("system", deployment.system(), RunOptionDefaults.SYSTEM);
     addNaming("workload", test.clients().workload(), ofUsualSystem(RunOptionDefaults.WORKLOAD));
     addNaming(
@@ -203,11 +204,8 @@ public final class RepeatCommandBuilder {
     return kilobytes % (1 << 10) == 0 ? (kilobytes >> 10) + "m" : kilobytes + "k";
   }
 
-  /**
-   * Quotes a value for a shell and for {@code --program}, which supports quotation marks but no
-   * backslashes.
-   */
+  /** See {@link ShellText#word}. */
   public static String quoted(String value) {
-    return PLAIN.matcher(value).matches() ? value : "'" + value.replace("'", "'\"'\"'") + "'";
+    return ShellText.word(value);
   }
 }

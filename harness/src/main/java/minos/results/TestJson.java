@@ -45,6 +45,7 @@ final class TestJson {
   private static final String ISOLATION = "isolation";
   private static final String VARIABLES = "variables";
   private static final String ROLES = "roles";
+  private static final String HOSTS = "hosts";
 
   private TestJson() {}
 
@@ -97,6 +98,7 @@ final class TestJson {
         .roles()
         .all()
         .forEach(role -> put(role, options.withArray(ROLES).addObject()));
+    test.deployment().hosts().forEach(host -> options.withArray(HOSTS).add(host));
     test.clients().ops().ifPresent(ops -> OpScriptJson.write(ops, options.putObject(OPS)));
   }
 
@@ -152,7 +154,8 @@ final class TestJson {
         options.path(SWARM).asBoolean(),
         firstNode(options),
         new Roles(options.path(ROLES).valueStream().map(TestJson::role).toList()),
-        textFields(options.path(VARIABLES)));
+        textFields(options.path(VARIABLES)),
+        texts(options.path(HOSTS)));
   }
 
   private static void put(NodeRole role, ObjectNode fields) {

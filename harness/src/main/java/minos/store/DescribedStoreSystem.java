@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cluster.BrokenOff;
@@ -28,12 +29,14 @@ import minos.cluster.World;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.SchedulePattern;
 import minos.host.cluster.ServerCluster;
+import minos.host.cluster.StoreAdapter;
 import minos.process.ClientPrograms;
 import minos.run.Workload;
 import minos.run.WorkloadSource;
 import minos.store.adapter.DescribedStoreAdapter;
+import minos.store.client.RunKeys;
+import minos.store.description.Attachment;
 import minos.store.description.ClusterPlaceholders;
-import minos.store.description.RoleDescription;
 import minos.store.description.StoreDescription;
 import minos.store.description.StoreWorkloads;
 import minos.store.parse.StoreDescriptionParser;
@@ -177,7 +180,11 @@ public class DescribedStoreSystem implements SystemUnderTest, WorkloadSource {
   public Optional<String> promisesNothingUnder(String family) {
     return store
         .filter(it -> !it.promises().faults().contains(family))
-        .map(it -> "%s promises nothing under the fault %s".formatted(it.name(), family));
+        .map(it ->
+            (it.attached().isPresent()
+                    ? "%s is attached, and 'promises' does not allow the fault %s"
+                    : "%s promises nothing under the fault %s")
+                .formatted(it.name(), family));
   }
 
   @Override
@@ -185,11 +192,14 @@ public class DescribedStoreSystem implements SystemUnderTest, WorkloadSource {
     return store.map(it -> it.source().secrets()).orElse(Secrets.NONE);
   }
 
-  /** The number of nodes, if a compose file defines them by its services. */
+  /** The number of nodes, if a compose file or {@code attach} defines them. */
   @Override
   public OptionalInt definedNodes() {
     int services =
-        store.filter(it -> !it.hasRoles()).map(it -> it.mainRole().services().size()).orElse(0);
+        store
+            .filter(it -> !it.hasRoles())
+            .map(it -> it.attached().map(Attachment::count).orElse(it.mainRole().services().size()))
+            .orElse(0);
     return services == 0 ? OptionalInt.empty() : OptionalInt.of(services);
   }
 
@@ -293,16 +303,11 @@ public class DescribedStoreSystem implements SystemUnderTest, WorkloadSource {
     return store.map(it -> it.role(role).requests().faults().keySet()).orElse(Set.of());
   }
 
-  /** Where the store can run: from its image, or by its command. */
   @Override
   public Set<World> worlds() {
-    boolean hasImage =
-        store.filter(it -> it.roles().stream().allMatch(RoleDescription::hasImage)).isPresent();
-    boolean hasCommand =
-        store.stream().flatMap(it -> it.roles().stream()).allMatch(RoleDescription::hasCommand);
     return StoreWorld.all().stream()
+        .filter(world -> store.map(world::runs).orElse(true))
         .map(StoreWorld::world)
-        .filter(world -> world.runsImages() ? hasImage : hasCommand)
         .collect(Collectors.toSet());
   }
 
@@ -321,7 +326,13 @@ public class DescribedStoreSystem implements SystemUnderTest, WorkloadSource {
     StoreDescription described =
         store.orElseThrow(
             () -> new ClusterFailed("--system exec needs a store description; add --program FILE"));
-    return start(described, described.clients().program().isPresent(), setup, time, servers -> {});
+    return start(
+        described,
+        described.clients().program().isPresent(),
+        new RunKeys(described),
+        setup,
+        time,
+        servers -> {});
   }
 
   /**
@@ -331,6 +342,7 @@ public class DescribedStoreSystem implements SystemUnderTest, WorkloadSource {
   static Cluster start(
       StoreDescription described,
       boolean runsClientPrograms,
+      RunKeys keys,
       Setup setup,
       Time time,
       Consumer<ClusterPlaceholders> reached)
@@ -345,11 +357,11 @@ public class DescribedStoreSystem implements SystemUnderTest, WorkloadSource {
     try {
       StoreWorld.Prepared prepared = world.prepare(store, setup, time);
       reached.accept(prepared.cluster());
-      return new ServerCluster(
-          prepared.servers(),
-          () -> new DescribedStoreAdapter(setup, prepared, programs, time),
-          time,
-          setup.progress());
+      Supplier<StoreAdapter> adapter =
+          () -> new DescribedStoreAdapter(setup, prepared, programs, keys, time);
+      return store.attached().isPresent()
+          ? new AttachedCluster(prepared, adapter, keys, time, setup.progress())
+          : new ServerCluster(prepared.servers(), adapter, time, setup.progress());
     } catch (ClusterFailed e) {
       programs.ifPresent(ClientPrograms::close);
       throw world.explain(e, store, setup);

@@ -20,6 +20,8 @@ import minos.cluster.World;
 import minos.history.Op;
 import minos.host.cluster.ServerLocation;
 import minos.run.Workload;
+import minos.store.client.RunKeys;
+import minos.store.description.Attachment;
 import minos.store.description.ClusterPlaceholders;
 import minos.store.description.RoleDescription;
 import minos.store.description.StoreDescription;
@@ -100,6 +102,11 @@ public record StoreTrial(StoreDescription store) {
     DescribedStoreSystem system = new DescribedStoreSystem(Optional.of(store));
     World world = asked.orElseGet(() -> usualWorld(system));
     if (!system.worlds().contains(world)) {
+      if (store.attached().isPresent() || world == World.ATTACH) {
+        throw new IllegalArgumentException(
+            "--in %s does not fit 'attach' in %s; drop --in"
+                .formatted(world.label(), store.source().file()));
+      }
       String needed = world.runsImages() ? "'image' or 'build'" : "'command'";
       throw new IllegalArgumentException(
           world.hasVirtualTime()
@@ -124,8 +131,9 @@ public record StoreTrial(StoreDescription store) {
     if (store.hasRoles()) {
       return store.nodeRoles().nodeCount();
     }
-    int nodes = asked.orElse(1);
-    int defined = store.mainRole().services().size();
+    Optional<Integer> attached = store.attached().map(Attachment::count);
+    int nodes = asked.or(() -> attached).orElse(1);
+    int defined = attached.orElse(store.mainRole().services().size());
     if (nodes < 1) {
       throw new IllegalArgumentException("--nodes " + nodes + ": must be at least 1");
     }
@@ -139,27 +147,32 @@ public record StoreTrial(StoreDescription store) {
   private static World usualWorld(DescribedStoreSystem system) {
     List<World> worlds = system.worlds().stream().sorted().toList();
     return worlds.stream()
-        .filter(world -> system.unavailable(world).isEmpty())
+        .filter(world -> !world.isRemote() && system.unavailable(world).isEmpty())
         .findFirst()
         .orElse(worlds.getFirst());
   }
 
   /**
    * @param world see {@link #world}
+   * @param hosts see {@link Deployment#hosts}
    * @return whether each operation came to what was expected
    */
-  public boolean run(World world, int nodes, Listener listener) throws ClusterFailed {
+  public boolean run(World world, int nodes, List<String> hosts, Listener listener)
+      throws ClusterFailed {
     try {
-      return tryAll(world, nodes, listener);
+      return tryAll(world, nodes, hosts, listener);
     } catch (ClusterFailed | ClientContractViolationException | IllegalArgumentException e) {
       throw new ClusterFailed(masked(String.valueOf(e.getMessage())), e);
     }
   }
 
-  private boolean tryAll(World world, int nodes, Listener listener) throws ClusterFailed {
+  private boolean tryAll(World world, int nodes, List<String> hosts, Listener listener)
+      throws ClusterFailed {
 
     Deployment deployment =
-        new Deployment("exec", world, nodes, List.of(), "").running(List.of(store.source().file()));
+        new Deployment("exec", world, nodes, List.of(), "")
+            .running(List.of(store.source().file()))
+            .on(hosts);
     Setup setup =
         new Setup("try-" + ProcessHandle.current().pid(), deployment, 1).telling(listener);
     List<StoreTrialStep> steps = StoreTrialStep.of(new StoreWorkloads(store));
@@ -169,8 +182,9 @@ public record StoreTrial(StoreDescription store) {
         .forEach(workload -> workload.checker(new Workload.Options(1, 1, 1))); // tries its model
     store.control().leftOut().forEach(line -> listener.at(line, ""));
     AtomicReference<ClusterPlaceholders> reached = new AtomicReference<>();
+    RunKeys keys = new RunKeys(store);
     try (Cluster cluster =
-        DescribedStoreSystem.start(store, false, setup, new RealTime(), reached::set)) {
+        DescribedStoreSystem.start(store, false, keys, setup, new RealTime(), reached::set)) {
       ClusterPlaceholders places = reached.get();
       cluster
           .roles()
@@ -182,16 +196,18 @@ public record StoreTrial(StoreDescription store) {
           cluster
               .leader()
               .filter(ofClients::contains)
-              .filter(any -> store.hasRoles())
+              .filter(any -> store.hasRoles() || store.attached().isPresent())
               .orElse(ofClients.getFirst());
       boolean asExpected = true;
-      try (StoreTrialClient client = StoreTrialClient.of(places, places.fromHere(asked))) {
+      try (StoreTrialClient client =
+          StoreTrialClient.of(places, places.fromHere(asked), keys.prefix())) {
         for (StoreTrialStep step : steps) {
-          Step tried = attempt(client, step);
+          Step tried = attempt(client, keys, step);
           listener.tried(tried);
           asExpected &= tried.objection().isEmpty();
         }
       }
+      cluster.removeOwnData().ifPresent(line -> listener.at(line, ""));
       List<String> deaths = new ArrayList<>(cluster.deaths());
       if (!deaths.isEmpty()) {
         throw new ClusterFailed(deaths.getFirst());
@@ -208,7 +224,7 @@ public record StoreTrial(StoreDescription store) {
     RoleDescription role = places.store().roleOf(node);
     listener.started(
         store.hasRoles() ? node + " (" + role.name() + ")" : node,
-        (role.hasCommand() ? "" : "started by its image ")
+        (role.hasImage() && !role.hasCommand() ? "started by its image " : "")
             + masked(String.join(" ", role.initial(node).server().words(places.ofServer(node)))),
         addresses(places.fromHere(node)));
   }
@@ -222,9 +238,10 @@ public record StoreTrial(StoreDescription store) {
         .collect(Collectors.joining(", "));
   }
 
-  private Step attempt(StoreTrialClient client, StoreTrialStep step) throws ClusterFailed {
-    StoreTrialClient.Exchange exchange = client.ask(step.op());
-    Completion completion = exchange.completion();
+  private Step attempt(StoreTrialClient client, RunKeys keys, StoreTrialStep step)
+      throws ClusterFailed {
+    StoreTrialClient.Exchange exchange = client.ask(keys.sent(step.op()));
+    Completion completion = keys.received(step.op(), exchange.completion());
     return new Step(
         step.toString(),
         masked(exchange.request()),

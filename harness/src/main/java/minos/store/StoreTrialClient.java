@@ -19,6 +19,7 @@ import minos.process.ClientProgram;
 import minos.process.ClientPrograms;
 import minos.store.client.DescribedStoreClient;
 import minos.store.client.ExternalProgramClient;
+import minos.store.client.RunKeys;
 import minos.store.description.BuiltInClientDescription;
 import minos.store.description.ClientProgramDescription;
 import minos.store.description.ClusterPlaceholders;
@@ -50,11 +51,14 @@ interface StoreTrialClient extends AutoCloseable {
   @Override
   void close();
 
-  static StoreTrialClient of(ClusterPlaceholders cluster, ServerLocation server)
+  /**
+   * @param prefix see {@link RunKeys#prefix}
+   */
+  static StoreTrialClient of(ClusterPlaceholders cluster, ServerLocation server, String prefix)
       throws ClusterFailed {
     StoreDescription store = cluster.store();
     if (store.clients().driver().isPresent()) {
-      return new ByDriver(cluster, store.clients().driver().get(), server);
+      return new ByDriver(cluster, store.clients().driver().get(), server, prefix);
     }
     return store.clients().program().isPresent()
         ? new ByProgram(store.clients().program().get(), cluster, server)
@@ -117,9 +121,12 @@ interface StoreTrialClient extends AutoCloseable {
     private final Client client;
 
     ByDriver(
-        ClusterPlaceholders cluster, BuiltInClientDescription description, ServerLocation server) {
+        ClusterPlaceholders cluster,
+        BuiltInClientDescription description,
+        ServerLocation server,
+        String prefix) {
       this.name = description.protocol().label();
-      this.driver = description.connect(cluster, List.of(server), time);
+      this.driver = description.connect(cluster, List.of(server), prefix, time);
       this.client = driver.open(0);
     }
 

@@ -70,7 +70,7 @@ public record KubernetesJob(
   private String engineNote() {
     return engines == 0
         ? ""
-        : "# %,d cases need a Docker engine, which a pod does not have: add one, and set DOCKER_HOST\n"
+        : "# %,d cases need a Docker engine, which a pod does not have: add one and set DOCKER_HOST, or use --in kubernetes\n"
             .formatted(engines);
   }
 

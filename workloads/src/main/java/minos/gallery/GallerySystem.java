@@ -131,7 +131,7 @@ final class GallerySystem extends DescribedStoreSystem {
 
   @Override
   public Set<World> worlds() {
-    return store.needsContainers() ? Set.of(World.DOCKER) : super.worlds();
+    return store.needsContainers() ? Set.of(World.DOCKER, World.KUBERNETES) : super.worlds();
   }
 
   @Override

@@ -12,8 +12,11 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.Map;
 import minos.cluster.FaultNotInjected;
 import minos.docker.NodeControl;
+import minos.host.cluster.Servers;
+import minos.host.net.HostHttp;
 
 /** Sends commands for fault injection to the admin endpoint of a node of the reference store. */
 final class HttpNodeControl implements NodeControl {
@@ -22,13 +25,10 @@ final class HttpNodeControl implements NodeControl {
   private final String node;
   private final URI uri;
   private final HttpClient http;
-  private final ContainerHttp within;
+  private final Servers servers;
 
-  /**
-   * @param within used while the node is partitioned from its clients
-   */
-  HttpNodeControl(String node, InetSocketAddress admin, HttpClient http, ContainerHttp within) {
-    this.within = within;
+  HttpNodeControl(String node, InetSocketAddress admin, HttpClient http, Servers servers) {
+    this.servers = servers;
     this.node = node;
     this.uri =
         URI.create(
@@ -37,10 +37,11 @@ final class HttpNodeControl implements NodeControl {
     this.http = http;
   }
 
-  private ContainerHttp.Answer answer(String order)
+  private HostHttp.Response answer(String order)
       throws FaultNotInjected, IOException, InterruptedException {
-    if (within.isNeeded(node)) {
-      return within.ask(node, "POST", uri.getPath(), order, PATIENCE);
+    if (servers.keepsClientsFrom(node)) {
+      return new HostHttp(servers.host(node).orElseThrow(), RaftKvAdapter.ADMIN_PORT)
+          .ask("POST", uri.getPath(), Map.of(), order, PATIENCE);
     }
     HttpResponse<String> answer =
         http.send(
@@ -49,12 +50,12 @@ final class HttpNodeControl implements NodeControl {
                 .timeout(PATIENCE)
                 .build(),
             BodyHandlers.ofString());
-    return new ContainerHttp.Answer(answer.statusCode(), answer.body());
+    return new HostHttp.Response(answer.statusCode(), answer.body());
   }
 
   private JsonNode post(String order) throws FaultNotInjected {
     try {
-      ContainerHttp.Answer answer = answer(order);
+      HostHttp.Response answer = answer(order);
       JsonNode json = JSON.readTree(answer.body());
       if (answer.status() != 200 || json == null) {
         throw new FaultNotInjected(

@@ -19,6 +19,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import minos.cluster.FaultNotInjected;
+import minos.host.cluster.Servers;
+import minos.host.net.HostHttp;
 
 /** Finds the leader by asking all nodes for their status over HTTP. */
 public final class LeaderLookup implements AutoCloseable {
@@ -27,7 +29,8 @@ public final class LeaderLookup implements AutoCloseable {
 
   private final Map<String, InetSocketAddress> endpoints;
   private final StatusRequest status;
-  private final ContainerHttp within;
+  private final Servers servers;
+  private final int port;
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(PATIENCE).build();
 
@@ -37,9 +40,18 @@ public final class LeaderLookup implements AutoCloseable {
    */
   public LeaderLookup(
       Map<String, InetSocketAddress> endpoints, StatusRequest status, ContainerHttp within) {
+    this(endpoints, status, within.containers(), within.port());
+  }
+
+  /**
+   * @param port of the endpoint on the host of a node
+   */
+  LeaderLookup(
+      Map<String, InetSocketAddress> endpoints, StatusRequest status, Servers servers, int port) {
     this.endpoints = Map.copyOf(endpoints);
     this.status = status;
-    this.within = within;
+    this.servers = servers;
+    this.port = port;
   }
 
   /**
@@ -87,15 +99,18 @@ public final class LeaderLookup implements AutoCloseable {
   }
 
   private CompletableFuture<Optional<Claim>> ask(String node, InetSocketAddress address) {
-    return within.isNeeded(node)
-        ? CompletableFuture.supplyAsync(() -> askFromContainer(node), Thread::startVirtualThread)
+    return servers.keepsClientsFrom(node)
+        ? CompletableFuture.supplyAsync(() -> askFromHost(node), Thread::startVirtualThread)
         : askDirectly(node, address);
   }
 
-  private Optional<Claim> askFromContainer(String node) {
+  private Optional<Claim> askFromHost(String node) {
     try {
       return claim(
-          node, within.ask(node, status.method(), status.path(), status.body(), PATIENCE).body());
+          node,
+          new HostHttp(servers.host(node).orElseThrow(), port)
+              .ask(status.method(), status.path(), Map.of(), status.body(), PATIENCE)
+              .body());
     } catch (FaultNotInjected e) {
       return Optional.empty();
     }

@@ -25,6 +25,7 @@ import minos.run.WorkloadSettings;
 import minos.sim.RandomSimSettings;
 import minos.sim.SimCluster;
 import minos.sim.SimSettings;
+import minos.store.world.StoreWorld;
 import minos.systems.maelstrom.Maelstrom;
 import minos.systems.simulated.RaftKvSimulation;
 import minos.systems.simulated.SimulatedKvSettings;
@@ -60,7 +61,7 @@ public final class RaftKv implements SystemUnderTest {
 
   @Override
   public Set<World> worlds() {
-    return EnumSet.of(World.DOCKER, World.SIM);
+    return EnumSet.of(World.DOCKER, World.SIM, World.SSH, World.KUBERNETES);
   }
 
   @Override
@@ -92,6 +93,9 @@ public final class RaftKv implements SystemUnderTest {
 
   @Override
   public Optional<String> unavailable(World world) {
+    if (world.isRemote()) {
+      return StoreWorld.of(world).unavailable();
+    }
     return world.runsImages() ? ContainerCluster.unavailable(RaftKvImage.NAME) : Optional.empty();
   }
 
@@ -101,6 +105,12 @@ public final class RaftKv implements SystemUnderTest {
     lacks.put(Capability.KILL_FOR_GOOD, NO_LOSS);
     lacks.put(Capability.UPGRADE, ONE_VERSION);
     lacks.put(Capability.SPARES, "raft-kv has no spare nodes");
+    if (world.isRemote()) {
+      StoreWorld.of(world).lacks(Optional.empty()).forEach(lacks::putIfAbsent);
+      lacks.keySet().removeAll(RaftKvWorlds.BUILT_IN);
+      return lacks;
+    }
+    lacks.put(Capability.POD_DELETION, "only Kubernetes has pods");
     lacks.putAll(
         world.runsImages()
             ? EngineFaultLimits.of(RaftKvImage.NAME)
@@ -114,12 +124,12 @@ public final class RaftKv implements SystemUnderTest {
 
   @Override
   public Map<Capability, String> means(World world) {
-    return world.runsImages() ? Kernel.of(RaftKvImage.NAME).means() : Map.of();
+    return world.runsImages() && !world.isRemote() ? Kernel.of(RaftKvImage.NAME).means() : Map.of();
   }
 
   @Override
   public List<String> removeLeftovers(World world, List<BrokenOff> broken) throws ClusterFailed {
-    return world.runsImages() ? ContainerCluster.removeLeftovers(broken) : List.of();
+    return world.hasVirtualTime() ? List.of() : StoreWorld.of(world).removeLeftovers(broken);
   }
 
   @Override
@@ -133,7 +143,16 @@ public final class RaftKv implements SystemUnderTest {
       return simulate(setup, time);
     }
     requireInImage(rules(setup.deployment().flaws())); // before any container starts
-    return RaftKvContainers.start(setup, time);
+    RaftKvWorlds real = new RaftKvWorlds(setup, time);
+    if (!world.isRemote()) {
+      return real.inContainers();
+    }
+    return world.runsImages() ? real.inPods() : real.onMachines();
+  }
+
+  @Override
+  public boolean runsSideBySide(World world) {
+    return world != World.SSH;
   }
 
   @Override

@@ -225,6 +225,7 @@ class BrokenExchangeTest {
                       new ClusterPlaceholders(
                           store.withNodes(List.of("n1")), List.of(server), List.of(server)),
                       List.of(server),
+                      "",
                       time));
       client =
           driver

@@ -19,6 +19,7 @@ import minos.cluster.Deployment;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.run.RunResult;
+import minos.store.client.RunKeys;
 import minos.store.description.StoreDescription;
 import minos.store.parse.StoreDescriptionParser;
 import minos.systems.InstalledInterpreter;
@@ -131,7 +132,9 @@ class DescribedStoreSystemTest {
 
     assertThrows(
         ClusterFailed.class,
-        () -> DescribedStoreSystem.start(store, true, setup, new RealTime(), servers -> {}));
+        () ->
+            DescribedStoreSystem.start(
+                store, true, new RunKeys(store), setup, new RealTime(), servers -> {}));
 
     assertEquals(
         List.of(),

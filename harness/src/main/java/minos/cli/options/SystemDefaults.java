@@ -26,7 +26,7 @@ final class SystemDefaults {
    * of these.
    */
   private static final Map<String, Set<String>> REFINED =
-      Map.of("fault-interval", CHOOSE_FAULTS, "set", Set.of("workload"));
+      Map.of("fault-interval", CHOOSE_FAULTS, "set", Set.of("workload"), "in", Set.of("hosts"));
 
   /** The options with several names and values, of which the user may set some. */
   private static final Set<String> SETTINGS = Set.of("set", "var");

@@ -39,11 +39,13 @@ public final class TestOptions {
 
   @Option(
       names = "--in",
-      paramLabel = "docker|sim|process",
+      paramLabel = "WORLD",
       description =
-          "Where the nodes run: in containers, in the simulation, or as processes on this machine"
+          "Where the nodes run: docker, sim, process (on this machine), ssh, kubernetes, or attach"
               + " (default: docker if available, else sim).")
   public @Nullable World world;
+
+  @Mixin private HostsOption hosts = new HostsOption();
 
   @Option(
       names = "--system",
@@ -164,6 +166,8 @@ public final class TestOptions {
     BadArguments.unless(
         !isSimulated() || !keep,
         "--keep cannot be used with --in sim: a simulated cluster ends with its run; drop --keep");
+    BadArguments.unless(
+        world == null || !world.isRemote() || !keep, "--keep works only with --in docker; drop it");
     String wanted = workload(tested);
     Optional<String> served = tested.refuses(wanted);
     BadArguments.unless(
@@ -219,7 +223,8 @@ public final class TestOptions {
                 Optional.ofNullable(latency),
                 swarm,
                 FirstNodeNumber.first(tested, nodes(tested), plan))
-            .of(tested);
+            .of(tested)
+            .on(hosts.of(chosen, nodes(tested)));
     return new Test(
         deployment,
         load.clients(workload(tested))
@@ -263,9 +268,8 @@ public final class TestOptions {
     if (asked != null) {
       return asked;
     }
-    return tested
-        .definedNodes()
-        .orElse(tested.hasPeers() ? Integer.parseInt(RunOptionDefaults.NODES) : 1);
+    int usual = hosts.isSet() ? hosts.count() : Integer.parseInt(RunOptionDefaults.NODES);
+    return tested.definedNodes().orElse(tested.hasPeers() ? usual : 1);
   }
 
   /**
@@ -289,6 +293,7 @@ public final class TestOptions {
     if (command != null) {
       SystemDefaults.apply(tested.defaultOptions(), command);
     }
+    world = hosts.world(world);
     return InstalledExtensions.chosen(tested, choices());
   }
 

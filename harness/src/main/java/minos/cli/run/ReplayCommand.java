@@ -13,11 +13,13 @@ import minos.cli.Console;
 import minos.cli.ConsoleTestRun;
 import minos.cli.ExitCode;
 import minos.cli.InstalledExtensions;
+import minos.cli.options.HostsOption;
 import minos.cli.options.OptionConverters;
 import minos.cli.options.ResultsOption;
 import minos.cli.options.TestOptions;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Deployment;
+import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.execution.RunRequest;
 import minos.fault.FaultSupport;
@@ -81,9 +83,11 @@ public final class ReplayCommand implements Callable<Integer> {
 
   @Option(
       names = "--in",
-      paramLabel = "docker|sim",
+      paramLabel = "WORLD",
       description = "Where to run it (default: as recorded, or sim for a seed).")
   private @Nullable World world;
+
+  @Mixin private HostsOption hosts = new HostsOption();
 
   @Option(
       names = "--times",
@@ -113,6 +117,7 @@ public final class ReplayCommand implements Callable<Integer> {
   public Integer call() throws BadArguments, FileAccessException, ClusterFailed {
     BadArguments.unless(slower >= 1, "--slower " + slower + ": must be at least 1");
     BadArguments.unless(times >= 1, "--times " + times + ": must be at least 1");
+    world = hosts.world(world);
     boolean seed = what.matches("-?\\d+");
     Optional<RunFolder> before =
         seed ? Optional.empty() : Optional.of(RunFolder.open(results.folder(), what));
@@ -168,7 +173,7 @@ public final class ReplayCommand implements Callable<Integer> {
     TestOptions usual = new TestOptions();
     OptionConverters.readBy(new CommandLine(usual)).parseArgs();
     return usual.test(
-        available(RunOptionDefaults.SYSTEM, world == null ? World.SIM : world),
+        available(catalogue.system(RunOptionDefaults.SYSTEM), world == null ? World.SIM : world),
         seed,
         catalogue.system(RunOptionDefaults.SYSTEM));
   }
@@ -176,12 +181,13 @@ public final class ReplayCommand implements Callable<Integer> {
   private Test testFor(RunFolder folder) throws BadArguments, FileAccessException {
     Test test = RunInfo.read(folder).test();
     World chosen =
-        available(test.deployment().system(), world == null ? test.deployment().world() : world);
+        available(
+            catalogue.system(test.deployment()), world == null ? test.deployment().world() : world);
     if (chosen == test.deployment().world() && slower > 1) {
       throw new BadArguments(
           "--slower applies only when the run moves from sim to docker or back; drop it");
     }
-    if (chosen != test.deployment().world()) {
+    if (chosen != test.deployment().world() || hosts.isSet()) {
       return inOtherWorld(RecordedRun.in(folder), chosen);
     }
     return chosen.relaysMessages() ? asRecorded(RecordedRun.in(folder)) : test;
@@ -200,9 +206,9 @@ public final class ReplayCommand implements Callable<Integer> {
             .toTest(test);
   }
 
-  private World available(String system, World asked) throws BadArguments {
+  private World available(SystemUnderTest system, World asked) throws BadArguments {
     try {
-      return WorldChoice.of(catalogue.system(system), asked).world();
+      return WorldChoice.of(system, asked).world();
     } catch (ClusterFailed e) {
       throw new BadArguments(String.valueOf(e.getMessage()));
     }
@@ -216,7 +222,7 @@ public final class ReplayCommand implements Callable<Integer> {
     List<FaultScript.Entry> faults =
         run.faults().stream().map(entry -> entry.byRole().slower(slower)).toList();
     Test test = run.info().test();
-    Deployment there = test.deployment().in(chosen);
+    Deployment there = test.deployment().in(chosen).on(hosts.of(chosen, test.deployment().nodes()));
     Optional<FaultScript> script =
         faults.isEmpty()
             ? Optional.empty()

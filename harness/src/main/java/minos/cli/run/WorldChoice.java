@@ -1,7 +1,6 @@
 package minos.cli.run;
 
 import java.util.Optional;
-import java.util.TreeSet;
 import minos.cli.BadArguments;
 import minos.cli.MissingLibraryMessage;
 import minos.cluster.ClusterFailed;
@@ -39,7 +38,10 @@ record WorldChoice(World world, String why, boolean asked) {
       return new WorldChoice(asked, usual ? asked.summary() : "as requested", true);
     }
     Optional<String> obstacle = Optional.empty();
-    for (World world : new TreeSet<>(system.worlds())) {
+    if (system.worlds().size() == 1 && system.worlds().stream().allMatch(World::isRemote)) {
+      return of(system, system.worlds().iterator().next());
+    }
+    for (World world : system.worlds().stream().filter(it -> !it.isRemote()).sorted().toList()) {
       if (!world.runsImages()) {
         return new WorldChoice(
             world, obstacle.map("no containers: "::concat).orElse(world.summary()), false);

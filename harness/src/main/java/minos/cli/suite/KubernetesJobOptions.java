@@ -1,26 +1,45 @@
 package minos.cli.suite;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import minos.cli.BadArguments;
+import minos.cli.Console;
 import minos.cli.ExitCode;
+import minos.cli.options.TestOptions;
+import minos.cluster.ClusterFailed;
+import minos.cluster.World;
+import minos.kubernetes.Kubectl;
+import minos.kubernetes.SubmittedJob;
+import minos.local.FileArchives;
 import minos.suite.KubernetesJob;
+import minos.suite.SuiteCase;
 import minos.suite.SuitePlan;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 
-/** The options {@code --emit} and {@code --pods}: print a Kubernetes Job that runs the suite. */
+/** The options that print or submit a Kubernetes Job that runs the suite. */
 final class KubernetesJobOptions {
   private static final String JOB = "k8s-job";
   private static final String EMIT = "--emit";
   private static final String PODS = "--pods";
 
+  private static final String SUBMIT = "--submit";
   private static final String RESUME = "--resume";
 
   /** Options that each pod sets itself. */
   private static final List<String> NOT_FOR_PODS = List.of("--shard", "--results", "--list");
+
+  /** Options for the command that submits the job. */
+  private static final List<String> FOR_MERGING =
+      List.of(SUBMIT, "--results", "--junit-xml", "--report", "--markdown", "--json");
 
   @Option(
       names = EMIT,
@@ -31,14 +50,64 @@ final class KubernetesJobOptions {
   private @Nullable String emit;
 
   @Option(
+      names = SUBMIT,
+      description = "Run that Job in the cluster of kubectl, follow it, and merge its shards.")
+  private boolean submit;
+
+  @Option(
       names = PODS,
       paramLabel = "N",
       defaultValue = "4",
-      description = "Number of pods for --emit (default: ${DEFAULT-VALUE}).")
+      description = "Number of pods for --emit and --submit (default: ${DEFAULT-VALUE}).")
   private int pods = 4;
 
-  boolean isSet() {
+  boolean emits() {
     return emit != null;
+  }
+
+  boolean submits() {
+    return submit;
+  }
+
+  /**
+   * Runs the job, and returns the results of its shards.
+   *
+   * @param local an empty folder for them
+   */
+  List<Path> submit(String file, SuitePlan plan, ParseResult given, Path local, Console console)
+      throws BadArguments, ClusterFailed, IOException {
+    SubmittedJob.Request request =
+        new SubmittedJob.Request(
+            job(file, plan, given),
+            files(file, plan),
+            plan.cases().stream()
+                .anyMatch(one -> one.option(SuiteCase.WORLD).equals(World.KUBERNETES.label())));
+    Optional<String> obstacle = Kubectl.unavailable();
+    if (obstacle.isPresent()) {
+      throw new ClusterFailed("cannot submit the job: " + obstacle.get());
+    }
+    return SubmittedJob.run(request, local, console::say);
+  }
+
+  /**
+   * The files that the cases name; a description comes with its folder, in which its commands run.
+   */
+  private static List<Path> files(String suite, SuitePlan plan) throws BadArguments, IOException {
+    Set<String> names = new TreeSet<>(Set.of(suite));
+    Set<Path> folders = new TreeSet<>();
+    for (SuiteCase one : plan.cases()) {
+      names.add(one.option("fault-script"));
+      names.addAll(TestOptions.words(one.option(SuiteCase.PROGRAM)));
+      if (one.option(SuiteCase.SYSTEM).equals("exec")) {
+        folders.add(Path.of(one.option(SuiteCase.PROGRAM)).toAbsolutePath().resolveSibling("."));
+      }
+    }
+    List<Path> files =
+        new ArrayList<>(names.stream().map(Path::of).filter(Files::isRegularFile).toList());
+    for (Path folder : folders) {
+      FileArchives.projectFiles(folder).forEach(name -> files.add(folder.resolve(name)));
+    }
+    return files;
   }
 
   /**
@@ -47,7 +116,7 @@ final class KubernetesJobOptions {
    * @param given the parsed command line
    */
   String job(String file, SuitePlan plan, ParseResult given) throws BadArguments {
-    if (!JOB.equals(emit)) {
+    if (emit != null && !JOB.equals(emit)) {
       throw new BadArguments(EMIT + " " + emit + ": unknown format; use " + JOB);
     }
     if (pods < 1 || pods > plan.cases().size()) {
@@ -61,7 +130,10 @@ final class KubernetesJobOptions {
     for (OptionSpec option : given.matchedOptions()) {
       words.addAll(words(option));
     }
-    long engines = plan.cases().stream().filter(one -> !one.isSimulated()).count();
+    long engines =
+        plan.cases().stream()
+            .filter(one -> one.option(SuiteCase.WORLD).equals(World.DOCKER.label()))
+            .count();
     return new KubernetesJob(
             plan.suite(),
             pods,
@@ -71,11 +143,17 @@ final class KubernetesJobOptions {
         .yaml();
   }
 
-  private static List<String> words(OptionSpec option) throws BadArguments {
+  private List<String> words(OptionSpec option) throws BadArguments {
     String name = option.longestName();
+    if (submit && FOR_MERGING.contains(name)) {
+      return List.of();
+    }
     if (NOT_FOR_PODS.contains(name)) {
       throw new BadArguments(
-          name + " cannot be used with " + EMIT + ", since each pod has its own; drop it");
+          name
+              + " cannot be used with "
+              + (submit ? SUBMIT : EMIT)
+              + ", since each pod has its own; drop it");
     }
     if (name.equals(EMIT) || name.equals(PODS) || name.equals(RESUME)) {
       return List.of();

@@ -63,6 +63,13 @@ public final class MergeCommand implements Callable<Integer> {
     this.console = console;
   }
 
+  MergeCommand(Console console, List<Path> shards, CiReportOptions reports, ResultsOption results) {
+    this(console);
+    this.shards = shards;
+    this.reports = reports;
+    this.results = results;
+  }
+
   @Override
   public Integer call() throws BadArguments, FileAccessException {
     reports.replaceOldReports();

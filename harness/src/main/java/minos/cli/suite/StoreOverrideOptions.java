@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import minos.cli.BadArguments;
 import minos.cli.options.CompletionCandidates;
+import minos.cli.options.HostsOption;
 import minos.cluster.NodeRole;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
@@ -15,6 +16,7 @@ import minos.results.RunOptionDefaults;
 import minos.suite.StoreOverride;
 import minos.suite.SuiteCase;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that replace the store in a suite's file. */
@@ -55,9 +57,11 @@ final class StoreOverrideOptions {
 
   @Option(
       names = "--in",
-      paramLabel = "docker|sim|process",
+      paramLabel = "WORLD",
       description = "Where to run all cases (default: as in the file, if the system runs there).")
   private @Nullable World world;
+
+  @Mixin private HostsOption hosts = new HostsOption();
 
   @Option(
       names = "--nodes",
@@ -122,17 +126,19 @@ final class StoreOverrideOptions {
   }
 
   /** Whether any of the options is set. */
-  boolean isSet() {
+  boolean isSet() throws BadArguments {
     return !given().isEmpty();
   }
 
-  private Map<String, String> given() {
+  private Map<String, String> given() throws BadArguments {
     Map<String, String> given = new LinkedHashMap<>();
     put(given, SuiteCase.SYSTEM, system);
     put(given, SuiteCase.PROGRAM, program);
     put(given, "image", image);
     put(given, SuiteCase.WORKLOAD, workload);
-    put(given, SuiteCase.WORLD, world == null ? null : world.label());
+    World chosen = hosts.world(world);
+    put(given, SuiteCase.WORLD, chosen == null ? null : chosen.label());
+    put(given, "hosts", hosts.isSet() ? String.join(",", hosts.all()) : null);
     put(given, "nodes", nodes);
     put(given, "var", variables);
     return given;

@@ -1,5 +1,6 @@
 package minos.cli.suite;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -22,6 +23,8 @@ import minos.cli.ci.CiReportOptions;
 import minos.cli.ci.RunSuiteReportWriter;
 import minos.cli.options.ResultsOption;
 import minos.cli.options.SecondOpinionOptions;
+import minos.cluster.ClusterFailed;
+import minos.local.Folders;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import minos.suite.CaseReport;
@@ -164,14 +167,17 @@ public final class SuiteCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws BadArguments, FileAccessException {
+  public Integer call() throws BadArguments, FileAccessException, ClusterFailed, IOException {
     BadArguments.unless(
         parallel == null || parallel >= 1, "--parallel " + parallel + ": must be at least 1");
     requireEngines();
     CaseParser options = new CaseParser(catalogue);
     SuiteLoader.Loaded loaded =
         SuiteLoader.load(file, Optional.ofNullable(night), options, store.override(options));
-    if (emit.isSet()) {
+    if (emit.submits()) {
+      return submit(loaded.plan());
+    }
+    if (emit.emits()) {
       console.print(emit.job(file, loaded.plan(), spec.commandLine().getParseResult()));
       return ExitCode.VALID;
     }
@@ -189,7 +195,22 @@ public final class SuiteCommand implements Callable<Integer> {
     }
   }
 
-  private void list(SuitePlan plan, CaseParser options) {
+  private int submit(SuitePlan plan)
+      throws BadArguments, FileAccessException, ClusterFailed, IOException {
+    Path local = Folders.createTemporary("minos-job-");
+    try {
+      return new MergeCommand(
+              console,
+              emit.submit(file, plan, spec.commandLine().getParseResult(), local, console),
+              reports,
+              results)
+          .call();
+    } finally {
+      Folders.deleteTemporary(local);
+    }
+  }
+
+  private void list(SuitePlan plan, CaseParser options) throws BadArguments {
     CasePrerequisiteCheck obstacles = new CasePrerequisiteCheck(options);
     Map<String, Integer> leftOut = new TreeMap<>();
     for (SuiteCase one : plan.cases()) {

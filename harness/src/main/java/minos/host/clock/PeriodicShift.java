@@ -5,16 +5,16 @@ import minos.cluster.FaultNotInjected;
 import minos.time.Polling;
 
 /** Sets a clock to two offsets in turn, until it is ended. */
-final class PeriodicShift {
+public final class PeriodicShift {
   private final Thread thread;
   private volatile boolean isOver;
 
   /** Sets the offset of a wall clock. */
-  interface Shift {
+  public interface Shift {
     void by(long millis) throws FaultNotInjected;
   }
 
-  PeriodicShift(long periodMillis, long firstMillis, long secondMillis, Shift shift) {
+  public PeriodicShift(long periodMillis, long firstMillis, long secondMillis, Shift shift) {
     Duration period = Duration.ofMillis(periodMillis);
     this.thread =
         Thread.ofVirtual().name("clock").start(() -> run(period, firstMillis, secondMillis, shift));
@@ -30,7 +30,7 @@ final class PeriodicShift {
     }
   }
 
-  void end() {
+  public void end() {
     isOver = true;
     try {
       thread.join();

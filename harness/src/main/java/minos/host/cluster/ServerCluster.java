@@ -3,6 +3,7 @@ package minos.host.cluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +28,7 @@ import minos.time.Time;
 public class ServerCluster implements Cluster {
   private final Servers servers;
   private final StoreAdapter store;
-  private final Map<Capability, String> lacks;
+  private final Map<Capability, String> lacks = new EnumMap<>(Capability.class);
 
   /**
    * Waits until the servers are ready; removes them if that fails.
@@ -43,7 +44,8 @@ public class ServerCluster implements Cluster {
       store = adapter.get();
       opened = Optional.of(store);
       new ClusterReadiness(servers, time, progress).await(store);
-      lacks = store.lacks();
+      lacks.putAll(store.lacks());
+      lacks.putAll(servers.lacks());
     } catch (ClusterFailed | RuntimeException e) {
       opened.ifPresent(StoreAdapter::close);
       servers.remove();

@@ -122,10 +122,11 @@ public record ServerLocation(
     try {
       return connect(address, port);
     } catch (IOException e) {
-      if (address.startsWith("127.")) {
+      // Only a server behind the relay may have ignored the address that it was given.
+      if (address.startsWith("127.") && !links.equals(ports)) {
         return connect(LOCALHOST, port);
       }
-      throw e; // in a container, where that is another machine
+      throw e;
     }
   }
 

@@ -40,6 +40,24 @@ public interface Servers extends ServerHealth, AutoCloseable {
     return false;
   }
 
+  /**
+   * The required ports on which a server does not listen yet.
+   *
+   * @param inside as other servers reach it
+   * @param fromHere as this machine reaches it
+   */
+  default List<String> silentPorts(ServerLocation inside, ServerLocation fromHere) {
+    return fromHere.silentPorts();
+  }
+
+  /**
+   * The faults that turn out to be unavailable with these hosts, with the reasons; see also {@link
+   * #prepareClocks}.
+   */
+  default Map<Capability, String> lacks() {
+    return Map.of();
+  }
+
   /** The load of the machine of the servers; empty if it is unknown. */
   Optional<MachineLoad> load();
 

@@ -56,21 +56,33 @@ public final class HostNetwork implements Network, HostNode.StartListener {
     }
   }
 
-  /** Removes all rules, queues and relays of Minos from a host, and verifies that. */
-  public static void removeAllRules(Host host) throws FaultNotInjected {
+  /** Whether the kernel of a host can delay and reorder packets. */
+  public static boolean hasNetem(Host host) throws FaultNotInjected {
+    return host.run(PacketFaultScripts.tryNetem()).succeeded();
+  }
+
+  /** A script that removes all rules, queues and relays of Minos, and prints those that remain. */
+  public static String removal() {
     // Each script lists all rules, also those that the next one removes.
-    String left =
-        Peers.run(
-            host,
-            "{\n"
-                + PartitionScripts.remove()
-                + PacketFaultScripts.remove()
-                + "} >/dev/null\n"
-                + RelayInsertionScripts.remove()
-                + PacketFaultScripts.remove());
-    if (PartitionScripts.isLeft(left)
-        || PacketFaultScripts.isLeft(left)
-        || RelayInsertionScripts.isLeft(left)) {
+    return "{\n"
+        + PartitionScripts.remove()
+        + PacketFaultScripts.remove()
+        + "} >/dev/null\n"
+        + RelayInsertionScripts.remove()
+        + PacketFaultScripts.remove();
+  }
+
+  /** Whether the output of {@link #removal} shows anything of Minos. */
+  public static boolean isLeft(String printed) {
+    return PartitionScripts.isLeft(printed)
+        || PacketFaultScripts.isLeft(printed)
+        || RelayInsertionScripts.isLeft(printed);
+  }
+
+  /** Runs {@link #removal} on a host, and verifies the result. */
+  public static void removeAllRules(Host host) throws FaultNotInjected {
+    String left = Peers.run(host, removal());
+    if (isLeft(left)) {
       throw new FaultNotInjected(host.name() + " still has rules of Minos: " + left.strip());
     }
   }
@@ -155,6 +167,9 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   @Override
   public synchronized void afterStart(Host node) throws FaultNotInjected {
     packets.onStart(node);
+    if (!node.address().equals(addresses.put(node.name(), node.address()))) {
+      followNewAddress(node);
+    }
     if (!cut) {
       return;
     }
@@ -164,6 +179,20 @@ public final class HostNetwork implements Network, HostNode.StartListener {
     restarts.add(
         "%s restarted during the partition: rules set again after %.0f ms; earlier counts are lost"
             .formatted(node.name(), millis));
+  }
+
+  /**
+   * A pod that was deleted returns with another address, which the rules of the others must name.
+   */
+  private void followNewAddress(Host moved) throws FaultNotInjected {
+    for (Host other : cluster.alive()) {
+      if (!other.equals(moved)) {
+        packets.onStart(other);
+        if (cut) {
+          Peers.run(other, rules(other));
+        }
+      }
+    }
   }
 
   public boolean keepsClientsFrom(String node) {
@@ -194,6 +223,12 @@ public final class HostNetwork implements Network, HostNode.StartListener {
    * Sets the rules of all nodes at the same moment, even if shells start slowly on a busy machine.
    */
   private String setRules(List<Host> alive) throws FaultNotInjected {
+    if (!alive.stream().allMatch(Host::sharesClock)) {
+      Peers.each(alive, node -> Peers.run(node, PartitionScripts.hook()));
+      long began = time.nanos();
+      Peers.each(alive, node -> Peers.run(node, rules(node)));
+      return "rules set on %s within %.1f ms".formatted(names(alive), (time.nanos() - began) / 1e6);
+    }
     List<Long> ready = Peers.each(alive, node -> timed(node, PartitionScripts.hook()));
     String together = HostClock.await(HostClock.latest(ready) + SHELLS_START_MICROS);
     List<Long> done = Peers.each(alive, node -> timed(node, together + rules(node)));
@@ -214,7 +249,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
         inForce.cuts(node.name(), Grudge.CLIENTS)
             ? Set.of(nodes.getFirst().clientAddress())
             : Set.of();
-    return PartitionScripts.set(peers(node), dropped, inForce.manner(), muted);
+    return PartitionScripts.set(peers(node), dropped, inForce.manner(), muted, node.controlPort());
   }
 
   /**

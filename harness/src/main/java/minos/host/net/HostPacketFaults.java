@@ -84,7 +84,7 @@ final class HostPacketFaults {
   /** Tries netem inside one of the nodes. */
   private boolean hasNetem(List<Host> alive) throws FaultNotInjected {
     if (netem.isEmpty() && !alive.isEmpty()) {
-      netem = Optional.of(alive.getFirst().run(PacketFaultScripts.tryNetem()).succeeded());
+      netem = Optional.of(HostNetwork.hasNetem(alive.getFirst()));
     }
     return netem.orElse(false);
   }

@@ -18,7 +18,11 @@ import minos.cluster.Trouble;
  */
 final class PacketFaultScripts {
   static final String CHAIN = "MINOS-LOSS";
-  private static final String QUEUE = "20:";
+
+  /** Handles that nobody else is likely to use, since queues with them are removed. */
+  private static final String ROOT = "6d69:";
+
+  private static final String QUEUE = "6d6a:";
 
   private static final Pattern COUNTER =
       Pattern.compile(
@@ -71,22 +75,25 @@ final class PacketFaultScripts {
     String filters =
         amounts.keySet().stream()
             .map(peer ->
-                "tc filter add dev $dev parent 1: protocol ip prio 1 u32 match ip dst %s/32 flowid 1:20\n"
-                    .formatted(peer))
+                "tc filter add dev $dev parent %s protocol ip prio 1 u32 match ip dst %s/32 flowid %1$s20\n"
+                    .formatted(ROOT, peer))
             .collect(Collectors.joining());
+    // Only the kernel's default, with the handle 0, returns by itself when ours is removed.
     return """
-    dev=%1$s
-    tc qdisc del dev $dev root 2>/dev/null || true
-    tc qdisc add dev $dev root handle 1: htb default 10
-    tc class add dev $dev parent 1: classid 1:10 htb rate 10gbit quantum 60000
-    tc class add dev $dev parent 1: classid 1:20 htb rate 10gbit quantum 60000
-    tc qdisc add dev $dev parent 1:20 handle %2$s %3$s
-    %4$s\
+    route=$(ip route get %1$s); route=${route#* dev }; dev=${route%%%% *}
+    case $(tc qdisc show dev $dev root) in
+      *' %2$s '*) tc qdisc del dev $dev root ;;
+      '' | *' 0: '*) ;;
+      *) echo "$dev has a queue that is not Minos's, which stays as it is"; exit 1 ;;
+    esac
+    tc qdisc add dev $dev root handle %2$s htb default 10
+    tc class add dev $dev parent %2$s classid %2$s10 htb rate 10gbit quantum 60000
+    tc class add dev $dev parent %2$s classid %2$s20 htb rate 10gbit quantum 60000
+    tc qdisc add dev $dev parent %2$s20 handle %3$s %4$s
+    %5$s\
     """
-        .formatted(DEVICE, QUEUE, leaf(trouble, amount), filters);
+        .formatted(amounts.keySet().iterator().next(), ROOT, QUEUE, leaf(trouble, amount), filters);
   }
-
-  private static final String DEVICE = "$(ls /sys/class/net | grep -v lo | head -1)";
 
   /** Returns a command that succeeds if the kernel supports netem, and changes nothing. */
   static String tryNetem() {
@@ -127,8 +134,7 @@ final class PacketFaultScripts {
 
   /** Prints all counters. */
   static String read() {
-    return "iptables -w -v -S %s 2>/dev/null || true\ntc -s qdisc show dev %s\n"
-        .formatted(CHAIN, DEVICE);
+    return "iptables -w -v -S %s 2>/dev/null || true\ntc -s qdisc show\n".formatted(CHAIN);
   }
 
   /** Removes everything of Minos, then prints the remaining rules and queues. */
@@ -136,15 +142,16 @@ final class PacketFaultScripts {
     return """
     while iptables -w -D INPUT -j %1$s 2>/dev/null; do :; done
     iptables -w -F %1$s 2>/dev/null && iptables -w -X %1$s
-    dev=%2$s
-    tc qdisc show dev $dev | grep -q 'htb 1:' && tc qdisc del dev $dev root
-    iptables -w -S; tc qdisc show dev $dev
+    tc qdisc show | while read -r _ _ handle _ dev _; do
+      [ "$handle" != %2$s ] || tc qdisc del dev $dev root
+    done
+    iptables -w -S; tc qdisc show
     """
-        .formatted(CHAIN, DEVICE);
+        .formatted(CHAIN, ROOT);
   }
 
   static boolean isLeft(String printed) {
-    return printed.contains(CHAIN) || printed.contains("htb 1:");
+    return printed.contains(CHAIN) || printed.contains("htb " + ROOT);
   }
 
   /**

@@ -3,6 +3,7 @@ package minos.host.net;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -74,9 +75,20 @@ public final class PartitionScripts {
    * @param peers addresses of all other nodes, and of clients if the grudge names them
    * @param dropped the peers whose packets are dropped
    * @param muted addresses to which the node's own packets are dropped
+   * @param spared see {@link minos.host.Host#controlPort}
    */
   static String set(
-      Collection<String> peers, Set<String> dropped, Manner manner, Set<String> muted) {
+      Collection<String> peers,
+      Set<String> dropped,
+      Manner manner,
+      Set<String> muted,
+      OptionalInt spared) {
+    String control =
+        spared.stream()
+            .mapToObj(port ->
+                "-A %s -p tcp --dport %d -j RETURN\n-A %s -p tcp --sport %2$d -j RETURN\n"
+                    .formatted(CHAIN, port, CHAIN_OUT))
+            .collect(Collectors.joining());
     String in =
         peers.stream()
             .map(peer -> dropped.contains(peer) ? dropping(peer, manner) : rule(peer, ""))
@@ -93,7 +105,7 @@ public final class PartitionScripts {
     %s%sCOMMIT
     RULES
     """
-        .formatted(CHAIN, CHAIN_OUT, in, out);
+        .formatted(CHAIN, CHAIN_OUT, control + in, out);
   }
 
   /**

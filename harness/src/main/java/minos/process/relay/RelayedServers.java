@@ -27,6 +27,7 @@ import minos.host.cluster.ServerLocation;
 import minos.host.cluster.ServerPort;
 import minos.host.cluster.Servers;
 import minos.host.disk.VolumeFiles;
+import minos.local.FreePorts;
 import minos.local.MachineLoad;
 import minos.process.ClusterPrograms;
 import minos.process.ProgramOutput;

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import minos.cluster.NodeClock;
 import minos.cluster.Traced;
 import minos.json.JsonTrees;
 import minos.results.FileAccessException;
@@ -56,7 +57,7 @@ public final class NodeEventReader {
     for (String node : began.isPresent() ? info.test().nodeNames() : List.<String>of()) {
       Path file = folder.nodes().resolve(node).resolve(FILE);
       if (Files.exists(file)) {
-        read(file, wanted, node, began.get(), clocks, keep);
+        read(file, wanted, node, began.get().plus(machineOffset(info, node)), clocks, keep);
       }
     }
     return events;
@@ -99,5 +100,13 @@ public final class NodeEventReader {
     return info.test().isSimulated()
         ? Optional.of(Instant.EPOCH)
         : Optional.ofNullable(info.cluster().get(BEGAN)).map(Instant::parse);
+  }
+
+  /** How far the machine of a node was ahead of the one that ran Minos. */
+  static Duration machineOffset(RunInfo info, String node) {
+    String millis = info.cluster().getOrDefault(NodeClock.OFFSET_FIELD + node, "");
+    return millis.matches("-?\\d{1,15}")
+        ? Duration.ofMillis(Long.parseLong(millis))
+        : Duration.ZERO;
   }
 }

@@ -92,7 +92,16 @@ public final class NodeLogMerger {
       for (String node : info.test().nodeNames()) {
         for (Path file : logs(folder.nodes().resolve(node))) {
           try {
-            logs.add(new Log(node, simulated, began.get(), clocks, wanted, isWhole).read(file));
+            logs.add(
+                new Log(
+                        node,
+                        simulated,
+                        began.get(),
+                        NodeEventReader.machineOffset(info, node),
+                        clocks,
+                        wanted,
+                        isWhole)
+                    .read(file));
           } catch (IOException e) {
             throw FileAccessException.reading(file, e);
           }
@@ -122,6 +131,7 @@ public final class NodeLogMerger {
     private final String node;
     private final boolean simulated;
     private final Instant began;
+    private final Duration offset;
     private final ClockOffsetCorrection clocks;
 
     private final Predicate<Line> wanted;
@@ -137,12 +147,14 @@ public final class NodeLogMerger {
         String node,
         boolean simulated,
         Instant began,
+        Duration offset,
         ClockOffsetCorrection clocks,
         Predicate<Line> wanted,
         boolean isWhole) {
       this.node = node;
       this.simulated = simulated;
       this.began = began;
+      this.offset = offset;
       this.clocks = clocks;
 
       this.wanted = wanted;
@@ -154,7 +166,9 @@ public final class NodeLogMerger {
       try (LogLineReader in = new LogLineReader(file)) {
         for (String line = in.next(); line != null; line = in.next()) {
           Optional<LogTimestamp> written =
-              simulated ? LogTimestamp.ofSimulation(line) : LogTimestamp.of(line, began);
+              simulated
+                  ? LogTimestamp.ofSimulation(line)
+                  : LogTimestamp.of(line, began.plus(offset));
           OptionalLong arrival = arrival(arrivals.microsAt(in.position()));
           if (written.isPresent() && isRight(written.get(), arrival)) {
             last = clocks.corrected(node, written.get().nanos(), last);

@@ -31,6 +31,7 @@ import minos.store.client.ClientProgramPool;
 import minos.store.client.DescribedStoreClient;
 import minos.store.client.ExternalProgramClient;
 import minos.store.client.PositionedClient;
+import minos.store.client.RunKeys;
 import minos.store.description.ClusterPlaceholders;
 import minos.store.description.RoleDescription;
 import minos.store.description.StoreDescription;
@@ -65,6 +66,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   private final Optional<ClientProgramPool> clients;
   private final UnaryOperator<Client> positions;
+  private final RunKeys keys;
 
   /** The driver of the built-in client, which is created for the first client. */
   private Optional<StoreDriver> driver = Optional.empty();
@@ -73,7 +75,12 @@ public final class DescribedStoreAdapter implements StoreAdapter {
    * @param programs runs the client program, if the store has one
    */
   public DescribedStoreAdapter(
-      Setup setup, StoreWorld.Prepared prepared, Optional<ClientPrograms> programs, Time time) {
+      Setup setup,
+      StoreWorld.Prepared prepared,
+      Optional<ClientPrograms> programs,
+      RunKeys keys,
+      Time time) {
+    this.keys = keys;
     this.cluster = prepared.cluster();
     this.store = cluster.store();
     this.setup = setup;
@@ -201,13 +208,17 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   public Client open(int process) {
     driver =
         driver.or(() ->
-            store.clients().driver().map(it -> it.connect(cluster, cluster.ofClients(), time)));
+            store
+                .clients()
+                .driver()
+                .map(it -> it.connect(cluster, cluster.ofClients(), keys.prefix(), time)));
     return positions.apply(
-        driver
-            .map(it -> it.open(process))
-            .or(() -> clients.map(pool -> new ExternalProgramClient(pool, process)))
-            .orElseGet(
-                () -> new DescribedStoreClient(store, cluster.ofClients(), sender, process, time)));
+        keys.around(
+            driver
+                .map(it -> it.open(process))
+                .or(() -> clients.map(pool -> new ExternalProgramClient(pool, process)))
+                .orElseGet(() ->
+                    new DescribedStoreClient(store, cluster.ofClients(), sender, process, time))));
   }
 
   @Override

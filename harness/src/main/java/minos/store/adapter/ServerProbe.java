@@ -75,7 +75,7 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
     return role(node).role().use() == NodeRole.Use.HELPER
             && role(node).keys().node("ports").isEmpty()
         ? List.of()
-        : cluster.fromHere(node).silentPorts();
+        : servers.silentPorts(cluster.inside(node), cluster.fromHere(node));
   }
 
   private boolean passesHealthCheck(String node) {
@@ -96,6 +96,10 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
       return "%s: %s has not finished".formatted(role.placeOfServer(node), node);
     }
     List<String> silent = silentPorts(node);
+    if (!silent.isEmpty() && role.start().attached().isPresent()) {
+      return "%s: %s accepts no connection at port %s; start it, or correct its address"
+          .formatted(role.place("attach"), cluster.inside(node).address(), silent.getFirst());
+    }
     if (silent.isEmpty()) {
       return role.requests().ready().isPresent()
           ? "%s: %s accepts connections, but the request 'ready' does not succeed"
@@ -103,7 +107,7 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
           : "%s: the health check of %s does not succeed".formatted(role.placeOfServer(node), node);
     }
     return servers.host(node).filter(host -> isLocal(host, cluster.inside(node))).isPresent()
-        ? "%s: %s listens only at 127.0.0.1, which no other container reaches; let the server listen on 0.0.0.0 or {address}"
+        ? "%s: %s listens only at 127.0.0.1, which no other node reaches; let the server listen on 0.0.0.0 or {address}"
             .formatted(role.placeOfServer(node), node)
         : "%s: nothing in %s listens on port %s; correct the port"
             .formatted(role.place("ports"), node, silent.getFirst());

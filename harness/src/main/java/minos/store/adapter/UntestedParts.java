@@ -77,7 +77,7 @@ record UntestedParts(StoreDescription store, Setup setup) {
                     && !setup.needsAny(fault.getValue()))
             .map(Map.Entry::getKey)
             .toList();
-    return leftOut.isEmpty()
+    return leftOut.isEmpty() || store.attached().isPresent()
         ? Optional.empty()
         : Optional.of(
             "%s: the store promises nothing under %s, so that was not tested"

@@ -50,7 +50,11 @@ public record BuiltInClientDescription(
     }
   }
 
-  public StoreDriver connect(ClusterPlaceholders cluster, List<ServerLocation> servers, Time time) {
+  /**
+   * @param prefix see {@link DriverSettings}
+   */
+  public StoreDriver connect(
+      ClusterPlaceholders cluster, List<ServerLocation> servers, String prefix, Time time) {
     StoreDescription store = cluster.store();
     return protocol.driver(
         new DriverSettings(
@@ -63,7 +67,8 @@ public record BuiltInClientDescription(
             user,
             password,
             store.isolation(),
-            store.clients().connection()),
+            store.clients().connection(),
+            prefix),
         time);
   }
 }

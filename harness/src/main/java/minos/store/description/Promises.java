@@ -39,13 +39,18 @@ public record Promises(Isolation isolation, Optional<String> queue, List<String>
           "exactly-once",
           "at-least-once,queue:strict");
 
-  public static Promises parse(YamlFields root) throws MalformedYamlException {
+  /**
+   * @param isAttached whether the servers are not Minos's own, so that only the faults of the
+   *     description are allowed unless it names others
+   */
+  public static Promises parse(YamlFields root, boolean isAttached) throws MalformedYamlException {
+    List<String> usual = isAttached ? List.of(Fault.Family.CUSTOM.label()) : FAMILIES;
     if (root.node(KEY).isEmpty()) {
-      return new Promises(Isolation.STRICT_SERIALIZABLE, Optional.empty(), FAMILIES);
+      return new Promises(Isolation.STRICT_SERIALIZABLE, Optional.empty(), usual);
     }
     YamlFields part = root.parts(KEY).getFirst();
     part.requireKnownKeys(List.of(TXN, QUEUE, FAULTS));
-    return new Promises(isolation(part), queue(part), faults(part));
+    return new Promises(isolation(part), queue(part), faults(part, usual));
   }
 
   /** See {@link minos.cluster.SystemUnderTest#promisedChecks}. */
@@ -81,7 +86,8 @@ public record Promises(Isolation isolation, Optional<String> queue, List<String>
     return level.get();
   }
 
-  private static List<String> faults(YamlFields part) throws MalformedYamlException {
+  private static List<String> faults(YamlFields part, List<String> usual)
+      throws MalformedYamlException {
     List<String> families = part.texts(FAULTS);
     for (String family : families) {
       if (!FAMILIES.contains(family)) {
@@ -89,6 +95,6 @@ public record Promises(Isolation isolation, Optional<String> queue, List<String>
             FAULTS, "has '%s'; use some of %s".formatted(family, String.join(", ", FAMILIES)));
       }
     }
-    return families.isEmpty() ? FAMILIES : families;
+    return families.isEmpty() ? usual : families;
   }
 }

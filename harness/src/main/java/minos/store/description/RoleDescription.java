@@ -1,9 +1,13 @@
 package minos.store.description;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import minos.cluster.NodeRole;
+import minos.host.cluster.ServerPort;
 import minos.store.compose.ComposeService;
 import minos.store.request.Placeholders;
 import minos.store.request.RequestDescription;
@@ -28,8 +32,10 @@ public record RoleDescription(
    * @param after the roles that must be ready first
    * @param joins the role of which these are spare nodes
    * @param isJob whether its programs end when they have done their work
+   * @param attached empty if Minos starts them
    */
-  public record Start(List<String> after, Optional<String> joins, boolean isJob) {}
+  public record Start(
+      List<String> after, Optional<String> joins, boolean isJob, Optional<Attachment> attached) {}
 
   /**
    * How Minos observes and changes the running servers.
@@ -98,11 +104,15 @@ public record RoleDescription(
 
   /** The file and the line that define what a node runs, for messages. */
   public String placeOfServer(String node) {
+    if (start.attached().isPresent()) {
+      return place("attach");
+    }
     return hasCommand() ? place("command") : image(node, initial(node), "").orElseThrow().place();
   }
 
   boolean hasPeers() {
-    return server().hasPeers()
+    return start.attached().isPresent()
+        || server().hasPeers()
         || services.size() > 1
         || requests.ready().stream()
             .anyMatch(call -> call.request().contains(Placeholders.MEMBERS));
@@ -120,5 +130,25 @@ public record RoleDescription(
 
   RoleDescription inImage(StoreImage image) {
     return new RoleDescription(role, keys, start, versions.inImage(image), services, requests);
+  }
+
+  /**
+   * The numbers of its ports, by name.
+   *
+   * @param first that of the first port if the description gives none; further ones follow it
+   */
+  public Map<String, Integer> portNumbers(int first) {
+    Map<String, Integer> numbers = new LinkedHashMap<>();
+    server()
+        .ports()
+        .forEach(port -> numbers.put(port.name(), port.number().orElse(first + numbers.size())));
+    return numbers;
+  }
+
+  public Set<String> optionalPorts() {
+    return server().ports().stream()
+        .filter(ServerPort::optional)
+        .map(ServerPort::name)
+        .collect(Collectors.toSet());
   }
 }

@@ -31,7 +31,8 @@ public record ServerDescription(
     Optional<TextTemplate> member,
     ServerFiles files,
     Duration startLimit,
-    boolean restarts) {
+    boolean restarts,
+    MachineSetup machine) {
 
   private static final String MARKER = ".minos-prepared";
   private static final List<String> NOT_AS_ROOT =

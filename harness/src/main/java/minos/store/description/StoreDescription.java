@@ -76,6 +76,14 @@ public record StoreDescription(
     return !roles.getFirst().name().isEmpty();
   }
 
+  /**
+   * Where its first servers are running; empty if Minos starts them. The others are attached in the
+   * same way.
+   */
+  public Optional<Attachment> attached() {
+    return roles.getFirst().start().attached();
+  }
+
   /** A copy that knows its nodes; one with roles has known them from the beginning. */
   public StoreDescription withNodes(List<String> nodes) {
     return hasRoles() ? this : with(List.of(roles.getFirst().withNodes(nodes)));

@@ -11,13 +11,15 @@ import minos.store.http.ConnectionSettings;
  * @param servers in the order of the nodes
  * @param user empty if the store asks for none
  * @param isolation level at which transactions run
+ * @param prefix of all keys and tables, if the store has other data, too; else empty
  */
 public record DriverSettings(
     List<Server> servers,
     String user,
     String password,
     Isolation isolation,
-    ConnectionSettings connection) {
+    ConnectionSettings connection,
+    String prefix) {
   Duration timeout() {
     return connection.timeout().orElse(Duration.ofSeconds(2));
   }

@@ -45,7 +45,7 @@ final class EtcdClient implements Client {
           changes -> done.accept(watched(changes, server.node())));
       return;
     }
-    EtcdOperationTranslator call = EtcdOperationTranslator.of(invocation);
+    EtcdOperationTranslator call = EtcdOperationTranslator.of(invocation, gateway.prefix());
     time.offload(
         () -> gateway.send(server, call.path(), call.body()),
         answer -> done.accept(completion(call, server.node(), answer)));

@@ -29,6 +29,7 @@ final class EtcdGateway implements AutoCloseable {
   private final String user;
   private final String password;
   private final Duration timeout;
+  private final String prefix;
   private final HttpClientPool http;
 
   /** By the node that gave it. Logins are shared, since each takes etcd a tenth of a second. */
@@ -43,7 +44,21 @@ final class EtcdGateway implements AutoCloseable {
     this.user = settings.user();
     this.password = settings.password();
     this.timeout = settings.timeout();
+    this.prefix = settings.prefix();
     this.http = new HttpClientPool(settings.connection().tls());
+  }
+
+  /** See {@link DriverSettings}. */
+  String prefix() {
+    return prefix;
+  }
+
+  void removeAll(DriverSettings.Server server) throws IOException {
+    Answer answer =
+        send(server, "/v3/kv/deleterange", EtcdOperationTranslator.range(prefix).toString());
+    if (answer.status() != OK) {
+      throw new IOException(EtcdOperationTranslator.error(answer.status(), answer.body()));
+    }
   }
 
   Duration timeout() {

@@ -40,12 +40,12 @@ record EtcdOperationTranslator(
   /**
    * @throws IllegalArgumentException if etcd has no such operation, or an argument is wrong
    */
-  static EtcdOperationTranslator of(Op op) {
+  static EtcdOperationTranslator of(Op op, String prefix) {
     Object object = op.extra().getOrDefault("object", "register");
     return switch (object.toString()) {
-      case "register" -> ofRegister(op, "register/" + OperationArguments.key(op));
-      case "watched" -> ofRegister(op, EtcdWatch.PREFIX + OperationArguments.key(op));
-      case "set" -> ofSet(op, "set/" + OperationArguments.key(op) + "/");
+      case "register" -> ofRegister(op, prefix + "register/" + OperationArguments.key(op));
+      case "watched" -> ofRegister(op, prefix + EtcdWatch.PREFIX + OperationArguments.key(op));
+      case "set" -> ofSet(op, prefix + "set/" + OperationArguments.key(op) + "/");
       default ->
           throw new IllegalArgumentException("etcd supports registers and sets, not " + object);
     };
@@ -69,9 +69,7 @@ record EtcdOperationTranslator(
     return switch (op.f()) {
       case "add" -> put(op, prefix + OperationArguments.text(op), "in");
       case "read" -> {
-        ObjectNode all = keyed(prefix).put("keys_only", true);
-        // The first key after all keys with this prefix.
-        all.put("range_end", base64(prefix.substring(0, prefix.length() - 1) + "0"));
+        ObjectNode all = range(prefix).put("keys_only", true);
         yield new EtcdOperationTranslator(
             op, RANGE, all.toString(), false, body -> elements(body, prefix));
       }
@@ -114,6 +112,13 @@ record EtcdOperationTranslator(
             body.path("succeeded").asBoolean()
                 ? Answer.ok(op.value())
                 : new Answer(Op.Type.FAIL, op.value(), "value differed"));
+  }
+
+  /** The range of all keys with a prefix, which must not be empty. */
+  static ObjectNode range(String prefix) {
+    int last = prefix.length() - 1;
+    return keyed(prefix)
+        .put("range_end", base64(prefix.substring(0, last) + (char) (prefix.charAt(last) + 1)));
   }
 
   private static ObjectNode keyed(String key) {

@@ -24,9 +24,6 @@ import org.apache.hc.core5.io.Closer;
 final class EtcdWatch implements AutoCloseable {
   static final String PREFIX = "watched/";
 
-  /** The first key after all with the prefix. */
-  private static final String END = "watched0";
-
   private static final Duration MOMENT = Duration.ofMillis(20);
 
   private final EtcdGateway gateway;
@@ -136,10 +133,8 @@ final class EtcdWatch implements AutoCloseable {
     }
   }
 
-  private static ObjectNode allKeys() {
-    return JsonTrees.object()
-        .put("key", EtcdOperationTranslator.base64(PREFIX))
-        .put("range_end", EtcdOperationTranslator.base64(END));
+  private ObjectNode allKeys() {
+    return EtcdOperationTranslator.range(gateway.prefix() + PREFIX);
   }
 
   private void end() {

@@ -48,7 +48,10 @@ final class RedisConnection implements StoreConnection {
 
   private final RespConnection stream;
 
-  private RedisConnection(RespConnection stream) {
+  private final String prefix;
+
+  private RedisConnection(RespConnection stream, String prefix) {
+    this.prefix = prefix;
     this.stream = stream;
   }
 
@@ -58,7 +61,7 @@ final class RedisConnection implements StoreConnection {
     String password = settings.password();
     RespConnection stream =
         new RespConnection(address(server.address()), CONNECT_TIMEOUT, settings);
-    RedisConnection connection = new RedisConnection(stream);
+    RedisConnection connection = new RedisConnection(stream, settings.prefix());
     try {
       if (!password.isEmpty() || !user.isEmpty()) {
         connection.call(
@@ -127,7 +130,7 @@ final class RedisConnection implements StoreConnection {
       return alone(() -> transaction(op));
     }
     String object = StoreOperations.object(op);
-    String key = object + ":" + OperationArguments.key(op);
+    String key = prefix + object + ":" + OperationArguments.key(op);
     return switch (object + " " + op.f()) {
       case "register read", "register get" -> value(call(List.of("GET", key)));
       case "register write", "register put" -> change(op, "SET", key, OperationArguments.text(op));
@@ -156,7 +159,7 @@ final class RedisConnection implements StoreConnection {
                 call(
                     List.of(
                         "RPUSH",
-                        HASH_TAG + "log:" + message.getFirst(),
+                        prefix + HASH_TAG + "log:" + message.getFirst(),
                         String.valueOf(message.getLast()))))
             - 1;
       }
@@ -196,7 +199,7 @@ final class RedisConnection implements StoreConnection {
             .map(log ->
                 List.of(
                     "LRANGE",
-                    HASH_TAG + "log:" + log.getKey(),
+                    prefix + HASH_TAG + "log:" + log.getKey(),
                     String.valueOf(log.getValue()),
                     "-1"))
             .toList();
@@ -255,7 +258,7 @@ final class RedisConnection implements StoreConnection {
     List<TransactionStep> steps = TransactionStep.of(op);
     List<List<String>> commands = new ArrayList<>();
     for (TransactionStep step : steps) {
-      String key = HASH_TAG + (lists ? "list:" : "register:") + step.key();
+      String key = prefix + HASH_TAG + (lists ? "list:" : "register:") + step.key();
       commands.add(
           switch (step.f()) {
             case TransactionStep.READ ->
@@ -341,6 +344,19 @@ final class RedisConnection implements StoreConnection {
       throw new IOException("not a list: " + reply);
     }
     return values;
+  }
+
+  @Override
+  public void removeAll() throws IOException, DefiniteFailureException {
+    String cursor = "0";
+    do {
+      List<@Nullable Object> page =
+          values(call(List.of("SCAN", cursor, "MATCH", prefix + "*", "COUNT", "1000")));
+      cursor = String.valueOf(page.getFirst());
+      for (Object key : values(page.getLast())) {
+        Object ignored = call(List.of("DEL", String.valueOf(key)));
+      }
+    } while (!cursor.equals("0"));
   }
 
   @Override

@@ -41,16 +41,18 @@ final class SqlConnection implements StoreConnection {
   private static final int INCOMPLETE_ROLLBACK = 1196;
 
   private final Connection connection;
+  private final SqlTables tables;
   private final SqlStatements objects;
   private final int timeoutSeconds;
 
   /** Whether the server has warned that the latest rollback was incomplete. */
   private boolean hasLeftChanges;
 
-  private SqlConnection(Connection connection, int timeoutSeconds) {
+  private SqlConnection(Connection connection, SqlTables tables, int timeoutSeconds) {
+    this.tables = tables;
     this.timeoutSeconds = timeoutSeconds;
     this.connection = connection;
-    this.objects = new SqlStatements(connection);
+    this.objects = new SqlStatements(connection, tables);
   }
 
   static SqlConnection open(DriverSettings.Server server, DriverSettings settings, SqlTables tables)
@@ -74,7 +76,7 @@ final class SqlConnection implements StoreConnection {
       tables.create(connection, server.node());
       isolate(connection, settings.isolation());
       connection.setAutoCommit(false);
-      return new SqlConnection(connection, seconds);
+      return new SqlConnection(connection, tables, seconds);
     } catch (SQLException e) {
       connection.close();
       throw e;
@@ -186,6 +188,12 @@ final class SqlConnection implements StoreConnection {
     } catch (SQLException e) {
       return false;
     }
+  }
+
+  @Override
+  public void removeAll() throws SQLException {
+    tables.drop(connection);
+    connection.commit();
   }
 
   @Override

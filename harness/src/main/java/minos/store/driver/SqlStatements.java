@@ -24,9 +24,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class SqlStatements {
   private final Connection connection;
+  private final SqlTables tables;
   private boolean hasSentWrite;
 
-  SqlStatements(Connection connection) {
+  SqlStatements(Connection connection, SqlTables tables) {
+    this.tables = tables;
     this.connection = connection;
   }
 
@@ -221,7 +223,7 @@ final class SqlStatements {
   }
 
   private PreparedStatement prepared(String sql, @Nullable Object... values) throws SQLException {
-    PreparedStatement statement = connection.prepareStatement(sql);
+    PreparedStatement statement = connection.prepareStatement(tables.named(sql));
     for (int at = 0; at < values.length; at++) {
       statement.setObject(at + 1, values[at]);
     }

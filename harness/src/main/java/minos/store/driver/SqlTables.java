@@ -24,8 +24,35 @@ final class SqlTables {
           "CREATE TABLE IF NOT EXISTS minos_set (id BIGINT, element BIGINT,"
               + " PRIMARY KEY (id, element))");
 
+  private static final String USUAL_PREFIX = "minos_";
+
   private final Set<String> attempted = new HashSet<>();
+  private final String prefix;
   private boolean created;
+
+  /**
+   * @param prefix replaces {@code minos_} in the names of the tables, unless it is empty
+   */
+  SqlTables(String prefix) {
+    this.prefix = prefix.isEmpty() ? USUAL_PREFIX : prefix;
+  }
+
+  /** A statement with the names that the tables have in this run. */
+  String named(String statement) {
+    return statement.replace(USUAL_PREFIX, prefix);
+  }
+
+  void drop(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      for (String sql : STATEMENTS) {
+        boolean ignored =
+            statement.execute(
+                named(
+                    sql.replaceFirst(
+                        "CREATE TABLE IF NOT EXISTS (\\w+).*", "DROP TABLE IF EXISTS $1")));
+      }
+    }
+  }
 
   /**
    * Creates the tables; one client at a time, because concurrent statements for the same table fail
@@ -39,7 +66,7 @@ final class SqlTables {
       boolean isSqlServer =
           connection.getMetaData().getDatabaseProductName().contains("SQL Server");
       for (String sql : STATEMENTS) {
-        boolean ignored = statement.execute(isSqlServer ? forSqlServer(sql) : sql);
+        boolean ignored = statement.execute(named(isSqlServer ? forSqlServer(sql) : sql));
       }
       created = true;
     } catch (SQLException e) {

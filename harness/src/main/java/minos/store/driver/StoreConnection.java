@@ -28,6 +28,9 @@ interface StoreConnection extends AutoCloseable {
    */
   @Nullable Object perform(Op op) throws Exception;
 
+  /** Removes all keys or tables with the prefix of the run, which must not be empty. */
+  void removeAll() throws Exception;
+
   @Override
   void close() throws IOException, SQLException;
 }

@@ -1,5 +1,8 @@
 package minos.store.driver;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import minos.cluster.Client;
 import minos.time.Time;
@@ -7,18 +10,53 @@ import minos.time.Time;
 /**
  * Opens clients that use one protocol, such as that of Redis.
  *
+ * @param servers that the clients talk to
  * @param clients creates a client from its number, which decides with which server it begins
  * @param release closes the resources that the clients share
  */
-public record StoreDriver(IntFunction<Client> clients, Runnable release) implements AutoCloseable {
+public record StoreDriver(
+    List<DriverSettings.Server> servers,
+    IntFunction<Client> clients,
+    Removal removal,
+    Runnable release)
+    implements AutoCloseable {
+  /** Removes all keys or tables with the prefix of the run. */
+  public interface Removal {
+    void at(DriverSettings.Server server) throws Exception;
+  }
+
   /** Creates a driver whose clients each have their own blocking connections. */
   static StoreDriver blocking(DriverSettings settings, StoreConnection.Opener opener, Time time) {
     return new StoreDriver(
-        process -> new BlockingClient(settings.servers(), opener, process, time), () -> {});
+        settings.servers(),
+        process -> new BlockingClient(settings.servers(), opener, process, time),
+        server -> {
+          try (StoreConnection connection = opener.open(server)) {
+            connection.removeAll();
+          }
+        },
+        () -> {});
   }
 
   public Client open(int process) {
     return clients.apply(process);
+  }
+
+  /**
+   * Asks every server, since each may have a part of the keys; replicas refuse.
+   *
+   * @return the last error if none has succeeded
+   */
+  public Optional<String> removeAll() {
+    List<String> errors = new ArrayList<>();
+    for (DriverSettings.Server server : servers) {
+      try {
+        removal.at(server);
+      } catch (Exception e) {
+        errors.add(server.node() + ": " + e.getMessage());
+      }
+    }
+    return errors.size() < servers.size() ? Optional.empty() : Optional.of(errors.getLast());
   }
 
   @Override

@@ -122,14 +122,17 @@ public enum StoreProtocol {
       case REDIS ->
           StoreDriver.blocking(settings, server -> RedisConnection.open(server, settings), time);
       case JDBC -> {
-        SqlTables tables = new SqlTables();
+        SqlTables tables = new SqlTables(settings.prefix());
         yield StoreDriver.blocking(
             settings, server -> SqlConnection.open(server, settings, tables), time);
       }
       case ETCD -> {
         EtcdGateway gateway = new EtcdGateway(settings);
         yield new StoreDriver(
-            process -> new EtcdClient(gateway, settings.servers(), process, time), gateway::close);
+            settings.servers(),
+            process -> new EtcdClient(gateway, settings.servers(), process, time),
+            gateway::removeAll,
+            gateway::close);
       }
     };
   }

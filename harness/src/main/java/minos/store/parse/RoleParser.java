@@ -12,6 +12,7 @@ import minos.cluster.Deployment;
 import minos.cluster.NodeRole;
 import minos.cluster.ServerLogFormat;
 import minos.store.compose.ComposeService;
+import minos.store.description.Attachment;
 import minos.store.description.RoleDescription;
 import minos.store.request.Placeholders;
 import minos.store.request.RequestDescription;
@@ -39,7 +40,12 @@ record RoleParser(
       Stream.of(
               ServerDescriptionParser.KEYS,
               StoreImageParser.KEYS,
-              List.of("ready", "leads", MembershipRequestsParser.KEY, FaultCommandParser.KEY),
+              List.of(
+                  AttachmentParser.KEY,
+                  "ready",
+                  "leads",
+                  MembershipRequestsParser.KEY,
+                  FaultCommandParser.KEY),
               StoreVersionParser.KEYS)
           .flatMap(List::stream)
           .toList();
@@ -232,6 +238,11 @@ record RoleParser(
    * @param isDefault whether a number without a role is meant for this one
    */
   private OptionalInt count(Draft draft, boolean isDefault) throws MalformedYamlException {
+    Optional<Attachment> attached =
+        new ServerDescriptionParser(draft.keys, draft.services, List.of()).attachment();
+    if (attached.isPresent() && !draft.name.isEmpty()) {
+      return OptionalInt.of(attached.get().count());
+    }
     Optional<String> written = draft.keys.text(COUNT);
     if (written.isPresent() && !written.get().matches("\\d{1,2}")) {
       throw draft.keys.error(COUNT, "is '" + written.get() + "'; use a number up to " + NODES_MAX);
@@ -288,7 +299,10 @@ record RoleParser(
         role,
         keys,
         new RoleDescription.Start(
-            known(keys, AFTER, names), keys.text(JOINS), isJob && draft.use == NodeRole.Use.HELPER),
+            known(keys, AFTER, names),
+            keys.text(JOINS),
+            isJob && draft.use == NodeRole.Use.HELPER,
+            server.attachment()),
         new StoreVersionParser(keys, context, services, ofRoles).versions(),
         services,
         requests);

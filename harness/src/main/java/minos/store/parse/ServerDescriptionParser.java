@@ -1,5 +1,6 @@
 package minos.store.parse;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +15,8 @@ import minos.cluster.StoredFiles;
 import minos.host.cluster.FileGlob;
 import minos.host.cluster.ServerPort;
 import minos.store.compose.ComposeService;
+import minos.store.description.Attachment;
+import minos.store.description.MachineSetup;
 import minos.store.description.ServerDescription;
 import minos.store.description.ServerFiles;
 import minos.store.request.Placeholders;
@@ -39,9 +42,13 @@ final class ServerDescriptionParser {
           "restart",
           FileTemplateParser.KEY,
           "prepare",
-          "as-root");
+          "as-root",
+          "copy",
+          "install",
+          "power");
 
   private static final Duration START_LIMIT = Duration.ofSeconds(20);
+  private static final Duration ATTACH_LIMIT = Duration.ofSeconds(10);
   private static final int PORT_MAX = 65_535;
 
   private final YamlFields root;
@@ -55,15 +62,27 @@ final class ServerDescriptionParser {
   ServerDescriptionParser(YamlFields root, List<ComposeService> services, List<String> ofRoles)
       throws MalformedYamlException {
     this.root = root;
-    this.ports =
-        root.node("ports").isPresent()
-            ? ports(root)
-            : services.stream()
-                .limit(1)
-                .flatMap(service -> service.network().ports().stream().limit(1))
-                .map(port -> new ServerPort("client", false, OptionalInt.of(port)))
-                .toList();
+    if (root.node("ports").isPresent()) {
+      this.ports = ports(root);
+    } else if (isAttached()) {
+      this.ports = List.of(new ServerPort("client"));
+    } else {
+      this.ports =
+          services.stream()
+              .limit(1)
+              .flatMap(service -> service.network().ports().stream().limit(1))
+              .map(port -> new ServerPort("client", false, OptionalInt.of(port)))
+              .toList();
+    }
     this.places = Placeholders.of(ports, root).among(ofRoles);
+  }
+
+  private boolean isAttached() {
+    return root.node(AttachmentParser.KEY).isPresent();
+  }
+
+  Optional<Attachment> attachment() throws MalformedYamlException {
+    return AttachmentParser.parse(root, ports);
   }
 
   Placeholders placeholders() {
@@ -83,7 +102,10 @@ final class ServerDescriptionParser {
     Optional<TextTemplate> member = Placeholders.template(root, "member", places.ofServer());
     List<String> known = allPlaceholders();
     String example = "./store --port {client} --data {data}";
-    String command = hasImage ? root.text("command").orElse("") : root.required("command", example);
+    String command =
+        hasImage || isAttached()
+            ? root.text("command").orElse("")
+            : root.required("command", example);
     return new ServerDescription(
         new ServerDescription.Program(
             context.folder(),
@@ -100,7 +122,31 @@ final class ServerDescriptionParser {
             storedFiles(),
             new FileTemplateParser(context, known).parse(root, hasImage)),
         startLimit(),
-        isAlways(root, "restart", "never"));
+        isAlways(root, "restart", "never"),
+        machine(context));
+  }
+
+  private MachineSetup machine(DescriptionContext context) throws MalformedYamlException {
+    List<String> copy = root.texts("copy").equals(List.of("none")) ? List.of() : root.texts("copy");
+    for (String name : copy) {
+      if (name.startsWith("/")
+          || List.of(name.split("/", -1)).contains("..")
+          || !Files.exists(context.folder().resolve(name))) {
+        throw root.error(
+            "copy", "has '" + name + "'; name a file or a folder in the folder of the description");
+      }
+    }
+    Optional<TextTemplate> off = Optional.empty();
+    Optional<TextTemplate> on = Optional.empty();
+    for (YamlFields power : root.parts("power")) {
+      power.requireKnownKeys(List.of("off", "on"));
+      String unused = power.required("off", "virsh destroy {host}");
+      List<String> known = List.of(MachineSetup.HOST, "id", "address");
+      off = Placeholders.template(power, "off", known);
+      on = Placeholders.template(power, "on", known);
+    }
+    return new MachineSetup(
+        root.node("copy").map(any -> copy), root.text("install").orElse(""), off, on);
   }
 
   /** Parses ports: a name, {@code {peer: optional}} or {@code {client: 6379}}. */
@@ -199,7 +245,8 @@ final class ServerDescriptionParser {
 
   private Duration startLimit() throws MalformedYamlException {
     List<YamlFields> parts = root.parts("start");
-    return parts.isEmpty() ? START_LIMIT : duration(parts.getFirst(), "within", START_LIMIT);
+    Duration usual = isAttached() ? ATTACH_LIMIT : START_LIMIT;
+    return parts.isEmpty() ? usual : duration(parts.getFirst(), "within", usual);
   }
 
   static Duration duration(YamlFields part, String key, Duration usual)

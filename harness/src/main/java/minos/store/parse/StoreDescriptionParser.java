@@ -137,7 +137,7 @@ public final class StoreDescriptionParser {
             new ClientDescriptionParser(
                     root, context, placeholders(role -> role.role().servesClients()))
                 .parse(),
-            Promises.parse(root),
+            Promises.parse(root, isAttached()),
             new StoreDescription.Control(
                 setup(),
                 ServerLogFormatParser.format(root),
@@ -225,7 +225,18 @@ public final class StoreDescriptionParser {
         "'%s' is missing; add '%s:' with 'http:' or 'command:' below it".formatted(needed, needed));
   }
 
+  private boolean isAttached() {
+    return roles.getFirst().start().attached().isPresent();
+  }
+
   private void requireRolesFit() throws MalformedYamlException {
+    if (roles.stream().map(role -> role.start().attached().map(Object::getClass)).distinct().count()
+        > 1) {
+      throw root.error(
+          RoleParser.KEY,
+          "has only some roles with 'attach', or with different kinds of it; attach all in the same"
+              + " way");
+    }
     List<RoleDescription> changing =
         roles.stream()
             .filter(role ->
@@ -256,7 +267,9 @@ public final class StoreDescriptionParser {
             .error(
                 "joins", "names a role without 'members', which says how a node joins; add that");
       }
-      if (!role.hasImage() && roles.stream().anyMatch(other -> !other.hasCommand())) {
+      if (!isAttached()
+          && !role.hasImage()
+          && roles.stream().anyMatch(other -> !other.hasCommand())) {
         throw root.error(
             RoleParser.KEY,
             "has the role %s without an image, and others without a command; give all an image, or all a command"

@@ -41,6 +41,8 @@ public final class ContainerWorld implements StoreWorld {
           "only the reference store notices that a restarted member has lost its disk",
           Capability.CRASH_POINT,
           "only the reference store can crash at points of its protocol",
+          Capability.POD_DELETION,
+          PodWorld.NO_PODS,
           Capability.MEMBER_ROLES,
           "in a store of your own, Minos can add and remove members, but not change their roles");
 

@@ -8,9 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cluster.Capability;
 import minos.cluster.SystemUnderTest.Setup;
@@ -23,7 +21,6 @@ import minos.docker.node.ContainerFile;
 import minos.docker.node.ContainerLayout;
 import minos.host.cluster.FileGlob;
 import minos.host.cluster.ServerLocation;
-import minos.host.cluster.ServerPort;
 import minos.store.compose.ComposeContainer;
 import minos.store.compose.ComposeService;
 import minos.store.description.ClusterPlaceholders;
@@ -37,7 +34,7 @@ import minos.store.request.TextTemplate;
 /** Creates the specifications of the containers for the servers of a described store. */
 record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages images) {
   private static final String USUAL_DATA = "/data";
-  private static final int FIRST_PORT = 7001;
+  static final int FIRST_PORT = 7001;
   private static final int DISK_MEGABYTES = 512;
 
   ContainerLayout layout() {
@@ -208,15 +205,10 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
    */
   private Map<String, Integer> ports(String node) {
     RoleDescription role = store.roleOf(node);
-    Map<String, Integer> ports = new LinkedHashMap<>();
-    int next = FIRST_PORT;
-    for (ServerPort port : role.server().ports()) {
-      int number = port.number().orElse(next);
-      ports.put(
-          port.name(),
-          service(node).map(it -> samePort(number, role.services().getFirst(), it)).orElse(number));
-      next++;
-    }
+    Map<String, Integer> ports = role.portNumbers(FIRST_PORT);
+    service(node)
+        .ifPresent(own ->
+            ports.replaceAll((name, number) -> samePort(number, role.services().getFirst(), own)));
     return ports;
   }
 
@@ -232,13 +224,14 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
 
   private ServerLocation location(
       String node, String address, Map<String, Integer> ports, String data) {
-    Set<String> optional =
-        store.roleOf(node).server().ports().stream()
-            .filter(ServerPort::optional)
-            .map(ServerPort::name)
-            .collect(Collectors.toSet());
     return new ServerLocation(
-        node, setup.nodes().indexOf(node) + 1, address, Path.of(data), ports, ports, optional);
+        node,
+        setup.nodes().indexOf(node) + 1,
+        address,
+        Path.of(data),
+        ports,
+        ports,
+        store.roleOf(node).optionalPorts());
   }
 
   /** The servers, with the addresses at which this machine reaches them. */

@@ -1,9 +1,12 @@
 package minos.store.world;
 
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.stream.Stream;
 import minos.cluster.BrokenOff;
 import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
@@ -23,6 +26,11 @@ public interface StoreWorld {
 
   /** Prepares a server, which must be down, for its start with another version. */
   interface Upgrade {
+    Upgrade NONE =
+        (node, version) -> {
+          throw new FaultNotInjected("Minos cannot change the version of " + node);
+        };
+
     void prepare(String node, StoreVersion version) throws FaultNotInjected;
   }
 
@@ -40,7 +48,22 @@ public interface StoreWorld {
             () -> new IllegalArgumentException("a described store cannot run in " + world.label()));
   }
 
+  /** The result of {@link #lacks} for a world with few faults. */
+  static Map<Capability, String> lacksAllBut(Set<Capability> available, String why) {
+    Map<Capability, String> lacks = new EnumMap<>(Capability.class);
+    Stream.of(Capability.values())
+        .filter(it -> !available.contains(it))
+        .forEach(it -> lacks.put(it, why));
+    return lacks;
+  }
+
   World world();
+
+  /** Whether a description has what its servers need here. */
+  default boolean runs(StoreDescription store) {
+    return store.roles().stream()
+        .allMatch(role -> world().runsImages() ? role.hasImage() : role.hasCommand());
+  }
 
   /** See {@link minos.cluster.capability.WorldSupport#unavailable}. */
   default Optional<String> unavailable() {
@@ -66,7 +89,9 @@ public interface StoreWorld {
   }
 
   /** See {@link minos.cluster.capability.WorldSupport#removeLeftovers}. */
-  List<String> removeLeftovers(List<BrokenOff> broken) throws ClusterFailed;
+  default List<String> removeLeftovers(List<BrokenOff> broken) throws ClusterFailed {
+    return List.of();
+  }
 
   /** Prepares the servers, or throws after removing all that it has made. */
   Prepared prepare(StoreDescription store, Setup setup, Time time) throws ClusterFailed;

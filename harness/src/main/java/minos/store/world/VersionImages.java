@@ -40,6 +40,30 @@ record VersionImages(StoreDescription store, Map<String, ImageDefaults> defaults
     return images;
   }
 
+  /**
+   * For pods, which need no engine on this machine. Without one, or if only the cluster can pull an
+   * image, its entry point is unknown, and the description must have the whole command.
+   */
+  static VersionImages asFarAsKnown(StoreDescription store, Setup setup) throws ClusterFailed {
+    try (Engine engine = Engine.connect()) {
+      return ensure(store, setup, engine);
+    } catch (ClusterFailed e) {
+      VersionImages images = new VersionImages(store, new TreeMap<>());
+      for (String node : setup.nodes()) {
+        RoleDescription role = store.roleOf(node);
+        for (StoreVersion version : role.versions().all()) {
+          if (!role.hasCommand() || images.image(node, version).build().isPresent()) {
+            throw e;
+          }
+          images.defaults.put(
+              images.image(node, version).name(),
+              new ImageDefaults(List.of(), List.of(), List.of()));
+        }
+      }
+      return images;
+    }
+  }
+
   StoreImage image(String node, StoreVersion version) {
     return store.roleOf(node).image(node, version, store.name()).orElseThrow();
   }

@@ -66,9 +66,9 @@ class PacketFaultScriptsTest {
   void tell_what_their_queue_took_and_not_what_others_did() {
     String printed =
         """
-        qdisc htb 1: root refcnt 13 r2q 10 default 0x10 direct_packets_stat 0 direct_qlen 1000
+        qdisc htb 6d69: dev eth0 root refcnt 13 r2q 10 default 0x10 direct_packets_stat 0 direct_qlen 1000
          Sent 9 bytes 8 pkt (dropped 7, overlimits 6 requeues 5)
-        qdisc tbf 20: parent 1:20 rate 1Mbit burst 4Kb lat 400ms
+        qdisc tbf 6d6a: dev eth0 parent 6d69:20 rate 1Mbit burst 4Kb lat 400ms
          Sent 51200 bytes 51 pkt (dropped 2, overlimits 33 requeues 0)
         """;
 

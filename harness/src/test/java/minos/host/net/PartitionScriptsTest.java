@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import minos.cluster.Grudge.Manner;
 import minos.host.net.PartitionScripts.Counter;
@@ -21,7 +22,11 @@ class PartitionScriptsTest {
   void drop_some_peers_and_only_count_the_others_all_in_one_transaction() {
     String script =
         PartitionScripts.set(
-            List.of("10.0.0.2", "10.0.0.3"), Set.of("10.0.0.3"), Manner.DROP, Set.of("10.0.0.1"));
+            List.of("10.0.0.2", "10.0.0.3"),
+            Set.of("10.0.0.3"),
+            Manner.DROP,
+            Set.of("10.0.0.1"),
+            OptionalInt.empty());
 
     assertTrue(
         script.contains(
@@ -41,7 +46,8 @@ class PartitionScriptsTest {
   @Test
   void answer_by_resets_but_never_to_one() {
     String script =
-        PartitionScripts.set(List.of("10.0.0.3"), Set.of("10.0.0.3"), Manner.REJECT, Set.of());
+        PartitionScripts.set(
+            List.of("10.0.0.3"), Set.of("10.0.0.3"), Manner.REJECT, Set.of(), OptionalInt.empty());
 
     assertTrue(
         script.contains(

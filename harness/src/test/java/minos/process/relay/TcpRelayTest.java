@@ -22,6 +22,7 @@ import minos.cluster.Disturbance;
 import minos.cluster.Grudge;
 import minos.cluster.Trouble;
 import minos.host.cluster.ServerLocation;
+import minos.local.FreePorts;
 import minos.process.message.MessageLog;
 import minos.time.RealTime;
 import org.junit.jupiter.api.AfterEach;

@@ -8,6 +8,7 @@ import java.util.concurrent.Callable;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ExitCode;
+import minos.cli.options.HostsOption;
 import minos.cli.options.NodeCountChoice;
 import minos.cluster.ClusterFailed;
 import minos.cluster.StoreChoices;
@@ -16,6 +17,7 @@ import minos.store.StoreTrial;
 import minos.text.MinosCommandName;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -49,11 +51,11 @@ final class TryCommand implements Callable<Integer> {
 
   @Option(
       names = "--in",
-      paramLabel = "docker|process",
-      description =
-          "Where the servers run: in containers, or as processes on this machine (default: as"
-              + " minos run).")
+      paramLabel = "WORLD",
+      description = "Where the servers run (default: as minos run).")
   private @Nullable World world;
+
+  @Mixin private HostsOption hosts = new HostsOption();
 
   @Option(
       names = "--nodes",
@@ -82,13 +84,13 @@ final class TryCommand implements Callable<Integer> {
     int count;
     try {
       trial = StoreTrial.of(file, new StoreChoices(variables, nodes.counts()));
-      chosen = trial.world(Optional.ofNullable(world));
+      chosen = trial.world(Optional.ofNullable(hosts.world(world)));
       count = trial.nodes(Optional.ofNullable(nodes.counts().get("")));
     } catch (IllegalArgumentException e) {
       throw new BadArguments(String.valueOf(e.getMessage()));
     }
     console.say("starting " + trial.name() + " ...");
-    boolean asExpected = trial.run(chosen, count, new Printer());
+    boolean asExpected = trial.run(chosen, count, hosts.of(chosen, count), new Printer());
     console.say("");
     if (!asExpected) {
       console.say("Some answers were not understood as expected: correct " + file + ".");

@@ -23,7 +23,12 @@ final class DriverRun implements AutoCloseable {
     this(
         protocol,
         new DriverSettings(
-            servers(addresses), "", "", Isolation.STRICT_SERIALIZABLE, ConnectionSettings.USUAL));
+            servers(addresses),
+            "",
+            "",
+            Isolation.STRICT_SERIALIZABLE,
+            ConnectionSettings.USUAL,
+            ""));
   }
 
   DriverRun(StoreProtocol protocol, DriverSettings settings) {

@@ -59,7 +59,8 @@ class EtcdLoginTest {
             "root",
             password,
             Isolation.STRICT_SERIALIZABLE,
-            ConnectionSettings.USUAL));
+            ConnectionSettings.USUAL,
+            ""));
   }
 
   @Test

@@ -98,7 +98,7 @@ class EtcdOperationTranslatorTest {
     assertThrows(IllegalArgumentException.class, () -> call("enqueue", "x", 1L));
     assertThrows(
         IllegalArgumentException.class,
-        () -> EtcdOperationTranslator.of(op("read", "x", null, Map.of("object", "queue"))));
+        () -> EtcdOperationTranslator.of(op("read", "x", null, Map.of("object", "queue")), ""));
   }
 
   private static void assertAsks(String path, String body, EtcdOperationTranslator call) {
@@ -119,11 +119,11 @@ class EtcdOperationTranslatorTest {
   }
 
   private static EtcdOperationTranslator set(String f, @Nullable Object value) {
-    return EtcdOperationTranslator.of(op(f, "x", value, Map.of("object", "set")));
+    return EtcdOperationTranslator.of(op(f, "x", value, Map.of("object", "set")), "");
   }
 
   private static EtcdOperationTranslator call(String f, Object key, @Nullable Object value) {
-    return EtcdOperationTranslator.of(op(f, key, value, Map.of()));
+    return EtcdOperationTranslator.of(op(f, key, value, Map.of()), "");
   }
 
   private static Op op(String f, Object key, @Nullable Object value, Map<String, Object> extra) {

@@ -1,4 +1,4 @@
-package minos.process.relay;
+package minos.local;
 
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -7,7 +7,7 @@ import java.net.ServerSocket;
  * Finds unused ports, below the range of ephemeral ports. Clusters of one process share a counter,
  * since a server opens its port only some time after it was found free.
  */
-final class FreePorts {
+public final class FreePorts {
   private static final int FIRST = 10_000;
   private static final int LAST = 30_000;
 
@@ -20,7 +20,7 @@ final class FreePorts {
   private FreePorts() {}
 
   /** Returns a free port; the same one again only after all others. */
-  static synchronized int find() throws IOException {
+  public static synchronized int find() throws IOException {
     for (int tried = FIRST; tried < LAST; tried++) {
       int port = next;
       next = port + 1 < LAST ? port + 1 : FIRST;

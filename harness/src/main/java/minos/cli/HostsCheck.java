@@ -1,0 +1,56 @@
+package minos.cli;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import minos.ssh.MachineDoctor;
+import minos.text.TextTable;
+
+/** {@code minos doctor --hosts}: shows what machines can do, and marks them if the user agrees. */
+record HostsCheck(Console console, TextTable table) {
+  /** Returns whether a run can use all. */
+  boolean run(List<String> hosts, boolean fix) throws IOException {
+    List<MachineDoctor.Report> reports = MachineDoctor.examine(hosts, false);
+    List<String> unmarked =
+        reports.stream()
+            .filter(it -> it.obstacle().isEmpty() && !it.isMarked())
+            .map(MachineDoctor.Report::host)
+            .toList();
+    if (fix && !unmarked.isEmpty() && isConfirmed(unmarked)) {
+      reports = MachineDoctor.examine(hosts, true);
+    }
+    reports.forEach(this::print);
+    return reports.stream().allMatch(it -> it.obstacle().isEmpty() && it.isMarked());
+  }
+
+  private boolean isConfirmed(List<String> hosts) throws IOException {
+    console.say(MachineDoctor.CHANGES);
+    console.say("Mark " + String.join(", ", hosts) + "? Type yes:");
+    return "yes"
+        .equals(
+            new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
+                .readLine());
+  }
+
+  private void print(MachineDoctor.Report report) {
+    print(report.host(), "kills, pauses, files", report.obstacle());
+    if (report.obstacle().isEmpty()) {
+      print(
+          report.host(),
+          "mark of a test machine",
+          Optional.of("add --fix").filter(any -> !report.isMarked()));
+    }
+    report.lacks().forEach((faults, why) -> print(report.host(), faults, why));
+  }
+
+  private void print(String host, String what, Optional<String> missing) {
+    console.say(
+        table.line(
+            missing.isEmpty() ? "ok" : "missing",
+            host,
+            what + missing.map("  -> "::concat).orElse("")));
+  }
+}

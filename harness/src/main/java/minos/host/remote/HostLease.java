@@ -1,0 +1,118 @@
+package minos.host.remote;
+
+import java.time.Duration;
+import java.util.Optional;
+import minos.cluster.FaultNotInjected;
+import minos.host.net.HostNetwork;
+import minos.local.ShellText;
+import minos.local.UniqueNumber;
+import minos.text.BundledText;
+import minos.time.Polling;
+
+/**
+ * The right to change a host. A guard there heals all faults and removes the server as soon as the
+ * lease ends, or Minos has been silent for too long.
+ */
+final class HostLease {
+  static final Duration SILENCE_MAX = Duration.ofSeconds(20);
+
+  private static final Duration BEAT = Duration.ofSeconds(1);
+  private static final Duration LIMIT = Duration.ofSeconds(40);
+
+  /** The guard gets a session of its own, so that it outlives the shell and keeps the lock. */
+  private static final String TAKE =
+      """
+      mkdir -p %1$s && exec 8>%1$s.lock || exit
+      flock -w 3 8 || { echo "another run of Minos uses it; wait for its end"; exit; }
+      cd %1$s && printf %%s %2$s >node.new && printf %%s %3$s >heal || exit
+      mv node.new node
+      rm -f first attached boot-time lease-*
+      bash ./node restore_clock
+      %4$s
+      bash heal >/dev/null 2>&1
+      : >output && chmod 666 output && cd /
+      setsid bash %1$s/node guard %5$s %6$d <&0 &
+      wait
+      """;
+
+  private final String name = "lease-" + UniqueNumber.next();
+  private final String folder;
+  private final ProgramDialogue guard;
+  private volatile boolean isOver;
+
+  /**
+   * @param keepsData whether the same run had a lease before, as when a machine returns after a
+   *     power loss
+   */
+  HostLease(RemoteAccess access, String folder, boolean keepsData) throws FaultNotInjected {
+    this.folder = folder;
+    this.guard =
+        new ProgramDialogue(
+            access.asRoot(
+                RemoteHost.ENVIRONMENT
+                    + TAKE.formatted(
+                        folder,
+                        ShellText.word(BundledText.of(HostLease.class, "node.sh")),
+                        ShellText.word(HostNetwork.removal()),
+                        keepsData ? "" : "rm -rf data",
+                        name,
+                        SILENCE_MAX.toSeconds())));
+    ProgramDialogue.Answer answer = guard.await("minos: leased", LIMIT);
+    if (answer.line().isEmpty()) {
+      guard.close();
+      throw new FaultNotInjected(answer.lastLine());
+    }
+    Thread.ofPlatform().daemon().name("minos-lease").start(this::beat);
+  }
+
+  private void beat() {
+    while (!isOver && guard.isAlive()) {
+      guard.send("\n");
+      Polling.pause(BEAT);
+    }
+  }
+
+  boolean isHeld() {
+    return guard.isAlive();
+  }
+
+  /** A script that does nothing once the guard has begun to heal, and that the guard waits for. */
+  String guarded(String script) {
+    return """
+    { exec 9<%1$s; } 2>/dev/null && flock -s 9 && [ -e %1$s ] ||
+      { echo "it has healed itself and removed its server, since it did not hear from Minos"; exit 125; }
+    %2$s\
+    """
+        .formatted(file(), script);
+  }
+
+  /** The file with the process id of the guard. */
+  String file() {
+    return folder + "/" + name;
+  }
+
+  /** Lets the guard heal now; returns what may remain. */
+  Optional<String> end() {
+    isOver = true;
+    guard.endInput();
+    ProgramDialogue.Answer answer = guard.await("minos: ended", SILENCE_MAX);
+    guard.close();
+    if (answer.line().isEmpty()) {
+      return Optional.of(
+          "it does not answer; it heals itself %d s after it last heard from Minos"
+              .formatted(SILENCE_MAX.toSeconds()));
+    }
+    return answer
+        .before()
+        .lines()
+        .filter(line -> HostNetwork.isLeft(line) || line.startsWith("minos: "))
+        .findFirst()
+        .map(line -> "it is not healed: " + line);
+  }
+
+  /** Forgets a host that is gone. */
+  void abandon() {
+    isOver = true;
+    guard.close();
+  }
+}

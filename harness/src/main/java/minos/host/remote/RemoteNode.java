@@ -1,0 +1,132 @@
+package minos.host.remote;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node.State;
+import minos.cluster.StoredFiles;
+import minos.host.HostNode;
+import minos.local.CommandResult;
+
+/** A node on a {@link RemoteHost}. It is attached unless it is given a {@link ServerLaunch}. */
+public class RemoteNode extends HostNode {
+  private final RemoteHost remote;
+  private final RemoteProcess process;
+  private final RemoteOutput output;
+  private final Path scratch;
+  private volatile boolean isNewHost;
+  private volatile int attachedPort;
+
+  /**
+   * @param local a folder of this machine for its temporary files
+   */
+  public RemoteNode(RemoteHost host, Path local) throws IOException {
+    this(host, new RemoteOutput(host, local.resolve(host.name() + ".log")), local);
+  }
+
+  private RemoteNode(RemoteHost host, RemoteOutput output, Path local) {
+    this(host, output, new RemoteProcess(host, output), local);
+  }
+
+  private RemoteNode(RemoteHost host, RemoteOutput output, RemoteProcess process, Path local) {
+    super(host, process);
+    this.remote = host;
+    this.output = output;
+    this.process = process;
+    this.scratch = local.resolve(host.name() + ".file");
+  }
+
+  @Override
+  public RemoteHost host() {
+    return remote;
+  }
+
+  /** See {@link RemoteHost#connect}. */
+  public void connect(RemoteHost.Addresses addresses) throws FaultNotInjected {
+    remote.connect(addresses);
+    output.follow();
+    isNewHost = true;
+  }
+
+  @Override
+  public synchronized void start() throws FaultNotInjected {
+    if (!isAttached() && state() == State.GONE) {
+      storedFiles().give(isNewHost);
+      isNewHost = false;
+    }
+    super.start();
+  }
+
+  /** Whoever runs an attached server may have restarted it. */
+  @Override
+  public void pause() throws FaultNotInjected {
+    if (isAttached() && !findProcess(attachedPort)) {
+      throw new FaultNotInjected(name() + " has no process at port " + attachedPort);
+    }
+    super.pause();
+  }
+
+  /** Sets how it is started from now on. */
+  public void use(ServerLaunch launch) {
+    process.use(launch);
+  }
+
+  public boolean isAttached() {
+    return process.launch().isEmpty();
+  }
+
+  /**
+   * Finds the process of an attached server; returns whether Minos can pause it. Process 1 ignores
+   * that signal.
+   */
+  public boolean findProcess(int port) throws FaultNotInjected {
+    attachedPort = port;
+    CommandResult found = remote.run("bash " + remote.folder() + "/node attach " + port);
+    return found.succeeded() && !found.output().strip().equals("1");
+  }
+
+  @Override
+  public StoredFiles files() throws FaultNotInjected {
+    if (state() == State.RUNNING) {
+      throw new FaultNotInjected(name() + " is running, so its files cannot be changed");
+    }
+    return storedFiles();
+  }
+
+  @Override
+  public boolean hasFile(StoredFiles.Kind kind) throws FaultNotInjected {
+    return remote.isConnected() && !storedFiles().list(kind).isEmpty();
+  }
+
+  private RemoteFiles storedFiles() throws FaultNotInjected {
+    return new RemoteFiles(
+        remote,
+        process
+            .launch()
+            .orElseThrow(() -> new FaultNotInjected("Minos changes no files of attached servers")),
+        scratch);
+  }
+
+  /** Waits until its output has arrived, and copies it and its log files. */
+  public void collectLogs(Path folder) throws IOException, FaultNotInjected {
+    if (!isAttached()) {
+      output.collect(Files.createDirectories(folder));
+      if (remote.isConnected()) {
+        storedFiles().collectLogs(folder);
+      }
+    }
+  }
+
+  /** See {@link RemoteHost#release}. */
+  public Optional<String> release() {
+    Optional<String> left = remote.release();
+    try {
+      output.close();
+    } catch (IOException e) {
+      // The file was collected before, or is not needed.
+    }
+    return left;
+  }
+}

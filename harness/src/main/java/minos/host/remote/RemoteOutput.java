@@ -1,0 +1,121 @@
+package minos.host.remote;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Consumer;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.LogArrivalTimes;
+import minos.local.LocalProgram;
+import minos.text.LineSplitter;
+import minos.time.Polling;
+import minos.time.WallClock;
+
+/**
+ * Copies the output of a server to this machine while it is written, with the times of its arrival.
+ * So it is there even if the host is lost.
+ */
+final class RemoteOutput implements AutoCloseable {
+  private static final Duration CATCH_UP_LIMIT = Duration.ofSeconds(10);
+  private static final int BUFFER_BYTES = 1 << 14;
+
+  private final RemoteHost host;
+  private final Path file;
+  private final OutputStream copy;
+  private final LogArrivalTimes.Recorder times;
+  private Optional<Process> follower = Optional.empty();
+  private LineSplitter lines = new LineSplitter(line -> {});
+  private long size;
+
+  /** The size at which the host began its current file. */
+  private long base;
+
+  RemoteOutput(RemoteHost host, Path file) throws IOException {
+    this.host = host;
+    this.file = file;
+    this.copy = Files.newOutputStream(file);
+    this.times = new LogArrivalTimes.Recorder(file);
+  }
+
+  /** Follows the file of the host's current lease. */
+  synchronized void follow() throws FaultNotInjected {
+    follower.ifPresent(LocalProgram::kill);
+    base = size;
+    try {
+      Process process =
+          host.outputFollower().builder().redirectError(ProcessBuilder.Redirect.DISCARD).start();
+      follower = Optional.of(process);
+      Thread.ofPlatform().daemon().name("minos-output").start(() -> read(process));
+    } catch (IOException e) {
+      throw new FaultNotInjected(host.name() + ": " + e.getMessage(), e);
+    }
+  }
+
+  private void read(Process process) {
+    byte[] buffer = new byte[BUFFER_BYTES];
+    try (InputStream in = process.getInputStream()) {
+      for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+        add(Arrays.copyOf(buffer, count));
+      }
+    } catch (IOException e) {
+      // Collecting the log notices that it is incomplete.
+    }
+  }
+
+  private synchronized void add(byte[] bytes) throws IOException {
+    copy.write(bytes);
+    size += bytes.length;
+    times.reached(size, WallClock.system().now());
+    lines.add(bytes);
+  }
+
+  /** See {@link minos.cluster.Node#followOutput}. */
+  synchronized void tell(Consumer<String> listener) {
+    lines = new LineSplitter(listener);
+    try {
+      lines.add(Files.readAllBytes(file));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private synchronized long received() {
+    return size - base;
+  }
+
+  /** Copies what has arrived, and throws if that is not all. */
+  void collect(Path folder) throws IOException, FaultNotInjected {
+    try {
+      long written =
+          host.isConnected()
+              ? Long.parseLong(host.output("stat -c %s " + host.folder() + "/output"))
+              : 0;
+      if (!Polling.until(CATCH_UP_LIMIT, () -> received() >= written)) {
+        throw new FaultNotInjected(host.name() + ": the end of its output has not arrived");
+      }
+    } finally {
+      copyTo(folder.resolve("server.log"));
+    }
+  }
+
+  private synchronized void copyTo(Path log) throws IOException {
+    times.flush();
+    Files.copy(file, log, StandardCopyOption.REPLACE_EXISTING);
+    Files.copy(
+        LogArrivalTimes.file(file), LogArrivalTimes.file(log), StandardCopyOption.REPLACE_EXISTING);
+  }
+
+  @Override
+  public synchronized void close() throws IOException {
+    follower.ifPresent(LocalProgram::kill);
+    times.close();
+    copy.close();
+  }
+}

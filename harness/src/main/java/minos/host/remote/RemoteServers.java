@@ -1,0 +1,221 @@
+package minos.host.remote;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import minos.cluster.Capability;
+import minos.cluster.ClusterFailed;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.NodeClock;
+import minos.host.ParallelTasks;
+import minos.host.cluster.HostServers;
+import minos.host.cluster.ServerLocation;
+import minos.host.net.HostNetwork;
+import minos.time.Time;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Servers on {@link RemoteHost}s that are connected. A world adds how clients reach them, and
+ * removes what it has made.
+ */
+public abstract class RemoteServers extends HostServers<RemoteNode> {
+  /** The faults that need iproute2 and perl on the hosts. */
+  public static final Set<Capability> PACKET_FAULTS =
+      Set.of(
+          Capability.PACKETS_LOSS,
+          Capability.PACKETS_DELAY,
+          Capability.PACKETS_DUPLICATE,
+          Capability.PACKETS_NETEM,
+          Capability.PACKETS_HALF_OPEN,
+          Capability.PACKETS_RATE);
+
+  /** The faults that need iptables on the hosts. */
+  public static final Set<Capability> NETWORK_FAULTS =
+      Stream.concat(
+              PACKET_FAULTS.stream(),
+              Stream.of(Capability.PARTITION, Capability.REJECT, Capability.PARTITION_CLIENT))
+          .collect(Collectors.toUnmodifiableSet());
+
+  private static final Set<Capability> OF_OWN_SERVERS =
+      Set.of(
+          Capability.KILL,
+          Capability.KILL_FOR_GOOD,
+          Capability.STOP,
+          Capability.WIPE,
+          Capability.DISK_ROT,
+          Capability.LOG_FILES,
+          Capability.SNAPSHOT_FILES);
+
+  private static final Logger LOG = LoggerFactory.getLogger(RemoteServers.class);
+
+  private final Map<Capability, String> lacks = new EnumMap<>(Capability.class);
+  private final AtomicBoolean isClosed = new AtomicBoolean();
+
+  protected RemoteServers(List<? extends RemoteNode> nodes, Time time) {
+    super(List.copyOf(nodes), time);
+  }
+
+  /** Where clients on this machine reach a port of a node, also after it has restarted. */
+  public abstract InetSocketAddress address(String node, int port) throws ClusterFailed;
+
+  /** Removes what the world has made; the hosts are healed by now. */
+  protected abstract void removeHosts();
+
+  /**
+   * The faults that are unavailable on any hosts of this kind.
+   *
+   * @param hosts what they are, such as {@code pods}
+   */
+  public static Map<Capability, String> lacksInAnyWorld(boolean isAttached, String hosts) {
+    Map<Capability, String> lacks = new EnumMap<>(Capability.class);
+    Stream.of(Capability.values())
+        .forEach(it ->
+            lacks.put(
+                it,
+                "Minos cannot inject it into "
+                    + hosts
+                    + "; define it in 'faults', or use --in docker"));
+    lacks.keySet().removeAll(NETWORK_FAULTS);
+    lacks.remove(Capability.PAUSE);
+    if (isAttached) {
+      OF_OWN_SERVERS.forEach(it ->
+          lacks.put(
+              it,
+              "Minos neither ends attached servers nor changes their files; define it in"
+                  + " 'faults'"));
+    } else {
+      lacks.keySet().removeAll(OF_OWN_SERVERS);
+    }
+    return lacks;
+  }
+
+  /** Servers as this machine reaches them. */
+  public List<ServerLocation> fromHere(List<ServerLocation> inside) throws ClusterFailed {
+    List<ServerLocation> reached = new ArrayList<>();
+    for (ServerLocation server : inside) {
+      reached.add(fromHere(server));
+    }
+    return reached;
+  }
+
+  private ServerLocation fromHere(ServerLocation inside) throws ClusterFailed {
+    Map<String, Integer> ports = new LinkedHashMap<>();
+    String address = inside.address();
+    for (Map.Entry<String, Integer> port : inside.ports().entrySet()) {
+      InetSocketAddress reached = address(inside.node(), port.getValue());
+      ports.put(port.getKey(), reached.getPort());
+      address = reached.getHostString();
+    }
+    return new ServerLocation(
+        inside.node(), inside.number(), address, inside.data(), ports, ports, inside.optional());
+  }
+
+  /** Finds the processes of attached servers, so that they can be paused. */
+  public void findProcesses(List<ServerLocation> servers) throws ClusterFailed {
+    try {
+      for (ServerLocation server : servers) {
+        int port = server.ports().values().iterator().next();
+        if (!node(server.node()).findProcess(port)) {
+          lack(
+              "Minos does not see the process at port %d of %s, or that is process 1; a pod needs shareProcessNamespace"
+                  .formatted(port, server.node()),
+              Capability.PAUSE);
+        }
+      }
+    } catch (FaultNotInjected e) {
+      throw new ClusterFailed(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** Finds out whether the kernels of the hosts can reorder packets. */
+  protected final void findPacketLimits() throws FaultNotInjected {
+    if (ParallelTasks.each(nodes, FaultNotInjected.class, node -> HostNetwork.hasNetem(node.host()))
+        .contains(false)) {
+      lack(
+          "the kernel of a host has no netem; load the module sch_netem", Capability.PACKETS_NETEM);
+    }
+  }
+
+  public final void lack(String why, Capability... some) {
+    Stream.of(some).forEach(capability -> lacks.putIfAbsent(capability, why));
+  }
+
+  @Override
+  public Map<Capability, String> lacks() {
+    return lacks;
+  }
+
+  /** Asks on the host, since a forwarded port accepts connections even if the server does not. */
+  @Override
+  public List<String> silentPorts(ServerLocation inside, ServerLocation fromHere) {
+    return inside.ports().entrySet().stream()
+        .filter(port ->
+            !inside.optional().contains(port.getKey())
+                && !node(inside.node()).host().reaches(inside.address(), port.getValue()))
+        .map(port -> port.getKey() + " (" + port.getValue() + ")")
+        .toList();
+  }
+
+  @Override
+  public Map<String, String> description() {
+    Map<String, String> words = new TreeMap<>();
+    nodes.forEach(node -> words.put("address-" + node.name(), node.host().address()));
+    try {
+      ParallelTasks.each(
+              nodes,
+              FaultNotInjected.class,
+              node -> Map.entry(node.name(), node.host().clockOffsetMillis()))
+          .forEach(offset ->
+              words.put(NodeClock.OFFSET_FIELD + offset.getKey(), offset.getValue().toString()));
+    } catch (FaultNotInjected e) {
+      LOG.warn("the offsets of the clocks are unknown: {}", e.getMessage());
+    }
+    return words;
+  }
+
+  @Override
+  public void collectLogs(Path folder) throws IOException {
+    ParallelTasks.each(
+        nodes,
+        IOException.class,
+        node -> {
+          try {
+            node.collectLogs(folder.resolve(node.name()));
+          } catch (FaultNotInjected e) {
+            throw new IOException(e.getMessage(), e);
+          }
+          return node;
+        });
+  }
+
+  @Override
+  public void close() {
+    super.close();
+    if (!isClosed.getAndSet(true)) {
+      release(nodes);
+      removeHosts();
+    }
+  }
+
+  /** Heals these hosts, and removes their servers. */
+  public static void release(List<? extends RemoteNode> nodes) {
+    ParallelTasks.each(
+        nodes,
+        RuntimeException.class,
+        node -> {
+          node.release().ifPresent(left -> LOG.warn("{}: {}", node.name(), left));
+          return node;
+        });
+  }
+}

@@ -1,0 +1,84 @@
+package minos.host.remote;
+
+import java.time.Duration;
+import java.util.Deque;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.Semaphore;
+import minos.cluster.FaultNotInjected;
+import minos.local.CommandResult;
+import minos.local.UniqueNumber;
+
+/** Runs scripts in shells that stay open, since opening one takes up to a second. */
+final class RemoteShells implements AutoCloseable {
+  /**
+   * With the other programs of a host, that stays below the 10 channels that sshd allows for a
+   * connection.
+   */
+  private static final int SHELLS_MAX = 4;
+
+  private static final Duration ANSWER_DELAY_MAX = Duration.ofSeconds(5);
+
+  /** Reads pairs of a time limit and a script, each ended by a zero byte. */
+  private static final String LOOP =
+      """
+      while IFS= read -rd '' limit && IFS= read -rd '' script; do
+        timeout -k 1 "$limit" bash -c "$script" </dev/null 2>&1
+        printf '\\n%s%%d\\n' $?
+      done
+      """;
+
+  private final String mark = "minos-" + UniqueNumber.next() + " ";
+  private final RemoteAccess access;
+  private final Semaphore turns = new Semaphore(SHELLS_MAX, true);
+  private final Deque<ProgramDialogue> idle = new ConcurrentLinkedDeque<>();
+  private final Set<ProgramDialogue> all = ConcurrentHashMap.newKeySet();
+
+  RemoteShells(RemoteAccess access) {
+    this.access = access;
+  }
+
+  /**
+   * @throws FaultNotInjected if no answer came; the script is not repeated, since it may have run
+   */
+  CommandResult run(Duration limit, String script) throws FaultNotInjected {
+    turns.acquireUninterruptibly();
+    try {
+      ProgramDialogue shell = take();
+      shell.send(Math.max(1, limit.toSeconds()) + "\0" + script + "\0");
+      ProgramDialogue.Answer answer = shell.await(mark, limit.plus(ANSWER_DELAY_MAX));
+      if (answer.line().isEmpty()) {
+        shell.close();
+        all.remove(shell);
+        throw new FaultNotInjected(
+            "the answer to a command was lost, so it may or may not have run ("
+                + answer.lastLine()
+                + ")");
+      }
+      idle.push(shell);
+      return new CommandResult(
+          Integer.parseInt(answer.line().get().substring(mark.length())), answer.before());
+    } finally {
+      turns.release();
+    }
+  }
+
+  private ProgramDialogue take() throws FaultNotInjected {
+    for (ProgramDialogue shell = idle.poll(); shell != null; shell = idle.poll()) {
+      if (shell.isAlive()) {
+        return shell;
+      }
+      all.remove(shell);
+    }
+    ProgramDialogue shell =
+        new ProgramDialogue(access.asRoot(RemoteHost.ENVIRONMENT + LOOP.formatted(mark)));
+    all.add(shell);
+    return shell;
+  }
+
+  @Override
+  public void close() {
+    all.forEach(ProgramDialogue::close);
+  }
+}

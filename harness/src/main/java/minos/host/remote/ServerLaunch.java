@@ -1,0 +1,57 @@
+package minos.host.remote;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import minos.cluster.StoredFiles;
+import minos.host.cluster.FileGlob;
+import minos.local.ShellText;
+
+/**
+ * How a server is started on a {@link RemoteHost}; paths are those that the server sees.
+ *
+ * @param prelude lines for the shell that precede the command, such as a change of the folder
+ * @param files that it gets before it starts, unless it has them already
+ * @param logs files that are collected after the run
+ * @param layout tells the kind of a file by its name in {@code data}
+ */
+public record ServerLaunch(
+    String prelude,
+    List<String> command,
+    Map<String, String> environment,
+    List<GivenFile> files,
+    Path data,
+    List<FileGlob> logs,
+    BiPredicate<StoredFiles.Kind, String> layout) {
+
+  public record GivenFile(Path path, Content content, boolean isExecutable) {}
+
+  /** Provides the bytes of a file. */
+  public interface Content {
+    byte[] read() throws IOException;
+  }
+
+  /**
+   * The script {@code launch} of {@code node.sh}. Like a container, it takes the rest of its
+   * process group along when the server ends.
+   */
+  String script(String folder) {
+    String variables =
+        environment.entrySet().stream()
+            .map(each -> "export " + ShellText.word(each.getKey() + "=" + each.getValue()) + "\n")
+            .collect(Collectors.joining());
+    return """
+    echo $$ >%1$s/first
+    (
+    %2$s%3$s
+    exec %4$s
+    ) </dev/null >>%1$s/output 2>&1
+    echo $? >%1$s/exit
+    kill -9 0
+    """
+        .formatted(folder, variables, prelude, ShellText.words(command));
+  }
+}

@@ -1,0 +1,141 @@
+package minos.kubernetes;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import minos.cluster.FaultNotInjected;
+import minos.local.UniqueNumber;
+import minos.time.Polling;
+
+/**
+ * Finds the pods that somebody else has deployed, and adds an ephemeral container to each. That has
+ * its own processes, so that it can heal even if Kubernetes restarts the server.
+ */
+final class AttachedPods implements PodSource {
+  private static final String PREFIX = "minos-";
+
+  /** The container of an earlier run has ended by then, even if that was killed. */
+  private static final Duration EARLIER_RUN_LIMIT = Duration.ofSeconds(15);
+
+  private final Kubectl kubectl;
+  private final String selector;
+  private final String tools = PREFIX + UniqueNumber.next();
+  private final Set<String> taken = ConcurrentHashMap.newKeySet();
+
+  private AttachedPods(Kubectl kubectl, String selector) {
+    this.kubectl = kubectl;
+    this.selector = selector;
+  }
+
+  /**
+   * @param namespace empty for that of the context
+   * @param deletes whether the run deletes pods
+   */
+  static AttachedPods select(String namespace, String selector, int count, boolean deletes)
+      throws FaultNotInjected {
+    Kubectl cluster = Kubectl.current();
+    String usual =
+        namespace.isEmpty()
+            ? cluster
+                .run(
+                    "",
+                    "create",
+                    "configmap",
+                    "minos",
+                    "--dry-run=client",
+                    "--output=jsonpath={.metadata.namespace}")
+                .strip()
+            : namespace;
+    AttachedPods pods = new AttachedPods(cluster.in(usual.isEmpty() ? "default" : usual), selector);
+    KubernetesRights.attached(deletes).require(pods.kubectl);
+    List<PodStatus> found = PodStatus.list(pods.kubectl, selector);
+    if (found.size() != count) {
+      throw new FaultNotInjected(
+          "the selector %s matches %d pods in the namespace %s, not %d; correct 'attach'"
+              .formatted(selector, found.size(), pods.kubectl.namespace(), count));
+    }
+    for (PodStatus pod : found) {
+      if (!pod.isUp()) {
+        throw new FaultNotInjected(pod.delay());
+      }
+      if (pod.json().at("/spec/hostNetwork").asBoolean()) {
+        throw new FaultNotInjected(
+            "pod " + pod.name() + " uses the network of its machine, which faults must not change");
+      }
+    }
+    if (!Polling.untilAnswered(EARLIER_RUN_LIMIT, pods::areUnused)) {
+      throw new FaultNotInjected(
+          "another run of Minos uses the pods of " + selector + "; wait for its end");
+    }
+    return pods;
+  }
+
+  private boolean areUnused() throws FaultNotInjected {
+    return PodStatus.list(kubectl, selector).stream()
+        .flatMap(pod -> pod.running().stream())
+        .noneMatch(name -> name.matches(PREFIX + "\\d{9}"));
+  }
+
+  @Override
+  public Kubectl kubectl() {
+    return kubectl;
+  }
+
+  /** After a deletion, waits for the pod that its controller makes; that may have another name. */
+  @Override
+  public synchronized List<ReadyPod> provide(List<String> nodes) throws FaultNotInjected {
+    if (!Polling.untilAnswered(START_LIMIT, () -> fresh().size() >= nodes.size())) {
+      throw new FaultNotInjected(
+          "no new pod of "
+              + selector
+              + " is running after "
+              + START_LIMIT.toMinutes()
+              + " minutes");
+    }
+    List<PodStatus> pods = fresh().stream().limit(nodes.size()).toList();
+    for (PodStatus pod : pods) {
+      ObjectNode changed = pod.json().deepCopy();
+      changed.withObject("metadata").remove("resourceVersion");
+      changed
+          .withObject("spec")
+          .withArray("ephemeralContainers")
+          .add(PodManifests.tools(tools, Pods.toolsImage()));
+      String unused =
+          kubectl.run(
+              changed.toString(),
+              "replace",
+              "--raw",
+              "/api/v1/namespaces/%s/pods/%s/ephemeralcontainers"
+                  .formatted(kubectl.namespace(), pod.name()),
+              "--filename=-");
+      taken.add(pod.uid());
+    }
+    return awaitRunning(
+            selector, pods.stream().map(PodStatus::name).toList(), List.of(tools), tools::equals)
+        .stream()
+        .map(pod -> new ReadyPod(pod, tools))
+        .toList();
+  }
+
+  private List<PodStatus> fresh() throws FaultNotInjected {
+    return PodStatus.list(kubectl, selector).stream()
+        .filter(pod -> pod.isUp() && !taken.contains(pod.uid()))
+        .sorted(
+            Comparator.comparing((PodStatus pod) -> pod.name().length())
+                .thenComparing(PodStatus::name))
+        .toList();
+  }
+
+  @Override
+  public Optional<String> deletionObstacle() {
+    return Optional.empty();
+  }
+
+  /** Ephemeral containers cannot be removed; they end after their guards. */
+  @Override
+  public void close() {}
+}

@@ -1,0 +1,111 @@
+package minos.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import minos.cluster.FaultNotInjected;
+import minos.local.OwnerProcess;
+import minos.local.UniqueNumber;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A namespace that Minos makes for one run, and removes afterwards. */
+public record OwnNamespace(Kubectl kubectl) implements AutoCloseable {
+  /** Pods are refused until their account exists, and the default one comes a moment later. */
+  public static final String ACCOUNT = "minos";
+
+  /** In the pods of a job, {@code name/id} of its namespace; those that they make go with it. */
+  static final String PARENT_VARIABLE = "MINOS_PARENT_NAMESPACE";
+
+  private static final Logger LOG = LoggerFactory.getLogger(OwnNamespace.class);
+  private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
+  private static final String OWNER = "minos-owner";
+
+  /** Network faults need the capability NET_ADMIN, which only the level "privileged" allows. */
+  public static OwnNamespace create(Kubectl cluster) throws FaultNotInjected {
+    String name = "minos-" + UniqueNumber.next();
+    String unused =
+        cluster.create(
+            List.of(
+                Map.of(
+                    "apiVersion",
+                    "v1",
+                    "kind",
+                    "Namespace",
+                    "metadata",
+                    Map.of(
+                        "name",
+                        name,
+                        "labels",
+                        Map.of(
+                            MANAGED_BY,
+                            "minos",
+                            "pod-security.kubernetes.io/enforce",
+                            "privileged"),
+                        "annotations",
+                        Map.of(OWNER, OwnerProcess.self().label()),
+                        "ownerReferences",
+                        owners(System.getenv().getOrDefault(PARENT_VARIABLE, "")))),
+                Map.of(
+                    "apiVersion",
+                    "v1",
+                    "kind",
+                    "ServiceAccount",
+                    "metadata",
+                    Map.of("name", ACCOUNT, "namespace", name))));
+    return new OwnNamespace(cluster.in(name));
+  }
+
+  /** The value for {@link #PARENT_VARIABLE} and {@link #owners}. */
+  String reference() throws FaultNotInjected {
+    return kubectl.namespace()
+        + "/"
+        + kubectl
+            .run("", "get", "namespace", kubectl.namespace(), "--output=jsonpath={.metadata.uid}")
+            .strip();
+  }
+
+  /** Makes Kubernetes remove an object with a namespace; none for an empty reference. */
+  static List<Object> owners(String reference) {
+    String[] parts = reference.split("/", 2);
+    return parts.length < 2
+        ? List.of()
+        : List.of(
+            Map.of("apiVersion", "v1", "kind", "Namespace", "name", parts[0], "uid", parts[1]));
+  }
+
+  /**
+   * Removes the namespaces of processes of this machine that have ended; returns a line for each.
+   */
+  public static List<String> removeLeftovers() {
+    Kubectl cluster = Kubectl.current();
+    List<String> done = new ArrayList<>();
+    try {
+      for (JsonNode namespace : cluster.list("namespaces", MANAGED_BY + "=minos")) {
+        JsonNode metadata = namespace.path("metadata");
+        if (!metadata.has("deletionTimestamp")
+            && OwnerProcess.parse(metadata.path("annotations").path(OWNER).asText())
+                .filter(OwnerProcess::isGone)
+                .isPresent()) {
+          new OwnNamespace(cluster.in(metadata.path("name").asText())).close();
+          done.add("removed the namespace of a killed run: " + metadata.path("name").asText());
+        }
+      }
+    } catch (FaultNotInjected e) {
+      // The start of the run names the right that is missing.
+    }
+    return done;
+  }
+
+  @Override
+  public void close() {
+    try {
+      String unused =
+          kubectl.run(
+              "", "delete", "namespace", kubectl.namespace(), "--wait=false", "--ignore-not-found");
+    } catch (FaultNotInjected e) {
+      LOG.warn("the namespace {} remains: {}", kubectl.namespace(), e.getMessage());
+    }
+  }
+}

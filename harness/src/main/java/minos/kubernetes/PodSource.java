@@ -1,0 +1,70 @@
+package minos.kubernetes;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import minos.cluster.FaultNotInjected;
+import minos.time.Polling;
+
+/** Provides the pods of a cluster. */
+interface PodSource extends AutoCloseable {
+  /** Long enough to pull a large image. */
+  Duration START_LIMIT = Duration.ofMinutes(5);
+
+  /**
+   * @param tools its running container in which Minos runs its scripts
+   */
+  record ReadyPod(PodStatus status, String tools) {}
+
+  Kubectl kubectl();
+
+  /** The pods of some nodes that have none, in the same order. */
+  List<ReadyPod> provide(List<String> nodes) throws FaultNotInjected;
+
+  /** Why no pod can be deleted; empty if one can. */
+  Optional<String> deletionObstacle();
+
+  /** Waits until these containers run in these pods, and returns the pods in the same order. */
+  default List<PodStatus> awaitRunning(
+      String selector, List<String> pods, List<String> containers, Predicate<String> mayFail)
+      throws FaultNotInjected {
+    Map<String, PodStatus> seen = new HashMap<>();
+    Predicate<String> isLate =
+        name ->
+            !seen.containsKey(name)
+                || !seen.get(name).isUp()
+                || !seen.get(name).running().containsAll(containers);
+    boolean areUp =
+        Polling.untilAnswered(
+            START_LIMIT,
+            () -> {
+              for (PodStatus pod : PodStatus.list(kubectl(), selector)) {
+                seen.put(pod.name(), pod);
+                Optional<String> failure =
+                    pod.failure(mayFail).filter(any -> pods.contains(pod.name()));
+                if (failure.isPresent()) {
+                  throw new FaultNotInjected(failure.get());
+                }
+              }
+              return pods.stream().noneMatch(isLate);
+            });
+    if (!areUp) {
+      String late = pods.stream().filter(isLate).findFirst().orElseThrow();
+      throw new FaultNotInjected(
+          Optional.ofNullable(seen.get(late))
+                  .map(PodStatus::delay)
+                  .orElse("pod " + late + " is gone")
+              + ", after "
+              + START_LIMIT.toMinutes()
+              + " minutes");
+    }
+    return pods.stream().map(name -> Objects.requireNonNull(seen.get(name))).toList();
+  }
+
+  @Override
+  void close();
+}

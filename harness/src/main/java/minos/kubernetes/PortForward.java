@@ -1,0 +1,106 @@
+package minos.kubernetes;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import minos.cluster.FaultNotInjected;
+import minos.host.cluster.ServerLocation;
+import minos.host.remote.ProgramDialogue;
+import minos.host.remote.RemoteHost;
+import minos.local.FreePorts;
+import minos.local.LocalProgram;
+import minos.text.BundledText;
+import minos.time.Polling;
+
+/**
+ * Makes the ports of a node reachable at fixed ports of this machine, whichever pod it has. They
+ * are closed while the server is down, so that clients are refused, and know that nothing was sent.
+ */
+final class PortForward implements AutoCloseable {
+  private static final int FIRST_PORT_IN_POD = 65_200;
+  private static final Duration PAUSE = Duration.ofMillis(100);
+
+  /** Ends kubectl when Minos does, even by kill -9. */
+  private static final String TIED =
+      "exec 3<&0; \"$@\" >/dev/null 2>&1 & child=$!; { cat <&3; kill $child; } >/dev/null 2>&1 &"
+          + " wait $child";
+
+  private final PodAccess pod;
+  private final RemoteHost host;
+  private final List<Integer> ports;
+  private final List<Integer> local = new ArrayList<>();
+  private volatile Optional<ProgramDialogue> kubectl = Optional.empty();
+  private volatile boolean isClosed;
+
+  PortForward(PodAccess pod, RemoteHost host, List<Integer> ports) throws IOException {
+    this.pod = pod;
+    this.host = host;
+    this.ports = ports;
+    while (local.size() < ports.size()) {
+      local.add(FreePorts.find());
+    }
+    Thread.ofPlatform().daemon().name("minos-port-forward").start(this::keepOpen);
+  }
+
+  InetSocketAddress address(int port) {
+    return new InetSocketAddress(ServerLocation.LOCALHOST, local.get(ports.indexOf(port)));
+  }
+
+  /** Starts the other ends in a pod that is new. */
+  void enterPod() throws FaultNotInjected {
+    for (int at = 0; at < ports.size(); at++) {
+      host.launch(
+          List.of(
+              "perl",
+              "-e",
+              BundledText.of(PortForward.class, "forward.pl"),
+              String.valueOf(FIRST_PORT_IN_POD + at),
+              host.address() + ":" + ports.get(at)));
+    }
+  }
+
+  private void keepOpen() {
+    while (!isClosed) {
+      if (kubectl.filter(ProgramDialogue::isAlive).isEmpty()
+          && host.isConnected()
+          && ports.stream().anyMatch(port -> host.reaches(host.address(), port))) {
+        open();
+      }
+      Polling.pause(PAUSE);
+    }
+  }
+
+  private synchronized void open() {
+    interrupt();
+    List<String> pairs =
+        IntStream.range(0, ports.size())
+            .mapToObj(at -> local.get(at) + ":" + (FIRST_PORT_IN_POD + at))
+            .toList();
+    try {
+      if (!isClosed) {
+        kubectl =
+            Optional.of(
+                new ProgramDialogue(
+                    LocalProgram.of("sh", "-c", TIED, "sh")
+                        .and(pod.portForward().and(pairs).words())));
+      }
+    } catch (FaultNotInjected e) {
+      // Clients are refused until the next attempt.
+    }
+  }
+
+  /** Closes the ports until the server listens again. */
+  synchronized void interrupt() {
+    kubectl.ifPresent(ProgramDialogue::close);
+  }
+
+  @Override
+  public void close() {
+    isClosed = true;
+    interrupt();
+  }
+}

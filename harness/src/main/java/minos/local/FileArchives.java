@@ -1,0 +1,75 @@
+package minos.local;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Packs files of this machine for another one, with tar. */
+public final class FileArchives {
+  private static final Duration LIMIT = Duration.ofMinutes(15);
+  private static final long BYTES_MAX = 2L << 30;
+
+  private FileArchives() {}
+
+  /**
+   * The names in the folder of a project, but for results and hidden files other than {@code
+   * .minos}.
+   *
+   * @throws IOException if they have more than 2 GB
+   */
+  public static List<String> projectFiles(Path folder) throws IOException {
+    List<String> names;
+    try (Stream<Path> children = Files.list(folder)) {
+      names =
+          children
+              .map(child -> child.getFileName().toString())
+              .filter(name ->
+                  name.equals(".minos") || !(name.startsWith(".") || name.equals("results")))
+              .sorted()
+              .toList();
+    }
+    long bytes = 0;
+    for (String name : names) {
+      try (Stream<Path> files = Files.walk(folder.resolve(name))) {
+        for (Iterator<Path> each = files.iterator(); each.hasNext(); ) {
+          bytes += each.next().toFile().length();
+          if (bytes > BYTES_MAX) {
+            throw new IOException(folder + " has more than 2 GB");
+          }
+        }
+      } catch (UncheckedIOException e) {
+        throw new IOException(e.getMessage(), e);
+      }
+    }
+    return names;
+  }
+
+  /**
+   * @param files and folders, relative to the folder
+   */
+  public static void pack(Path folder, List<String> files, Path archive) throws IOException {
+    require(
+        LocalProgram.of("tar", "-cf", archive.toString(), "-T", "/dev/null", "--")
+            .and(files)
+            .in(folder)
+            .run(LIMIT));
+  }
+
+  public static void unpack(Path archive, Path folder) throws IOException {
+    require(
+        LocalProgram.of("tar", "-xf", archive.toString(), "--no-same-owner")
+            .in(Files.createDirectories(folder))
+            .run(LIMIT));
+  }
+
+  private static void require(CommandResult tar) throws IOException {
+    if (!tar.succeeded()) {
+      throw new IOException("tar " + tar.failure());
+    }
+  }
+}

@@ -1,0 +1,15 @@
+package minos.local;
+
+import java.security.SecureRandom;
+
+/** Tells the things of one run from those of all others, also of runs with the same seed. */
+public final class UniqueNumber {
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  private UniqueNumber() {}
+
+  /** A number with nine digits, below 900,000,000. */
+  public static long next() {
+    return RANDOM.nextLong(100_000_000, 900_000_000);
+  }
+}

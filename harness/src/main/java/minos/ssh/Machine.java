@@ -1,0 +1,115 @@
+package minos.ssh;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import minos.cluster.FaultNotInjected;
+import minos.host.cluster.ServerLocation;
+import minos.host.remote.RemoteAccess;
+import minos.host.remote.RemoteHost;
+import minos.local.CommandResult;
+import minos.local.FreePorts;
+import minos.local.LocalProgram;
+import minos.local.ShellText;
+
+/** A machine that Minos has logged in at. */
+final class Machine implements RemoteAccess, AutoCloseable {
+  /** Holds all that Minos puts on a machine. */
+  static final String HOME = "/var/lib/minos";
+
+  private final SshConnection connection;
+  private final String address;
+  private final Map<Integer, Integer> forwarded = new ConcurrentHashMap<>();
+  private volatile MachineSurvey survey = new MachineSurvey(Map.of());
+  private volatile String prelude = "";
+
+  /**
+   * @param host as in {@code --hosts}: {@code db1} or {@code db1=10.0.0.1}
+   */
+  Machine(String host, Path socket) {
+    String[] parts = host.split("=", 2);
+    this.connection = new SshConnection(parts[0], socket);
+    this.address = parts.length == 2 ? parts[1] : "";
+  }
+
+  String destination() {
+    return connection.destination();
+  }
+
+  /** Logs in, or in again after a reboot; changes nothing there. */
+  MachineSurvey logIn() throws FaultNotInjected {
+    connection.open();
+    survey = MachineSurvey.of(connection);
+    for (Map.Entry<Integer, Integer> port : forwarded.entrySet()) {
+      connection.forward(port.getValue(), addresses().address(), port.getKey());
+    }
+    return survey;
+  }
+
+  MachineSurvey survey() {
+    return survey;
+  }
+
+  RemoteHost.Addresses addresses() throws FaultNotInjected {
+    return survey.addresses(address);
+  }
+
+  /** Whether it sees this machine's own address; not so behind a jump host or NAT. */
+  boolean isNear() throws FaultNotInjected {
+    try {
+      return NetworkInterface.getByInetAddress(InetAddress.getByName(addresses().clientAddress()))
+          != null;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  InetSocketAddress reach(int port) throws FaultNotInjected, IOException {
+    if (isNear()) {
+      return new InetSocketAddress(addresses().address(), port);
+    }
+    if (!forwarded.containsKey(port)) {
+      int local = FreePorts.find();
+      connection.forward(local, addresses().address(), port);
+      forwarded.put(port, local);
+    }
+    return new InetSocketAddress(ServerLocation.LOCALHOST, forwarded.getOrDefault(port, 0));
+  }
+
+  /** Sets the lines for a shell that lead to the folder and the programs of the server. */
+  void enterServerBy(String lines) {
+    prelude = lines;
+  }
+
+  String prelude() {
+    return prelude;
+  }
+
+  @Override
+  public LocalProgram asRoot(String script) {
+    return connection.command(
+        Stream.concat(
+                survey.isRoot() ? Stream.of() : Stream.of("sudo", "-n"),
+                Stream.of("bash", "-c", script))
+            .toList());
+  }
+
+  @Override
+  public CommandResult runBesideServer(Duration limit, List<String> words) {
+    return connection
+        .command(List.of("sh", "-c", prelude + "\nexec " + ShellText.words(words)))
+        .run(limit);
+  }
+
+  @Override
+  public void close() {
+    connection.close();
+  }
+}

@@ -1,0 +1,68 @@
+package minos.ssh;
+
+import java.util.Optional;
+import minos.cluster.ClockSetting;
+import minos.cluster.Evidence;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.NodeClock;
+import minos.host.clock.PeriodicShift;
+import minos.host.remote.RemoteHost;
+
+/** Sets the wall clock of a whole machine, and stops its time synchronisation meanwhile. */
+final class MachineClock implements NodeClock {
+  private static final long TOLERANCE_MILLIS = 100;
+
+  private final RemoteHost host;
+
+  /** How far it was ahead of this machine before any fault. */
+  private final long usual;
+
+  private Optional<PeriodicShift> strobe = Optional.empty();
+
+  MachineClock(RemoteHost host) throws FaultNotInjected {
+    this.host = host;
+    this.usual = host.clockOffsetMillis();
+  }
+
+  @Override
+  public synchronized Evidence set(ClockSetting setting) throws FaultNotInjected {
+    strobe.ifPresent(PeriodicShift::end);
+    strobe = Optional.empty();
+    return switch (setting) {
+      case ClockSetting.Right() -> {
+        String unused = host.control("restore_clock");
+        yield Evidence.of(verified(0));
+      }
+      case ClockSetting.Jump(long millis) -> {
+        shift(millis);
+        yield Evidence.of(verified(millis));
+      }
+      case ClockSetting.Strobe(long millis, long period) -> {
+        shift(millis);
+        String seen = verified(millis);
+        strobe = Optional.of(new PeriodicShift(period, 0, millis, this::shift));
+        yield Evidence.of("%s, and back to the right time, every %d ms".formatted(seen, period));
+      }
+      case ClockSetting.Rate any ->
+          throw new FaultNotInjected(host.name() + ": the rate of its clocks cannot be changed");
+    };
+  }
+
+  private void shift(long millis) throws FaultNotInjected {
+    String unused = host.control("clock " + millis);
+  }
+
+  private String verified(long millis) throws FaultNotInjected {
+    long offset = offsetMillis();
+    if (Math.abs(offset - millis) > TOLERANCE_MILLIS) {
+      throw new FaultNotInjected(
+          "%s has a clock offset of %+d ms, not %+d ms".formatted(host.name(), offset, millis));
+    }
+    return "%s: wall clock %+d ms, as read on the machine".formatted(host.name(), offset);
+  }
+
+  @Override
+  public long offsetMillis() throws FaultNotInjected {
+    return host.clockOffsetMillis() - usual;
+  }
+}

@@ -1,0 +1,157 @@
+package minos.ssh;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import minos.cluster.Capability;
+import minos.cluster.FaultNotInjected;
+import minos.host.remote.RemoteHost;
+import minos.host.remote.RemoteServers;
+import minos.local.CommandResult;
+
+/**
+ * What a machine has; finding that out changes nothing there.
+ *
+ * @param facts by the names in {@link #SCRIPT}
+ */
+record MachineSurvey(Map<String, String> facts) {
+  /** Its existence says that Minos may break the machine. */
+  static final String MARKER = "/etc/minos-test-machine";
+
+  private static final Duration LIMIT = Duration.ofSeconds(15);
+  private static final List<String> BASICS =
+      List.of("flock", "setsid", "setpriv", "timeout", "tar", "gzip", "find");
+
+  /**
+   * For sh, since the machine may have no bash. Process 1 tells one boot of a container from the
+   * next.
+   */
+  private static final String SCRIPT =
+      """
+      PATH=$PATH:/usr/sbin:/sbin
+      echo "user=$(id -u):$(id -g)"
+      echo "connection=$SSH_CONNECTION"
+      echo "bash=$(bash -c 'echo ${EPOCHREALTIME:+5}' 2>/dev/null)"
+      echo "kernel=$(cat /proc/sys/kernel/random/boot_id)"
+      echo "boot=$(cat /proc/sys/kernel/random/boot_id) $(cut -d' ' -f22 /proc/1/stat)"
+      [ -e %s ] && echo marked=yes
+      { [ -e /.dockerenv ] || [ -e /run/.containerenv ] || systemd-detect-virt -qc 2>/dev/null; } && echo container=yes
+      [ "$(id -u)" = 0 ] || sudo='sudo -n'
+      $sudo bash -c true 2>/dev/null && echo root=yes
+      $sudo bash -c "PATH=$PATH; iptables -w -S" >/dev/null 2>&1 && echo iptables=yes
+      for program in %s ip tc perl; do command -v $program >/dev/null && echo $program=yes; done
+      true
+      """
+          .formatted(MARKER, String.join(" ", BASICS));
+
+  static MachineSurvey of(SshConnection connection) throws FaultNotInjected {
+    CommandResult result = connection.command(List.of("sh", "-s")).run(LIMIT, SCRIPT);
+    if (!result.succeeded()) {
+      throw new FaultNotInjected("its shell " + result.failure());
+    }
+    return parse(result.output());
+  }
+
+  static MachineSurvey parse(String printed) {
+    return new MachineSurvey(
+        printed
+            .lines()
+            .map(line -> line.split("=", 2))
+            .filter(pair -> pair.length == 2)
+            .collect(
+                Collectors.toMap(pair -> pair[0], pair -> pair[1], (first, second) -> second)));
+  }
+
+  private String fact(String name) {
+    return facts.getOrDefault(name, "");
+  }
+
+  private boolean has(String name) {
+    return !fact(name).isEmpty();
+  }
+
+  /** The ids of the user and the group: {@code 1000:1000}. */
+  String user() {
+    return fact("user");
+  }
+
+  boolean isRoot() {
+    return user().startsWith("0:");
+  }
+
+  boolean isMarked() {
+    return has("marked");
+  }
+
+  /** Changes whenever the machine boots. */
+  String boot() {
+    return fact("boot");
+  }
+
+  /**
+   * @param address at which other nodes reach it; empty for the one at which Minos has logged in
+   */
+  RemoteHost.Addresses addresses(String address) throws FaultNotInjected {
+    String[] words = fact("connection").split(" ", -1);
+    if (words.length != 4 || (address.isEmpty() && words[2].contains(":"))) {
+      throw new FaultNotInjected(
+          "Minos does not know its IPv4 address; give it as in --hosts db1=10.0.0.1");
+    }
+    return new RemoteHost.Addresses(
+        address.isEmpty() ? words[2] : address,
+        words[0],
+        OptionalInt.of(Integer.parseInt(words[3])));
+  }
+
+  /** Why no server can run there, apart from the marker. */
+  Optional<String> obstacle() {
+    if (!has("bash")) {
+      return Optional.of("it has no bash 5; install it");
+    }
+    if (!has("root")) {
+      return Optional.of(
+          "sudo does not work without a password; allow that in /etc/sudoers.d, or log in as root");
+    }
+    return BASICS.stream()
+        .filter(program -> !has(program))
+        .findFirst()
+        .map(program ->
+            "it has no " + program + "; install coreutils, findutils, gzip, tar and util-linux");
+  }
+
+  /** The faults that it lacks the means for, with the reasons. */
+  Map<Capability, String> lacks() {
+    Map<Capability, String> lacks = new EnumMap<>(Capability.class);
+    if (!has("iptables")) {
+      RemoteServers.NETWORK_FAULTS.forEach(it -> lacks.put(it, "iptables does not work"));
+    }
+    if (!has("tc") || !has("ip")) {
+      RemoteServers.PACKET_FAULTS.forEach(
+          it -> lacks.putIfAbsent(it, "it has no tc; install iproute2"));
+    }
+    if (!has("perl")) {
+      RemoteServers.PACKET_FAULTS.forEach(it -> lacks.putIfAbsent(it, "it has no perl"));
+    }
+    if (has("container") || fact("kernel").equals(ownKernel())) {
+      lacks.put(
+          Capability.CLOCK_WALL,
+          "it is a container, or the machine that runs Minos, so its clock is not its own");
+    }
+    return lacks;
+  }
+
+  private static String ownKernel() {
+    try {
+      return Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
+    } catch (IOException e) {
+      return "not Linux";
+    }
+  }
+}

@@ -1,0 +1,246 @@
+package minos.ssh;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import minos.cluster.Capability;
+import minos.cluster.ClusterFailed;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.StartProgress;
+import minos.host.ParallelTasks;
+import minos.host.remote.RemoteHost;
+import minos.host.remote.RemoteServers;
+import minos.host.remote.ServerLaunch;
+import minos.local.Folders;
+import minos.local.LocalProgram;
+import minos.text.MinosCommandName;
+import minos.time.Time;
+
+/** The servers of a cluster on machines, one on each. */
+public final class Machines extends RemoteServers {
+  static final String RUN_FOLDER = Machine.HOME + "/run";
+
+  /** The data folder of each server. */
+  public static final Path DATA = Path.of(RUN_FOLDER, "data");
+
+  private static final String NOBODY = "65534:65534";
+
+  private final Map<String, Machine> machines;
+  private final Map<String, MachineNode> byName;
+  private final Path local;
+
+  private Machines(List<MachineNode> nodes, Map<String, Machine> machines, Path local, Time time)
+      throws FaultNotInjected {
+    super(nodes, time);
+    this.machines = machines;
+    this.byName = nodes.stream().collect(Collectors.toMap(MachineNode::name, node -> node));
+    this.local = local;
+    for (Machine machine : machines.values()) {
+      machine
+          .survey()
+          .lacks()
+          .forEach((capability, why) -> lack(machine.destination() + ": " + why, capability));
+      if (!machine.isNear()
+          || !machine.addresses().clientAddress().equals(nodes.getFirst().host().clientAddress())) {
+        lack(
+            "clients do not reach " + machine.destination() + " directly",
+            Capability.PARTITION_CLIENT);
+      }
+    }
+    findPacketLimits();
+  }
+
+  /** Why no machine can be reached from here; empty if that depends on the machines. */
+  public static Optional<String> unavailable() {
+    return LocalProgram.find("ssh").isPresent()
+        ? Optional.empty()
+        : Optional.of("there is no ssh on the PATH; install OpenSSH");
+  }
+
+  /**
+   * Logs in everywhere, and changes no machine unless all are fit and marked.
+   *
+   * @param hosts see {@link minos.cluster.Deployment#hosts}
+   */
+  public static Machines connect(
+      List<String> names, List<String> hosts, Time time, StartProgress progress)
+      throws ClusterFailed {
+    progress.at("logging in", "");
+    Path local = Folders.createTemporary("minos-ssh-");
+    Map<String, Machine> machines = new LinkedHashMap<>();
+    names.forEach(
+        name -> machines.put(name, new Machine(hosts.get(machines.size()), local.resolve(name))));
+    List<MachineNode> nodes = new ArrayList<>();
+    try {
+      List<Machine> all = List.copyOf(machines.values());
+      ParallelTasks.each(
+          all, FaultNotInjected.class, machine -> named(machine, () -> requireFit(machine, hosts)));
+      requireApart(all);
+      for (Map.Entry<String, Machine> each : machines.entrySet()) {
+        nodes.add(new MachineNode(each.getKey(), each.getValue(), local));
+      }
+      ParallelTasks.each(
+          nodes,
+          FaultNotInjected.class,
+          node -> {
+            Machine machine = all.get(nodes.indexOf(node));
+            return named(machine, () -> node.connect(machine.addresses()));
+          });
+      return new Machines(nodes, machines, local, time);
+    } catch (FaultNotInjected | IOException e) {
+      release(nodes);
+      machines.values().forEach(Machine::close);
+      Folders.deleteTemporary(local);
+      throw new ClusterFailed(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private interface Step {
+    void run() throws FaultNotInjected;
+  }
+
+  private static Machine named(Machine machine, Step step) throws FaultNotInjected {
+    try {
+      step.run();
+      return machine;
+    } catch (FaultNotInjected e) {
+      throw new FaultNotInjected(machine.destination() + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static void requireFit(Machine machine, List<String> hosts) throws FaultNotInjected {
+    MachineSurvey survey = machine.logIn();
+    Optional<String> obstacle = survey.obstacle();
+    if (obstacle.isPresent()) {
+      throw new FaultNotInjected(obstacle.get());
+    }
+    if (!survey.isMarked()) {
+      throw new FaultNotInjected(
+          "it is not marked as a test machine; %s doctor --fix --hosts %s shows what Minos would change, and asks"
+              .formatted(MinosCommandName.get(), String.join(",", hosts)));
+    }
+    RemoteHost.Addresses unused = machine.addresses();
+  }
+
+  /** Faults tell nodes and Minos by their addresses. */
+  private static void requireApart(List<Machine> machines) throws FaultNotInjected {
+    Map<String, String> owners = new HashMap<>();
+    for (Machine machine : machines) {
+      String other = owners.put(machine.addresses().address(), machine.destination());
+      if (other != null) {
+        throw new FaultNotInjected(
+            "%s and %s both have the address %s; give each its own, as in --hosts db1=10.0.0.1"
+                .formatted(other, machine.destination(), machine.addresses().address()));
+      }
+    }
+    for (Machine machine : machines) {
+      String node = owners.get(machine.addresses().clientAddress());
+      if (node != null) {
+        throw new FaultNotInjected(
+            "Minos reaches %s from %s, so faults would cut it off; run it on a machine that is no node"
+                .formatted(machine.destination(), node));
+      }
+    }
+  }
+
+  /** Puts the files of a store on the machines of some nodes. */
+  public void install(MachineInstallation installation, List<String> names, StartProgress progress)
+      throws FaultNotInjected {
+    installation.ensureOn(
+        names.stream().map(name -> node(name).host()).toList(),
+        local.resolve("files.tar"),
+        progress);
+    names.forEach(name ->
+        machine(name)
+            .enterServerBy(
+                "cd %s; PATH=$PWD/.minos/bin:$PATH".formatted(installation.remoteFolder())));
+  }
+
+  /**
+   * Sets how a server is started: in the folder of its installation, as the user who has logged in.
+   *
+   * @param refusesRoot whether it runs as nobody if that is root
+   */
+  public void use(String node, ServerLaunch launch, boolean refusesRoot) throws FaultNotInjected {
+    MachineSurvey survey = machine(node).survey();
+    String user = survey.isRoot() && refusesRoot ? NOBODY : survey.user();
+    String[] ids = user.split(":", 2);
+    String unused =
+        node(node).host().output("mkdir -p %1$s && chown %2$s %1$s".formatted(DATA, user));
+    List<String> command =
+        Stream.concat(
+                Stream.of("setpriv", "--reuid", ids[0], "--regid", ids[1], "--init-groups", "--"),
+                launch.command().stream())
+            .toList();
+    node(node)
+        .use(
+            new ServerLaunch(
+                machine(node).prelude()
+                    + "; export HOME=$(getent passwd "
+                    + ids[0]
+                    + " | cut -d: -f6)",
+                command,
+                launch.environment(),
+                launch.files(),
+                launch.data(),
+                launch.logs(),
+                launch.layout()));
+  }
+
+  /** Enables power losses of a node. */
+  public void use(String node, PowerSwitch power) {
+    Objects.requireNonNull(byName.get(node)).use(power);
+  }
+
+  /** The name by which ssh knows the machine of a node. */
+  public String destination(String node) {
+    return machine(node).destination();
+  }
+
+  private Machine machine(String node) {
+    return Objects.requireNonNull(machines.get(node));
+  }
+
+  @Override
+  public InetSocketAddress address(String node, int port) throws ClusterFailed {
+    try {
+      return machine(node).reach(port);
+    } catch (FaultNotInjected | IOException e) {
+      throw new ClusterFailed(destination(node) + ": " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public Map<Capability, String> prepareClocks(List<String> names) {
+    try {
+      for (String name : lacks().containsKey(Capability.CLOCK_WALL) ? List.<String>of() : names) {
+        node(name).use(new MachineClock(node(name).host()));
+      }
+      return Map.of();
+    } catch (FaultNotInjected e) {
+      return Map.of(Capability.CLOCK_WALL, String.valueOf(e.getMessage()));
+    }
+  }
+
+  @Override
+  public Map<String, String> description() {
+    Map<String, String> words = super.description();
+    machines.forEach((node, machine) -> words.put("machine-" + node, machine.destination()));
+    return words;
+  }
+
+  @Override
+  protected void removeHosts() {
+    machines.values().forEach(Machine::close);
+    Folders.deleteTemporary(local);
+  }
+}

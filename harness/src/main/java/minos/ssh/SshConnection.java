@@ -1,0 +1,107 @@
+package minos.ssh;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import minos.cluster.FaultNotInjected;
+import minos.host.remote.ProgramDialogue;
+import minos.local.CommandResult;
+import minos.local.Folders;
+import minos.local.LocalProgram;
+import minos.local.ShellText;
+
+/**
+ * One login at a machine, which all commands share. It ends with Minos, since it reads from a pipe.
+ */
+final class SshConnection implements AutoCloseable {
+  private static final Duration LOGIN_LIMIT = Duration.ofSeconds(15);
+  private static final String CONNECTED = "minos: connected";
+
+  private final String destination;
+  private final Path socket;
+  private volatile Optional<ProgramDialogue> master = Optional.empty();
+
+  /**
+   * @param socket short enough for a Unix socket, in a folder that only this user can enter
+   */
+  SshConnection(String destination, Path socket) {
+    this.destination = destination;
+    this.socket = socket;
+  }
+
+  String destination() {
+    return destination;
+  }
+
+  /** Logs in, without ever asking for a password. */
+  void open() throws FaultNotInjected {
+    close();
+    ProgramDialogue login =
+        new ProgramDialogue(
+            ssh(
+                    "ControlMaster=yes",
+                    "ControlPersist=no",
+                    "ConnectTimeout=10",
+                    "ServerAliveInterval=2",
+                    "ServerAliveCountMax=10")
+                .and("--", destination, "echo " + CONNECTED + "; exec cat"));
+    ProgramDialogue.Answer answer = login.await(CONNECTED, LOGIN_LIMIT);
+    if (answer.line().isEmpty()) {
+      login.close();
+      throw new FaultNotInjected(
+          "cannot log in (%s); make 'ssh %s true' work without a question"
+              .formatted(answer.lastLine(), destination));
+    }
+    master = Optional.of(login);
+  }
+
+  /**
+   * Runs a program as the user who has logged in. Without the proxy that fails, ssh would log in
+   * anew if the connection were gone.
+   */
+  LocalProgram command(List<String> words) {
+    return ssh("ControlMaster=no", "ProxyCommand=false", "ClearAllForwardings=yes")
+        .and("--", destination, ShellText.words(words));
+  }
+
+  /** Makes a port of the machine reachable at one of this machine. */
+  void forward(int local, String address, int port) throws FaultNotInjected {
+    CommandResult result =
+        ssh()
+            .and(
+                "-O",
+                "forward",
+                "-L",
+                "127.0.0.1:%d:%s:%d".formatted(local, address, port),
+                "--",
+                destination)
+            .run(LOGIN_LIMIT);
+    if (!result.succeeded()) {
+      throw new FaultNotInjected("forwarding port " + port + " " + result.failure());
+    }
+  }
+
+  private LocalProgram ssh(String... options) {
+    return LocalProgram.of(
+            "ssh",
+            "-T",
+            "-S",
+            socket.toString(),
+            "-o",
+            "BatchMode=yes",
+            "-o",
+            "LogLevel=ERROR",
+            "-o",
+            "RemoteCommand=none")
+        .and(Stream.of(options).flatMap(option -> Stream.of("-o", option)).toList());
+  }
+
+  @Override
+  public void close() {
+    master.ifPresent(ProgramDialogue::close);
+    master = Optional.empty();
+    Folders.deleteTemporary(socket);
+  }
+}

@@ -1,0 +1,81 @@
+package minos.store.parse;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import minos.host.cluster.ServerPort;
+import minos.store.description.Attachment;
+import minos.yaml.MalformedYamlException;
+import minos.yaml.YamlFields;
+import minos.yaml.YamlNode;
+
+/** Parses the key {@code attach}: addresses, or a selector of pods. */
+final class AttachmentParser {
+  static final String KEY = "attach";
+
+  private static final Pattern ADDRESS =
+      Pattern.compile("([A-Za-z0-9][A-Za-z0-9._-]*|\\[[0-9a-fA-F:]+\\]):(\\d{1,5})");
+  private static final List<String> FOR_STARTING =
+      List.of("command", "image", "build", "versions", "count", "compose", "joins");
+  private static final int PORT_MAX = 65_535;
+
+  private AttachmentParser() {}
+
+  /**
+   * @param ports of the servers; an address gives the number of the first
+   */
+  static Optional<Attachment> parse(YamlFields keys, List<ServerPort> ports)
+      throws MalformedYamlException {
+    if (keys.node(KEY).isEmpty()) {
+      return Optional.empty();
+    }
+    for (String key : FOR_STARTING) {
+      if (keys.node(key).isPresent()) {
+        throw keys.error(
+            key,
+            "and 'attach' exclude each other, since Minos starts no attached server; keep one");
+      }
+    }
+    boolean arePods = keys.node(KEY).orElseThrow() instanceof YamlNode.Mapping;
+    Optional<ServerPort> unknown =
+        ports.stream().skip(arePods ? 0 : 1).filter(port -> port.number().isEmpty()).findFirst();
+    if (unknown.isPresent()) {
+      throw keys.error(
+          KEY,
+          "needs the number of the port %s; write 'ports: [{%1$s: 2379}]'"
+              .formatted(unknown.get().name()));
+    }
+    return Optional.of(arePods ? pods(keys.parts(KEY).getFirst()) : addresses(keys));
+  }
+
+  private static Attachment addresses(YamlFields keys) throws MalformedYamlException {
+    List<Attachment.Address> all = new ArrayList<>();
+    for (String text : keys.texts(KEY)) {
+      Matcher parts = ADDRESS.matcher(text);
+      if (!parts.matches() || Integer.parseInt(parts.group(2)) > PORT_MAX) {
+        throw keys.error(KEY, "has '" + text + "'; use a host and a port, such as db1:2379");
+      }
+      Attachment.Address address =
+          new Attachment.Address(parts.group(1), Integer.parseInt(parts.group(2)));
+      if (all.contains(address)) {
+        throw keys.error(KEY, "has '" + text + "' twice; list each server once");
+      }
+      all.add(address);
+    }
+    return new Attachment.Addresses(all);
+  }
+
+  private static Attachment pods(YamlFields part) throws MalformedYamlException {
+    part.requireKnownKeys(List.of("selector", "namespace", "pods"));
+    String selector = part.required("selector", "app=etcd");
+    String count = part.required("pods", "3");
+    if (!count.matches("[1-9]\\d?")) {
+      throw part.error(
+          "pods", "is '" + count + "'; use the number of pods that the selector matches");
+    }
+    return new Attachment.SelectedPods(
+        part.text("namespace").orElse(""), selector, Integer.parseInt(count));
+  }
+}

@@ -1,0 +1,76 @@
+package minos.store.world;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import minos.cluster.Capability;
+import minos.cluster.SystemUnderTest.Setup;
+import minos.cluster.World;
+import minos.host.cluster.ServerLocation;
+import minos.store.description.Attachment;
+import minos.store.description.ClusterPlaceholders;
+import minos.store.description.RoleDescription;
+import minos.store.description.StoreDescription;
+import minos.time.Time;
+
+/** Connects to servers that are running, and can do nothing else to them. */
+public final class AttachedWorld implements StoreWorld {
+  @Override
+  public World world() {
+    return World.ATTACH;
+  }
+
+  @Override
+  public boolean runs(StoreDescription store) {
+    return store.attached().orElse(null) instanceof Attachment.Addresses;
+  }
+
+  /** The faults of one run would hit the other. */
+  @Override
+  public boolean runsSideBySide(StoreDescription store) {
+    return false;
+  }
+
+  @Override
+  public Map<Capability, String> lacks(Optional<StoreDescription> store) {
+    return StoreWorld.lacksAllBut(
+        Set.of(),
+        "Minos only connects to attached servers; define it in 'faults', or name their machines"
+            + " with --hosts");
+  }
+
+  @Override
+  public Prepared prepare(StoreDescription store, Setup setup, Time time) {
+    List<ServerLocation> locations = locations(store, setup);
+    return new Prepared(
+        new AttachedServers(locations),
+        new ClusterPlaceholders(store, locations, locations),
+        Upgrade.NONE);
+  }
+
+  static List<ServerLocation> locations(StoreDescription store, Setup setup) {
+    List<ServerLocation> locations = new ArrayList<>();
+    for (String node : setup.nodes()) {
+      RoleDescription role = store.roleOf(node);
+      Attachment.Address address =
+          ((Attachment.Addresses) role.start().attached().orElseThrow())
+              .all()
+              .get(role.index(node) - 1);
+      Map<String, Integer> ports = role.portNumbers(address.port());
+      ports.put(role.server().ports().getFirst().name(), address.port());
+      locations.add(
+          new ServerLocation(
+              node,
+              locations.size() + 1,
+              address.host(),
+              Path.of("/"),
+              ports,
+              ports,
+              role.optionalPorts()));
+    }
+    return locations;
+  }
+}

@@ -1,0 +1,210 @@
+package minos.store.world;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import minos.cluster.BrokenOff;
+import minos.cluster.Capability;
+import minos.cluster.ClusterFailed;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.SystemUnderTest.Setup;
+import minos.cluster.World;
+import minos.docker.ContainerSettings;
+import minos.docker.ContainerSpec.NodeSpec;
+import minos.docker.node.ContainerLayout;
+import minos.host.cluster.FileGlob;
+import minos.host.cluster.ServerLocation;
+import minos.host.remote.ServerLaunch;
+import minos.kubernetes.Kubectl;
+import minos.kubernetes.OwnNamespace;
+import minos.kubernetes.PodSpec;
+import minos.kubernetes.Pods;
+import minos.store.description.Attachment;
+import minos.store.description.ClusterPlaceholders;
+import minos.store.description.RoleDescription;
+import minos.store.description.StoreDescription;
+import minos.store.description.StoreVersion;
+import minos.time.Time;
+
+/**
+ * Runs the servers of a described store in pods, as they would run in containers; or injects faults
+ * into attached pods.
+ */
+public final class PodWorld implements StoreWorld {
+  static final String NO_PODS = "only Kubernetes has pods";
+
+  private static final int MOUNTED_FILES_MAX = 50;
+
+  @Override
+  public World world() {
+    return World.KUBERNETES;
+  }
+
+  @Override
+  public boolean runs(StoreDescription store) {
+    return store.attached().orElse(null) instanceof Attachment.SelectedPods
+        || StoreWorld.super.runs(store);
+  }
+
+  @Override
+  public Optional<String> unavailable() {
+    return Kubectl.unavailable();
+  }
+
+  @Override
+  public boolean runsSideBySide(StoreDescription store) {
+    return store.attached().isEmpty();
+  }
+
+  @Override
+  public Map<Capability, String> lacks(Optional<StoreDescription> store) {
+    return Pods.lacks(store.flatMap(StoreDescription::attached).isPresent());
+  }
+
+  @Override
+  public List<String> removeLeftovers(List<BrokenOff> broken) {
+    return OwnNamespace.removeLeftovers();
+  }
+
+  @Override
+  public Prepared prepare(StoreDescription store, Setup setup, Time time) throws ClusterFailed {
+    if (store.attached().isPresent()) {
+      return attach(store, setup, time);
+    }
+    String asked = setup.deployment().image();
+    StoreDescription used = asked.isEmpty() ? store : store.inImage(asked);
+    ServerContainerSpecs specs =
+        new ServerContainerSpecs(used, setup, VersionImages.asFarAsKnown(used, setup));
+    Map<String, StoreVersion> upgraded = new ConcurrentHashMap<>();
+    Pods.Launcher launcher =
+        (node, addresses) ->
+            launch(
+                specs.container(
+                    node, upgraded.getOrDefault(node, used.roleOf(node).initial(node)), addresses));
+    List<PodSpec> wanted = new ArrayList<>();
+    for (String node : setup.nodes()) {
+      wanted.add(pod(specs.container(node, used.roleOf(node).initial(node), Map.of()).spec()));
+    }
+    Pods pods = Pods.create(wanted, launcher, time, setup.progress());
+    if (used.roles().stream()
+        .anyMatch(role ->
+            role.versions().all().stream().map(StoreVersion::image).distinct().count() > 1)) {
+      pods.lack("Minos cannot give a pod another image", Capability.UPGRADE);
+    }
+    List<ServerLocation> inside = specs.locations(pods.addresses());
+    return new Prepared(
+        pods,
+        new ClusterPlaceholders(used, inside, pods.fromHere(inside)),
+        (node, version) -> {
+          upgraded.put(node, version);
+          pods.node(node).use(launcher.launch(node, pods.addresses()));
+        });
+  }
+
+  private static PodSpec pod(NodeSpec container) throws ClusterFailed {
+    ContainerSettings settings = container.settings();
+    if (!settings.user().matches("|\\d{1,9}(:\\d{1,9})?")) {
+      throw new ClusterFailed(
+          "%s: Kubernetes knows users only by number; replace '%s' by its id"
+              .formatted(container.name(), settings.user()));
+    }
+    return new PodSpec(
+        container.name(),
+        settings.image(),
+        container.ports(),
+        container.dataPaths(),
+        settings.hostNames(),
+        settings.user(),
+        settings.workingFolder());
+  }
+
+  private static ServerLaunch launch(ContainerLayout.Container container) throws FaultNotInjected {
+    NodeSpec spec = container.spec();
+    List<ServerLaunch.GivenFile> files = new ArrayList<>();
+    for (Map.Entry<String, String> mount : spec.settings().readOnly().entrySet()) {
+      files.addAll(copies(Path.of(mount.getValue()), Path.of(mount.getKey())));
+    }
+    container
+        .files()
+        .forEach(file ->
+            files.add(
+                new ServerLaunch.GivenFile(
+                    Path.of(file.path()), file.content()::read, file.isExecutable())));
+    return new ServerLaunch(
+        "",
+        spec.command(),
+        spec.environment(),
+        files,
+        Path.of(spec.dataPath()),
+        spec.files().stream().map(FileGlob::new).toList(),
+        spec.layout()::is);
+  }
+
+  /** A pod gets copies of what a compose file mounts from this machine. */
+  private static List<ServerLaunch.GivenFile> copies(Path source, Path target)
+      throws FaultNotInjected {
+    try (Stream<Path> all = Files.walk(source, FileVisitOption.FOLLOW_LINKS)) {
+      List<Path> files = all.filter(Files::isRegularFile).limit(MOUNTED_FILES_MAX + 1).toList();
+      if (files.size() > MOUNTED_FILES_MAX) {
+        throw new IOException("it has more than " + MOUNTED_FILES_MAX + " files");
+      }
+      return files.stream()
+          .map(file ->
+              new ServerLaunch.GivenFile(
+                  target.resolve(source.relativize(file)),
+                  () -> Files.readAllBytes(file),
+                  Files.isExecutable(file)))
+          .toList();
+    } catch (IOException | UncheckedIOException e) {
+      throw new FaultNotInjected(
+          "cannot copy %s into a pod: %s; put it into the image".formatted(source, e.getMessage()),
+          e);
+    }
+  }
+
+  private static Prepared attach(StoreDescription store, Setup setup, Time time)
+      throws ClusterFailed {
+    List<Pods.Selection> selections = new ArrayList<>();
+    for (RoleDescription role : store.roles()) {
+      Attachment.SelectedPods selected =
+          (Attachment.SelectedPods) role.start().attached().orElseThrow();
+      selections.add(
+          new Pods.Selection(
+              selected.namespace(),
+              selected.selector(),
+              role.nodes(),
+              List.copyOf(role.portNumbers(0).values())));
+    }
+    Pods pods =
+        Pods.attach(selections, setup.needsAny(Capability.POD_DELETION), time, setup.progress());
+    try {
+      List<ServerLocation> inside = new ArrayList<>();
+      for (String node : setup.nodes()) {
+        RoleDescription role = store.roleOf(node);
+        inside.add(
+            new ServerLocation(
+                node,
+                inside.size() + 1,
+                pods.node(node).host().address(),
+                Path.of("/"),
+                role.portNumbers(0),
+                role.portNumbers(0),
+                role.optionalPorts()));
+      }
+      pods.findProcesses(inside);
+      return new Prepared(
+          pods, new ClusterPlaceholders(store, inside, pods.fromHere(inside)), Upgrade.NONE);
+    } catch (ClusterFailed | RuntimeException e) {
+      pods.close();
+      throw e;
+    }
+  }
+}

@@ -1,0 +1,153 @@
+package minos.systems;
+
+import java.net.InetSocketAddress;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import minos.client.socket.SocketClient;
+import minos.cluster.Capability;
+import minos.cluster.Client;
+import minos.cluster.Cluster;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Members;
+import minos.cluster.SystemUnderTest.Setup;
+import minos.docker.ContainerCluster;
+import minos.docker.Containers;
+import minos.docker.NodeControl;
+import minos.host.cluster.HostServers;
+import minos.raft.NodeId;
+import minos.raft.RaftRules;
+import minos.raft.flaw.Flaws;
+import minos.secure.Credentials;
+import minos.ssh.Machines;
+import minos.systems.kv.RaftKvMembers;
+import minos.systems.kv.SocketKvClient;
+import minos.systems.simulated.RaftKvSimulation;
+import minos.time.Time;
+
+/** Uses real servers of the reference store, in any world. */
+final class RaftKvAdapter implements ContainerCluster.Service {
+  static final int PORT = 7000;
+  static final int ADMIN_PORT = 7001;
+
+  private static final Duration CONNECT_LIMIT = Duration.ofSeconds(1);
+
+  private final HostServers<?> servers;
+  private final Map<String, InetSocketAddress> clients;
+  private final LeaderLookup leadership;
+  private final Time time;
+  private final Setup setup;
+  private final RaftRules rules;
+  private final HttpClient http = HttpClient.newBuilder().connectTimeout(CONNECT_LIMIT).build();
+
+  /**
+   * @param clients where clients reach each node
+   * @param admins where its admin interface is
+   */
+  RaftKvAdapter(
+      HostServers<?> servers,
+      Map<String, InetSocketAddress> clients,
+      Map<String, InetSocketAddress> admins,
+      Time time,
+      Setup setup) {
+    this.servers = servers;
+    this.clients = clients;
+    this.leadership =
+        new LeaderLookup(admins, LeaderLookup.StatusRequest.RAFT_KV, servers, ADMIN_PORT);
+    this.time = time;
+    this.setup = setup;
+    this.rules =
+        setup.deployment().flaws().stream()
+            .findFirst()
+            .flatMap(Flaws::named)
+            .<RaftRules>map(flaw -> flaw)
+            .orElse(RaftRules.OF_THE_PAPER);
+    if (obeys(setup)) {
+      Function<String, NodeControl> control =
+          node ->
+              new HttpNodeControl(node, Objects.requireNonNull(admins.get(node)), http, servers);
+      if (servers instanceof Containers containers) {
+        containers.control(control, setsClocks(setup));
+      } else {
+        setup.nodes().forEach(node -> servers.node(node).use(control.apply(node)));
+      }
+    }
+  }
+
+  /** Whether a fault of the run needs the help of the servers. */
+  static boolean obeys(Setup setup) {
+    return setsClocks(setup)
+        || setup.needsAny(
+            Capability.CRASH_POINT,
+            Capability.DISK_SLOW,
+            Capability.DISK_TROUBLE,
+            Capability.DISK_ROT,
+            Capability.POWER_LOSS,
+            Capability.TORN_WRITES);
+  }
+
+  static boolean setsClocks(Setup setup) {
+    return setup.needsAny(Capability.CLOCK_WALL, Capability.CLOCK_RATE);
+  }
+
+  /** Opens a client that is connected to one of the nodes; clients are spread evenly. */
+  @Override
+  public Client open(int process) {
+    List<String> nodes = setup.nodes();
+    Map<NodeId, Supplier<InetSocketAddress>> addresses = new LinkedHashMap<>();
+    for (int i = 0; i < nodes.size(); i++) {
+      String name = nodes.get((process + i) % nodes.size());
+      InetSocketAddress address = Objects.requireNonNull(clients.get(name));
+      addresses.put(new NodeId(name), () -> address);
+    }
+    return new SocketKvClient(
+        new SocketClient(
+            addresses,
+            Credentials.NONE,
+            RaftKvSimulation.CALL_LIMIT,
+            rules,
+            setup.seed() + process,
+            time::nanos),
+        RaftKv.readsAnywhere(setup),
+        time);
+  }
+
+  @Override
+  public List<String> primaries() {
+    return leadership.claimedLeaders();
+  }
+
+  @Override
+  public Map<Capability, String> lacks() {
+    return setsClocks(setup) && servers instanceof Machines
+        ? servers.prepareClocks(setup.nodes())
+        : Map.of();
+  }
+
+  @Override
+  public void proveReady() throws FaultNotInjected {
+    if (setsClocks(setup) && servers instanceof Containers) {
+      servers.proveClocks();
+    }
+    if (setup.needsAny(Capability.POWER_LOSS, Capability.TORN_WRITES)) {
+      servers.learnDisks();
+    }
+  }
+
+  @Override
+  public Optional<Members> members(Cluster cluster) {
+    return Optional.of(new RaftKvMembers(cluster, node -> RaftKvWorlds.peer(servers, node)));
+  }
+
+  @Override
+  public void close() {
+    leadership.close();
+    http.shutdownNow();
+  }
+}

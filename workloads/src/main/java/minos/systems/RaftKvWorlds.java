@@ -1,0 +1,282 @@
+package minos.systems;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import minos.cluster.Capability;
+import minos.cluster.Cluster;
+import minos.cluster.ClusterFailed;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.StoredFiles;
+import minos.cluster.SystemUnderTest.Setup;
+import minos.docker.ContainerCluster;
+import minos.docker.ContainerSpec;
+import minos.docker.ContainerSpec.NodeSpec;
+import minos.docker.Engine;
+import minos.host.cluster.FileGlob;
+import minos.host.cluster.HostServers;
+import minos.host.cluster.ServerCluster;
+import minos.host.remote.RemoteServers;
+import minos.host.remote.ServerLaunch;
+import minos.kubernetes.PodSpec;
+import minos.kubernetes.Pods;
+import minos.local.FileArchives;
+import minos.node.image.HostJavaRuntime;
+import minos.node.image.ImageBuildContext;
+import minos.ssh.MachineInstallation;
+import minos.ssh.Machines;
+import minos.systems.kv.RaftKvFileClassifier;
+import minos.systems.simulated.RaftKvSimulation;
+import minos.time.Time;
+
+/** Starts real servers of the reference store: in containers, on machines, or in pods. */
+record RaftKvWorlds(Setup setup, Time time) {
+  private static final List<Integer> PORTS = List.of(RaftKvAdapter.PORT, RaftKvAdapter.ADMIN_PORT);
+  private static final String IMAGE_DATA = "/data";
+
+  /** Collected with the logs. Not in the data folder, since that disk may fail. */
+  private static final String IMAGE_EVENTS = "/opt/minos/events.jsonl";
+
+  private static final List<String> JAVA_OPTIONS =
+      List.of(
+          "-XX:+UseSerialGC",
+          "-XX:TieredStopAtLevel=1",
+          "-Xms64m",
+          "-Xmx384m",
+          "-Xss512k",
+          "-XX:+ExitOnOutOfMemoryError");
+
+  /** Takes the Java of the machine if the copy of this one does not run there. */
+  private static final String INSTALL =
+      """
+      if runtime/opt/java/bin/java -version; then mkdir -p .minos/bin && ln -s "$PWD/runtime/opt/java/bin/java" .minos/bin
+      else java -version || { echo "the machine needs Java 21 or later"; exit 1; }; fi
+      """;
+
+  /** The faults that remote servers have by their own help. */
+  static final Set<Capability> BUILT_IN =
+      Set.of(
+          Capability.POWER_LOSS,
+          Capability.TORN_WRITES,
+          Capability.CRASH_POINT,
+          Capability.DISK_SLOW,
+          Capability.DISK_TROUBLE,
+          Capability.WIPE_RESTART,
+          Capability.MEMBERSHIP,
+          Capability.MEMBER_ROLES);
+
+  /** Where other servers reach one. */
+  static String peer(HostServers<?> servers, String node) {
+    return (servers instanceof Machines ? servers.node(node).host().address() : node)
+        + ":"
+        + RaftKvAdapter.PORT;
+  }
+
+  /** Builds the image if needed. */
+  Cluster inContainers() throws ClusterFailed {
+    return ContainerCluster.start(
+        setup.deployment().image(),
+        this::image,
+        this::containers,
+        containers ->
+            new RaftKvAdapter(
+                containers,
+                containers.addresses(RaftKvAdapter.PORT),
+                containers.addresses(RaftKvAdapter.ADMIN_PORT),
+                time,
+                setup),
+        time,
+        setup.progress());
+  }
+
+  private String image(Engine engine) throws ClusterFailed {
+    return new RaftKvImage(engine, setup.progress()).ensure();
+  }
+
+  private ContainerSpec containers(String image) {
+    List<NodeSpec> nodes =
+        setup.nodes().stream()
+            .map(node ->
+                new NodeSpec(
+                    node,
+                    RaftKvAdapter.setsClocks(setup)
+                        ? ContainerSpec.withClocks(commandInImage(node))
+                        : commandInImage(node),
+                    Map.of(),
+                    PORTS,
+                    IMAGE_DATA,
+                    List.of(IMAGE_EVENTS),
+                    RaftKvWorlds::isOfKind,
+                    0))
+            .toList();
+    return new ContainerSpec(setup.run(), image, nodes, setup.keep());
+  }
+
+  Cluster inPods() throws ClusterFailed {
+    String image =
+        setup.deployment().image().isEmpty() ? RaftKvImage.NAME : setup.deployment().image();
+    return started(
+        Pods.create(
+            setup.nodes().stream()
+                .map(
+                    node -> new PodSpec(node, image, PORTS, List.of(IMAGE_DATA), List.of(), "", ""))
+                .toList(),
+            (node, addresses) -> launch(commandInImage(node), IMAGE_DATA, IMAGE_EVENTS),
+            time,
+            setup.progress()));
+  }
+
+  Cluster onMachines() throws ClusterFailed {
+    Machines machines =
+        Machines.connect(setup.nodes(), setup.deployment().hosts(), time, setup.progress());
+    try {
+      machines.install(
+          new MachineInstallation(
+              "raft-kv", ImageBuildContext.fingerprint(), RaftKvWorlds::pack, INSTALL),
+          setup.nodes(),
+          setup.progress());
+      String events = Machines.DATA + "/events.jsonl";
+      String data = Machines.DATA + "/store";
+      for (String node : setup.nodes()) {
+        machines.use(
+            node,
+            launch(
+                command(
+                    List.of("java"),
+                    "minos-node.jar",
+                    node,
+                    other -> peer(machines, other),
+                    data,
+                    events),
+                data,
+                events),
+            false);
+      }
+    } catch (FaultNotInjected | IOException e) {
+      machines.close();
+      throw new ClusterFailed(String.valueOf(e.getMessage()), e);
+    }
+    return started(machines);
+  }
+
+  private static void pack(Path archive) throws IOException {
+    Path folder = Files.createDirectory(archive.resolveSibling("raft-kv"));
+    ImageBuildContext.write(
+        folder, new HostJavaRuntime(Path.of(System.getProperty("java.home")), false));
+    FileArchives.pack(folder, List.of("minos-node.jar", "runtime"), archive);
+  }
+
+  private Cluster started(RemoteServers servers) throws ClusterFailed {
+    Map<String, InetSocketAddress> clients = new TreeMap<>();
+    Map<String, InetSocketAddress> admins = new TreeMap<>();
+    try {
+      for (String node : setup.nodes()) {
+        clients.put(node, servers.address(node, RaftKvAdapter.PORT));
+        admins.put(node, servers.address(node, RaftKvAdapter.ADMIN_PORT));
+      }
+      servers.start(setup.nodes(), setup.progress());
+    } catch (ClusterFailed e) {
+      servers.close();
+      throw e;
+    }
+    return new ServerCluster(
+        servers,
+        () -> new RaftKvAdapter(servers, clients, admins, time, setup),
+        time,
+        setup.progress());
+  }
+
+  private static ServerLaunch launch(List<String> command, String data, String events) {
+    return new ServerLaunch(
+        "",
+        command,
+        Map.of(),
+        List.of(),
+        Path.of(data),
+        List.of(new FileGlob(events)),
+        RaftKvWorlds::isOfKind);
+  }
+
+  private static boolean isOfKind(StoredFiles.Kind kind, String file) {
+    return RaftKvFileClassifier.of(kind).test(file);
+  }
+
+  private List<String> commandInImage(String node) {
+    return command(
+        List.of(
+            "/opt/java/bin/java",
+            "-Xshare:auto",
+            "-XX:SharedArchiveFile=/opt/minos/minos-node.jsa"),
+        "/opt/minos/minos-node.jar",
+        node,
+        other -> other + ":" + RaftKvAdapter.PORT,
+        IMAGE_DATA,
+        IMAGE_EVENTS);
+  }
+
+  private List<String> command(
+      List<String> java,
+      String jar,
+      String node,
+      UnaryOperator<String> address,
+      String data,
+      String events) {
+    String peers =
+        setup.nodes().stream()
+            .map(each -> each + "=" + address.apply(each))
+            .collect(Collectors.joining(","));
+    List<String> words = new ArrayList<>(java);
+    words.addAll(JAVA_OPTIONS);
+    words.addAll(
+        List.of(
+            "-jar",
+            jar,
+            "--id",
+            node,
+            "--peers",
+            peers,
+            "--data",
+            data,
+            "--admin",
+            "0.0.0.0:" + RaftKvAdapter.ADMIN_PORT,
+            "--events",
+            events,
+            "--seed",
+            String.valueOf(setup.seed())));
+    setup.deployment().flaws().forEach(flaw -> words.addAll(List.of("--flaw", flaw)));
+    words.addAll(forFaults(setup));
+    return words;
+  }
+
+  /** Options that the faults of this run need. */
+  private static List<String> forFaults(Setup setup) {
+    List<String> words = new ArrayList<>();
+    if (RaftKvAdapter.obeys(setup)) {
+      words.addAll(List.of("--sabotage", "obeyed"));
+    }
+    if (setup.needsAny(Capability.POWER_LOSS, Capability.TORN_WRITES)) {
+      boolean torn = setup.needsAny(Capability.TORN_WRITES);
+      words.addAll(List.of("--disk", torn ? "torn" : "volatile"));
+    }
+    if (RaftKvAdapter.setsClocks(setup)) {
+      words.addAll(
+          List.of("--lease-reads", String.valueOf(Math.round(RaftKvSimulation.LEASE_DRIFT * 100))));
+    }
+    if (setup.needsAny(
+        Capability.CRASH_POINT,
+        Capability.DISK_SLOW,
+        Capability.DISK_TROUBLE,
+        Capability.DISK_ROT)) {
+      words.addAll(List.of("--snapshot-after", "1k", "--keep-log", "1k", "--segment", "64k"));
+    }
+    return words;
+  }
+}
