@@ -1,5 +1,5 @@
 # .github/workflows/minos.yml: tests your store before each merge, and through the night in four shards.
-# store.yaml says how your store is started and asked: docs/store-descriptions.md.
+# store.yaml says how your store is started and asked: docs/your-store.md.
 name: minos
 on:
   pull_request:

@@ -1,5 +1,5 @@
 # .gitlab-ci.yml: tests your store for each merge request, and through the night in four shards.
-# store.yaml says how your store is started and asked: docs/store-descriptions.md. A violation exits with 1, an
+# store.yaml says how your store is started and asked: docs/your-store.md. A violation exits with 1, an
 # engine that failed with 255: only the latter is tried again.
 image: python:3 # whatever your store needs, with curl
 

@@ -37,7 +37,7 @@ public record DocPage(Path file, List<Example> examples) {
   public static List<DocPage> all() throws IOException {
     List<DocPage> pages = new ArrayList<>();
     pages.add(readme());
-    try (Stream<Path> files = Files.list(DOCS)) {
+    try (Stream<Path> files = Files.walk(DOCS, 2)) {
       for (Path file : files.filter(file -> file.toString().endsWith(".md")).sorted().toList()) {
         DocPage page = read(file);
         if (!page.examples().isEmpty()) {
@@ -48,9 +48,9 @@ public record DocPage(Path file, List<Example> examples) {
     return pages;
   }
 
-  /** The tutorial's Java, which is one class. */
-  static String tutorialJava() throws IOException {
-    String page = Files.readString(DOCS.resolve("tutorial.md"));
+  /** The example of a workload, which is one class. */
+  static String workloadJava() throws IOException {
+    String page = Files.readString(DOCS.resolve("reference/extensions.md"));
     int begin = page.indexOf("```java\n") + "```java\n".length();
     return page.substring(begin, page.indexOf("```", begin));
   }

@@ -87,9 +87,9 @@ class DocPagesTest {
   }
 
   @Test
-  void has_a_workload_in_the_tutorial_that_compiles_and_runs() throws Exception {
+  void has_a_workload_that_compiles_and_runs() throws Exception {
     Path mine = Files.createDirectories(folder.resolve("mine"));
-    Path source = Files.writeString(folder.resolve("HotKey.java"), DocPage.tutorialJava());
+    Path source = Files.writeString(folder.resolve("HotKey.java"), DocPage.workloadJava());
     int compiled =
         ToolProvider.getSystemJavaCompiler()
             .run(null, null, null, "-cp", classPath(), "-d", mine.toString(), source.toString());

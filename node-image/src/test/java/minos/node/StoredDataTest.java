@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the promise of docs/reference-store.md that every later build opens data that c94b0640
+ * Tests the promise of docs/reference/raft-store.md that every later build opens data that c94b0640
  * stored. Each cluster is restarted once, to read also the files that the first start has changed.
  */
 @DisplayName("Data that commit c94b0640 stored is served whole")

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** results/README.md promises it: whatever c94b0640 stored opens in every later build. */
+/** As docs/reference/results.md promises, whatever c94b0640 stored opens in every later build. */
 @DisplayName("Results that commit c94b0640 stored")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class StoredResultsTest {

@@ -60,7 +60,7 @@ class SuiteDocsTest {
 
   @Test
   void shows_a_suite_that_can_be_run() throws IOException {
-    String page = Files.readString(DOCS.resolve("suites.md"));
+    String page = Files.readString(DOCS.resolve("reference/suite-files.md"));
     Files.writeString(
         folder.resolve("mine.yaml"),
         page.substring(page.indexOf("```yaml\n") + 8, page.indexOf("```\n\nKeys of")));

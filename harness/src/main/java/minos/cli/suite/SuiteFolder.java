@@ -27,8 +27,8 @@ import minos.suite.report.MarkdownSummary;
 import minos.suite.report.SuiteJson;
 
 /**
- * The folder of a suite's results, {@code results/suites/<suite>/<time>/}; results/README.md
- * describes its files.
+ * The folder of a suite's results, {@code results/suites/<suite>/<time>/}. Its files are described
+ * in docs/reference/results.md.
  */
 record SuiteFolder(RunFolder folder) {
   private static final String SUITE_JSON = StoredJsonFormat.SUITE.file();

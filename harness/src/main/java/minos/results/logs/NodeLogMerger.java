@@ -30,7 +30,7 @@ public final class NodeLogMerger {
   /** The maximum number of lines from each log, since nobody reads more. */
   private static final int KEPT_MAX = 20_000;
 
-  /** The files of a node that are no logs: see {@code nodes/} in {@code results/README.md}. */
+  /** The files of a node that are no logs: see {@code nodes/} in docs/reference/results.md. */
   private static final Pattern NO_LOG = Pattern.compile(".*\\.times|events.*\\.jsonl.*");
 
   /** How much earlier than its arrival a line may have been written: programs buffer output. */

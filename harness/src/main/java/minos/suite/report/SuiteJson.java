@@ -24,8 +24,8 @@ import minos.suite.SuiteReport;
 import minos.suite.SuiteShard;
 
 /**
- * Converts the report of a suite to and from {@code suite.json}; results/README.md describes the
- * fields.
+ * Converts the report of a suite to and from {@code suite.json}; docs/reference/results.md
+ * describes the fields.
  */
 public final class SuiteJson {
   private static final String MUST_RUN = "mustRun";

@@ -24,7 +24,7 @@ class FlawFromJarTest {
 
   @Test
   void is_planted_as_the_documentation_shows() throws Exception {
-    String page = Files.readString(Path.of("..", "docs", "hunting.md"));
+    String page = Files.readString(Path.of("..", "docs", "reference", "extensions.md"));
     String example = page.substring(page.indexOf("import java.util.Set;"));
     Path source = folder.resolve("LonelyLeader.java");
     Files.writeString(source, example.substring(0, example.indexOf("```")));

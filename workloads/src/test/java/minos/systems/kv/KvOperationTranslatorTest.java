@@ -63,8 +63,8 @@ class KvOperationTranslatorTest {
   }
 
   @Test
-  void is_there_for_each_operation_that_the_tutorial_names() throws IOException {
-    String page = Files.readString(Path.of("..", "docs", "tutorial.md"));
+  void is_there_for_each_operation_that_the_manual_names() throws IOException {
+    String page = Files.readString(Path.of("..", "docs", "reference", "extensions.md"));
     Matcher row = Pattern.compile("(?m)^\\| `(\\w+)`[^|]*\\| (`\\w+`.*) \\|$").matcher(page);
     Set<String> objects = new HashSet<>();
     while (row.find()) {

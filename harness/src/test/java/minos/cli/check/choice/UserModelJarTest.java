@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayName("minos check, with a model out of a jar")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class UserModelJarTest {
-  /** The example of CONTRIBUTING.md. */
+  /** The example of docs/reference/extensions.md. */
   private static final String MAXIMUM =
       """
       import java.util.Optional;

@@ -38,7 +38,7 @@ public final class DescriptionDraft {
   public static String of(StoreProject project) {
     DescriptionDraft draft = new DescriptionDraft(project);
     draft.line("# How Minos starts the servers of this store, and how it reads and writes there.");
-    draft.line("# Test this file: minos try. Every key: docs/store-descriptions.md of Minos.");
+    draft.line("# Test it: minos try. Every key: docs/reference/store-descriptions.md of Minos.");
     draft.line("name: " + quoted(project.name()));
     draft.line("");
     if (project.compose().isPresent()) {
