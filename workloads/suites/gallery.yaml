@@ -84,7 +84,7 @@ scenarios:
     time: 40s
     rate: 100
     keys: 3
-  - name: "known bug: clients take the same element twice after a partition"
+  - name: "known bug: after a partition, a queue gives out an element twice, or answers that it is empty when it is not"
     system: "hazelcast-queue@3.8.3"
     workload: queue
     nodes: 3
@@ -93,7 +93,7 @@ scenarios:
     rate: 60
     expect: invalid
     attempts: 3
-  - name: "without the bug: clients take the same element twice after a partition"
+  - name: "without the bug: after a partition, a queue gives out an element twice, or answers that it is empty when it is not"
     system: "hazelcast-queue@3.8.3"
     workload: queue
     nodes: 3

@@ -6,7 +6,7 @@ versions:
   3.8.3: {maven: "com.hazelcast:hazelcast:3.8.3"}
 bugs:
   - version: 3.8.3
-    violation: clients take the same element twice after a partition
+    violation: after a partition, a queue gives out an element twice, or answers that it is empty when it is not
     shows: [taken twice, an empty queue that was not, wrong order, no order]
     report: https://jepsen.io/analyses/hazelcast-3-8-3
     run: {workload: queue, nodes: 3, faults: partition-halves, time: 40s, rate: 60}

@@ -16,17 +16,16 @@ final class BugPage {
 
       Each command fetches the store on first use, without installing it, and ends with `known bug: ...`. Most run as plain processes
       on this machine. `minos suite gallery` runs all of them, and each store also without its bug, which has to be valid.
-      The times are those of the last recorded runs, from the first operation to the verdict, with the load of the machine. The start of
-      a store takes some seconds more, and its first use up to two minutes. A run can miss the bug, above all on a busy machine; the suite
-      tries up to three times.
+      The first use of a store takes up to two minutes more. A run can miss the bug, above all on a busy machine; the suite tries up to
+      three times.
 
       What Minos found in current versions, and nobody had reported, is on [a page of its own](../workloads/stores/findings/README.md).
 
       """;
   private static final String TABLE =
       """
-      | store | promise | violation | found in | fixed in |
-      |---|---|---|---|---|
+      | store | promise | violation | fixed in |
+      |---|---|---|---|
       """;
 
   private BugPage() {}
@@ -44,15 +43,15 @@ final class BugPage {
         String id = FoundBug.id(system, bug.known().violation());
         Optional<FoundBug> run = Optional.ofNullable(found.get(id));
         rows.add(
-            "| `%s` | %s | [%s](%s) | %s | %s |\n"
+            "| `%s` | %s | [%s](%s) | %s |\n"
                 .formatted(
                     system,
                     store.promise(),
                     bug.known().violation(),
                     bug.known().report(),
-                    run.map(it -> time(it.seconds()) + ", " + it.load()).orElse("not measured"),
                     bug.fixed().isEmpty() ? "" : bug.fixed()));
         sections.add(section(store, bug));
+        run.filter(FoundBug::isFromQuietMachine).ifPresent(it -> sections.add(time(it)));
         if (pictures.contains(picture(id))) {
           sections.add("\n![operations in real time](bugs/%s)\n".formatted(picture(id)));
         }
@@ -107,7 +106,7 @@ final class BugPage {
     return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
   }
 
-  private static String time(long seconds) {
-    return seconds < 60 ? seconds + " s" : "%.1f min".formatted(seconds / 60.0);
+  private static String time(FoundBug run) {
+    return "\nA run took " + run.seconds() + " s from its first operation to the verdict.\n";
   }
 }

@@ -29,6 +29,11 @@ record FoundBug(long seconds, String load, String contradiction) {
   private static final String EXPLANATION = "counterexample.txt";
   private static final String CONTRADICTION = "contradiction";
 
+  /** Whether the load was at most 3; otherwise the time says more about the machine. */
+  boolean isFromQuietMachine() {
+    return load.matches("load [0-3] on .*");
+  }
+
   /** Identifies a bug: its store and version, and what clients see. */
   static String id(String system, String violation) {
     return system + ": " + violation;
