@@ -79,7 +79,7 @@ public class DescribedStoreSystem implements SystemUnderTest, WorkloadSource {
 
   @Override
   public String summary() {
-    return "your store as plain processes, described in the --program file";
+    return "your store, described in the --program file; in docker if that names an image";
   }
 
   @Override

@@ -48,7 +48,7 @@ import picocli.CommandLine.Option;
       "1:not linearizable, or not recovered within --recovery",
       "2:unknown: something could not be checked or verified",
       "254:bad arguments",
-      "255:Minos itself failed"
+      "255:Minos itself failed, or the servers did not start"
     },
     footer = {
       "  minos run                                        5 nodes, default faults, 30 s",

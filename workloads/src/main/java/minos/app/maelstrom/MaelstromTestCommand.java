@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
       "1:a requirement of the workload is violated",
       "2:unknown: something could not be checked or verified",
       "254:bad arguments",
-      "255:Minos itself failed"
+      "255:Minos itself failed, or the servers did not start"
     },
     footer = {
       "  minos maelstrom test -w echo --bin ./echo.py --node-count 1 --time-limit 10",
