@@ -1,5 +1,6 @@
 package minos.cli;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +17,11 @@ import minos.model.Models;
 import minos.report.WordWrap;
 import minos.run.Workload;
 import minos.run.WorkloadSettings;
+import minos.text.ClosestMatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code minos list}: lists workloads, systems, faults, flaws and models. */
 @Command(
@@ -26,19 +29,49 @@ import picocli.CommandLine.Option;
     header = "List workloads, systems, faults, flaws and models.",
     description = "",
     mixinStandardHelpOptions = true,
-    footer = {"  minos list", "  minos list --program store.yaml"})
+    footer = {"  minos list", "  minos list faults", "  minos list --program store.yaml"})
 final class ListCommand implements Callable<Integer> {
   /** The name of the system that runs the store of a description file. */
   private static final String DESCRIBED = "exec";
 
+  private static final String ALL = "all";
+  private static final List<String> TOPICS =
+      List.of(
+          "workloads",
+          "settings",
+          "systems",
+          "stores",
+          "faults",
+          "schedules",
+          "flaws",
+          "models",
+          "consistency",
+          "checks");
+
+  private static final int OVERVIEW_COLUMNS = 80;
+
+  /** How many characters the names of one topic may have in the overview: about two lines. */
+  private static final int NAMES_LENGTH_MAX = 100;
+
   private final Console console;
   private final InstalledExtensions catalogue;
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "TOPIC",
+      description =
+          "What to explain: workloads, settings, systems, stores, faults, schedules, flaws, models,"
+              + " consistency, checks, or all (default: an overview).")
+  private @Nullable String topic;
 
   @Option(
       names = "--program",
       paramLabel = "FILE",
       description = "List only what applies to the store that this file describes.")
   private @Nullable String program;
+
+  /** Names with their meanings, under a heading. */
+  private record TopicTable(String heading, Map<String, String> entries) {}
 
   ListCommand(Console console, InstalledExtensions catalogue) {
     this.console = console;
@@ -47,65 +80,156 @@ final class ListCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadArguments {
-    if (program != null) {
-      SystemUnderTest store = catalogue.system(DESCRIBED, TestOptions.words(program));
-      printWorkloads(store);
-      print("additional faults that this store defines (--faults)", store.customFaults());
-      printLacks(store);
-      return ExitCode.VALID;
+    SystemUnderTest store =
+        program == null ? null : catalogue.system(DESCRIBED, TestOptions.words(program));
+    if (topic != null) {
+      for (String each : topics(topic)) {
+        printTopic(each, store);
+      }
+    } else if (store != null) {
+      printTopic("workloads", store);
+      printTopic("settings", store);
+      printFaultsOf(store);
+    } else {
+      printOverview();
     }
-    printWorkloads(null);
-    Map<String, String> systems = new TreeMap<>();
-    for (SystemUnderTest system : catalogue.systems()) {
-      systems.put(system.name(), system.summary() + " [" + worlds(system) + "]");
-    }
-    print("systems (--system)", systems);
-    Map<String, String> versions = new LinkedHashMap<>();
-    catalogue.versionedSystems().forEach(stores -> versions.putAll(stores.summaries()));
-    print(
-        "real stores, fetched on first use (--system NAME@VERSION; default: the newest version)",
-        versions);
-    print(
-        "faults (--faults; all stands for a random one of each family, none for no faults)",
-        NamedFaults.types());
-    print("shapes of partitions between nodes (default: a random one)", NamedFaults.shapes());
-    print(
-        "targets of other faults, with kill as an example (default: random ones)",
-        NamedFaults.targets());
-    Map<String, String> rhythms = new LinkedHashMap<>();
-    for (SchedulePattern rhythm : SchedulePattern.values()) {
-      rhythms.put(rhythm.label(), rhythm.summary());
-    }
-    print("fault schedules (--fault-schedule)", rhythms);
-    catalogue.systems().forEach(this::printLacks);
-    for (SystemUnderTest system : catalogue.systems()) {
-      print("flaws of " + system.name() + " (--flaw)", new TreeMap<>(system.flaws()));
-    }
-    print("models (check --model)", Models.summaries());
-    print("consistency models (check --consistency)", InstalledExtensions.consistencies());
-    print("aggregate checks (check --checks)", AggregateChecks.all());
     return ExitCode.VALID;
   }
 
-  private void printWorkloads(@Nullable SystemUnderTest store) {
-    Map<String, String> workloads = new TreeMap<>();
-    List<Workload> all = store == null ? catalogue.workloads() : catalogue.workloads(store);
-    for (Workload workload : all) {
-      if (store == null || store.refuses(workload.name()).isEmpty()) {
-        workloads.put(workload.name(), workload.summary());
+  private static List<String> topics(String name) throws BadArguments {
+    if (name.equals(ALL)) {
+      return TOPICS;
+    }
+    List<String> known = new ArrayList<>(TOPICS);
+    known.add(ALL);
+    BadArguments.unless(known.contains(name), ClosestMatch.unknownMessage("topic", name, known));
+    return List.of(name);
+  }
+
+  /** One screen, with the first names of each topic. */
+  private void printOverview() {
+    for (String each : TOPICS) {
+      List<String> names = new ArrayList<>();
+      tables(each, null).forEach(table -> names.addAll(table.entries().keySet()));
+      if (!names.isEmpty()) {
+        String first = "%-13s".formatted(each);
+        WordWrap.hanging(first, abridged(names), OVERVIEW_COLUMNS).forEach(console::say);
       }
     }
-    print("workloads (--workload)", workloads);
+    console.say("");
+    console.say("minos list TOPIC explains all names of a topic, such as: minos list faults");
+    console.say("minos list all explains everything.");
+  }
+
+  private static String abridged(List<String> names) {
+    int shown = names.size();
+    while (shown > 1 && String.join(", ", names.subList(0, shown)).length() > NAMES_LENGTH_MAX) {
+      shown--;
+    }
+    String more = shown == names.size() ? "" : ", and " + (names.size() - shown) + " more";
+    return String.join(", ", names.subList(0, shown)) + more;
+  }
+
+  private void printTopic(String name, @Nullable SystemUnderTest store) {
+    tables(name, store).forEach(table -> print(table.heading(), table.entries()));
+    if (!name.equals("faults")) {
+      return;
+    }
+    if (store == null) {
+      catalogue.systems().forEach(this::printLacks);
+    } else {
+      printFaultsOf(store);
+    }
+  }
+
+  private List<TopicTable> tables(String name, @Nullable SystemUnderTest store) {
+    return switch (name) {
+      case "workloads" -> table("workloads (--workload)", summaries(workloads(store)));
+      case "settings" -> table("settings of workloads (--set)", settings(workloads(store)));
+      case "systems" -> table("systems (--system)", systems());
+      case "stores" -> stores();
+      case "faults" -> faults();
+      case "schedules" -> table("fault schedules (--fault-schedule)", schedules());
+      case "flaws" -> catalogue.systems().stream().map(ListCommand::flaws).toList();
+      case "models" -> table("models (check --model)", Models.summaries());
+      case "consistency" ->
+          table("consistency models (check --consistency)", InstalledExtensions.consistencies());
+      case "checks" -> table("aggregate checks (check --checks)", AggregateChecks.all());
+      default -> throw new IllegalArgumentException("unknown topic " + name);
+    };
+  }
+
+  private static List<TopicTable> table(String heading, Map<String, String> entries) {
+    return List.of(new TopicTable(heading, entries));
+  }
+
+  private List<Workload> workloads(@Nullable SystemUnderTest store) {
+    if (store == null) {
+      return catalogue.workloads();
+    }
+    return catalogue.workloads(store).stream()
+        .filter(workload -> store.refuses(workload.name()).isEmpty())
+        .toList();
+  }
+
+  private static Map<String, String> summaries(List<Workload> workloads) {
+    Map<String, String> summaries = new TreeMap<>();
+    workloads.forEach(workload -> summaries.put(workload.name(), workload.summary()));
+    return summaries;
+  }
+
+  private static Map<String, String> settings(List<Workload> workloads) {
     Map<String, String> settings = new TreeMap<>();
     settings.put(
         WorkloadSettings.AVAILABILITY,
         "share of operations that must succeed: total, or a number from 0 to 1 (all workloads)");
-    for (Workload workload : all) {
-      if (workloads.containsKey(workload.name())) {
-        settings.putAll(workload.settings());
-      }
+    workloads.forEach(workload -> settings.putAll(workload.settings()));
+    return settings;
+  }
+
+  private Map<String, String> systems() {
+    Map<String, String> systems = new TreeMap<>();
+    for (SystemUnderTest system : catalogue.systems()) {
+      systems.put(system.name(), system.summary() + " [" + worlds(system) + "]");
     }
-    print("settings of workloads (--set)", settings);
+    return systems;
+  }
+
+  private List<TopicTable> stores() {
+    Map<String, String> versions = new LinkedHashMap<>();
+    catalogue.versionedSystems().forEach(stores -> versions.putAll(stores.summaries()));
+    return table(
+        "real stores, fetched on first use (--system NAME@VERSION; default: the newest version)",
+        versions);
+  }
+
+  private static List<TopicTable> faults() {
+    return List.of(
+        new TopicTable(
+            "faults (--faults; all stands for a random one of each family, none for no faults)",
+            NamedFaults.types()),
+        new TopicTable(
+            "shapes of partitions between nodes (default: a random one)", NamedFaults.shapes()),
+        new TopicTable(
+            "targets of other faults, with kill as an example (default: random ones)",
+            NamedFaults.targets()));
+  }
+
+  private static Map<String, String> schedules() {
+    Map<String, String> schedules = new LinkedHashMap<>();
+    for (SchedulePattern schedule : SchedulePattern.values()) {
+      schedules.put(schedule.label(), schedule.summary());
+    }
+    return schedules;
+  }
+
+  private static TopicTable flaws(SystemUnderTest system) {
+    return new TopicTable("flaws of " + system.name() + " (--flaw)", new TreeMap<>(system.flaws()));
+  }
+
+  private void printFaultsOf(SystemUnderTest store) {
+    print("additional faults that this store defines (--faults)", store.customFaults());
+    printLacks(store);
   }
 
   private void printLacks(SystemUnderTest system) {

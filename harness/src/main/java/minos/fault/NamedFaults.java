@@ -245,7 +245,7 @@ public record NamedFaults(String name, List<Fault> faults) {
               .map(near -> ", did you mean " + near + "?")
               .orElse("");
       throw new IllegalArgumentException(
-          "unknown fault '" + name + "'" + guess + " (minos list shows all)");
+          "unknown fault '" + name + "'" + guess + " (see: minos list faults)");
     }
     List<Fault> possible = meant.stream().filter(support::supports).toList();
     if (possible.isEmpty()) {

@@ -68,7 +68,7 @@ class BadInputTest {
           check --model regster x.jsonl | unknown model 'regster'; did you mean 'register'?
           chek x | did you mean check?
           rnu | did you mean run?
-          list me | Unmatched argument
+          list fault | unknown topic 'fault'; did you mean 'faults'?
           `` | missing command
           """)
   void gets_one_line_and_254(String arguments, String expected) {

@@ -81,8 +81,29 @@ class HelpTest {
   }
 
   @Test
-  void lists_what_a_run_can_be_made_of() {
+  void lists_the_topics_on_one_screen() {
     TestCommandLine.Result result = TestCommandLine.withDocker().run("list");
+
+    assertEquals(0, result.code());
+    List<String> lines = result.out().lines().toList();
+    assertTrue(lines.size() <= 40, result.out());
+    assertEquals(List.of(), lines.stream().filter(line -> line.length() > 80).toList());
+    assertTrue(result.out().contains("raft-kv"), result.out());
+    assertTrue(result.out().contains("minos list faults"), result.out());
+  }
+
+  @Test
+  void lists_only_the_topic_that_is_named() {
+    TestCommandLine.Result result = TestCommandLine.withDocker().run("list", "faults");
+
+    assertEquals(0, result.code());
+    assertTrue(result.out().contains("partition-halves"), result.out());
+    assertFalse(result.out().contains("RD01"), result.out());
+  }
+
+  @Test
+  void lists_what_a_run_can_be_made_of() {
+    TestCommandLine.Result result = TestCommandLine.withDocker().run("list", "all");
 
     assertEquals(0, result.code());
     for (String name :

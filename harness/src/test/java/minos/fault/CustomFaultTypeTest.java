@@ -68,7 +68,7 @@ class CustomFaultTypeTest {
         assertThrows(IllegalArgumentException.class, () -> NamedFaults.parse(wrong, STORE));
 
     assertEquals(
-        "unknown fault '%s', did you mean %s? (minos list shows all)".formatted(wrong, meant),
+        "unknown fault '%s', did you mean %s? (see: minos list faults)".formatted(wrong, meant),
         e.getMessage());
   }
 

@@ -204,7 +204,7 @@ class NamedFaultsTest {
 
     String message = String.valueOf(e.getMessage());
     assertEquals(
-        "unknown fault '%s', did you mean %s? (minos list shows all)".formatted(wrong, meant),
+        "unknown fault '%s', did you mean %s? (see: minos list faults)".formatted(wrong, meant),
         message);
   }
 

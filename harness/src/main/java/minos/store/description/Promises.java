@@ -71,7 +71,7 @@ public record Promises(Isolation isolation, Optional<String> queue, List<String>
       List<String> known = Isolation.all().stream().map(Isolation::name).toList();
       throw part.error(
           TXN,
-          "is '%s', not an isolation level%s 'minos list' shows all"
+          "is '%s', not an isolation level%s 'minos list consistency' shows all"
               .formatted(
                   name,
                   ClosestMatch.of(name, known)

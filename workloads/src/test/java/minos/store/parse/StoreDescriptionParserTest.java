@@ -185,7 +185,7 @@ class StoreDescriptionParserTest {
             + " crash, wipe, members, resources, upgrade, custom",
         "command: ./s/promises: {txn: serialisable}/read: {command: r}/write: {command: w} | 2:"
             + " 'txn' is 'serialisable', not an isolation level; did you mean 'serializable'?"
-            + " 'minos list' shows all",
+            + " 'minos list consistency' shows all",
       })
   void refuses_a_mistake_with_its_line_and_what_to_do(String content, String lastErrorLine)
       throws Exception {
