@@ -11,8 +11,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import minos.cli.suite.CaseParser;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -72,6 +75,16 @@ class SuiteDocsTest {
 
     assertEquals(0, result.exitCode(), result::text);
     assertTrue(result.text().lines().count() > 20, result::text);
+  }
+
+  @Test
+  void has_a_schema_with_the_options_of_a_case() throws IOException {
+    JsonNode schema = new ObjectMapper().readTree(DOCS.resolve("suite-file.schema.json").toFile());
+    Set<String> options = new TreeSet<>();
+
+    schema.at("/$defs/options/properties").properties().forEach(it -> options.add(it.getKey()));
+
+    assertEquals(new TreeSet<>(CaseParser.optionNames()), options);
   }
 
   @Test
