@@ -348,6 +348,8 @@
       <properties>
         <!-- Tests on random histories run once only, with all histories. -->
         <excludedGroups>docker,load,long,random</excludedGroups>
+        <!-- .ci/nightly skips none. -->
+        <test.skipped>nightly</test.skipped>
       </properties>
       <build>
         <plugins>
@@ -362,7 +364,7 @@
                   <goal>test</goal>
                 </goals>
                 <configuration>
-                  <excludedGroups>nothing</excludedGroups>
+                  <excludedGroups>alone</excludedGroups>
                   <groups>long | random</groups>
                   <!-- They compute for minutes: here the second compiler pays. -->
                   <argLine>${test.exports}</argLine>
@@ -371,6 +373,20 @@
                     <!-- Ten times as many random histories. -->
                     <minos.long>true</minos.long>
                   </systemPropertyVariables>
+                </configuration>
+              </execution>
+              <execution>
+                <!-- Beside other tests, their nodes get too little processor time to elect a leader. -->
+                <id>alone</id>
+                <phase>integration-test</phase>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <excludedGroups>${test.skipped}</excludedGroups>
+                  <groups>alone</groups>
+                  <forkCount>1</forkCount>
+                  <reportNameSuffix>alone</reportNameSuffix>
                 </configuration>
               </execution>
             </executions>

@@ -53,6 +53,8 @@ class ArchitectureTest {
   void worlds_know_the_ports_and_not_each_other(JavaClasses code) {
     only("host").mayImport("cluster", "history", "local", "text", "time").check(code);
     only("docker").mayImport("host", "cluster", "history", "local", "text", "time").check(code);
+    only("ssh").mayImport("host", "cluster", "local", "text", "time").check(code);
+    only("kubernetes").mayImport("host", "cluster", "local", "text", "time").check(code);
     only("sim").mayImport("link", "cluster", "history", "time").check(code);
     only("process")
         .mayImport("host", "local", "link", "cluster", "history", "text", "time")
@@ -64,6 +66,8 @@ class ArchitectureTest {
     only("store")
         .mayImport(
             "docker",
+            "ssh",
+            "kubernetes",
             "process",
             "host",
             "external",
@@ -198,7 +202,8 @@ class ArchitectureTest {
         .resideInAPackage("minos.store.adapter")
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage("minos.docker..", "minos.process.relay")
+        .resideInAnyPackage(
+            "minos.docker..", "minos.ssh", "minos.kubernetes", "minos.process.relay")
         .because("one adapter serves all worlds")
         .check(code);
   }

@@ -14,9 +14,11 @@ if [ $$ != 1 ]; then
   printf '#!/bin/sh\nPATH="%s:$PATH" KUBECONFIG="${KUBECONFIG:-%s}" exec nsenter --net=/proc/%s/ns/net "$@"\n' \
     "$programs/bin" "$KUBECONFIG" $! >enter
   chmod +x enter
+  ln -sf /proc/$!/root/run/containerd/containerd.sock containerd.sock
   wait || true
-  # Control groups are the one thing that it shares with this machine.
-  find /sys/fs/cgroup -depth -type d -path "*/minos-test-${folder##*/}*" -exec rmdir {} + 2>/dev/null || true
+  rmdir /tmp/hostpath_pv 2>/dev/null || true
+  # Control groups are the one thing that it shares with this machine; only empty ones can be removed.
+  find /sys/fs/cgroup -depth -type d -path '*/k8s.io*' -exec rmdir {} + 2>/dev/null || true
   exit
 fi
 
@@ -92,7 +94,7 @@ kube-controller-manager --kubeconfig admin.conf --leader-elect=false --secure-po
   --pvclaimbinder-sync-period 1s --enable-hostpath-provisioner >controllers.log 2>&1 &
 # There is no proxy for services, so pods reach the API by this rule.
 iptables -t nat -A PREROUTING -d 10.89.0.1 -p tcp -j DNAT --to-destination 10.88.0.1:6443
-mkdir -p volumes /tmp/hostpath_pv
+mkdir -p volumes /tmp/hostpath_pv # where the provisioner makes volumes
 mount --bind volumes /tmp/hostpath_pv
 kubectl create -f - >/dev/null <<END
 {apiVersion: storage.k8s.io/v1, kind: StorageClass, provisioner: kubernetes.io/host-path,

@@ -14,7 +14,7 @@ public enum World {
   /** Nodes are running already; Minos only connects to them. */
   ATTACH("servers that are running", Property.OUTLIVES_MINOS),
   /** Nodes run on machines that Minos reaches by ssh. */
-  SSH("machines", Property.OUTLIVES_MINOS, Property.REMOTE),
+  SSH("machines", Property.OUTLIVES_MINOS, Property.REMOTE, Property.NAMED_HOSTS),
   /** Nodes run in pods of the cluster that kubectl names. */
   KUBERNETES("pods", Property.IMAGES, Property.OUTLIVES_MINOS, Property.REMOTE);
 
@@ -24,6 +24,7 @@ public enum World {
     OUTLIVES_MINOS,
     JOURNAL,
     REMOTE,
+    NAMED_HOSTS,
     RELAYED_MESSAGES
   }
 
@@ -75,5 +76,10 @@ public enum World {
   /** Whether runs change other machines, so that Minos never chooses it by itself. */
   public boolean isRemote() {
     return properties.contains(Property.REMOTE);
+  }
+
+  /** Whether the user names a machine for each node. */
+  public boolean needsHosts() {
+    return properties.contains(Property.NAMED_HOSTS);
   }
 }

@@ -28,6 +28,7 @@ import minos.store.description.StoreDescription;
 import minos.store.description.StoreWorkloads;
 import minos.store.parse.StoreDescriptionParser;
 import minos.store.request.ClientProgramProtocol;
+import minos.store.world.StoreWorld;
 import minos.text.MinosCommandName;
 import minos.time.RealTime;
 import minos.yaml.MalformedYamlException;
@@ -102,17 +103,12 @@ public record StoreTrial(StoreDescription store) {
     DescribedStoreSystem system = new DescribedStoreSystem(Optional.of(store));
     World world = asked.orElseGet(() -> usualWorld(system));
     if (!system.worlds().contains(world)) {
-      if (store.attached().isPresent() || world == World.ATTACH) {
-        throw new IllegalArgumentException(
-            "--in %s does not fit 'attach' in %s; drop --in"
-                .formatted(world.label(), store.source().file()));
-      }
-      String needed = world.runsImages() ? "'image' or 'build'" : "'command'";
       throw new IllegalArgumentException(
           world.hasVirtualTime()
               ? "--in sim: only the reference store can be simulated; drop --in"
               : "--in %s: %s has no %s; add it, or drop --in"
-                  .formatted(world.label(), store.source().file(), needed));
+                  .formatted(
+                      world.label(), store.source().file(), StoreWorld.of(world).neededKeys()));
     }
     system
         .unavailable(world)

@@ -152,7 +152,7 @@ public final class RaftKv implements SystemUnderTest {
 
   @Override
   public boolean runsSideBySide(World world) {
-    return world != World.SSH;
+    return !world.needsHosts();
   }
 
   @Override

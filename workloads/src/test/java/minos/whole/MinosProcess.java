@@ -28,7 +28,7 @@ import minos.time.Polling;
 record MinosProcess(Process process, Path results, Path transcript) implements AutoCloseable {
   private static final Path JAR = Path.of("target", "minos.jar");
   private static final Duration PATIENCE = Duration.ofSeconds(60);
-  private static final long RUN_SECONDS_MAX = 120;
+  private static final long RUN_SECONDS_MAX = 300;
 
   static MinosProcess start(Path results, String... words) throws IOException {
     return start(results, Map.of(), words);
@@ -36,8 +36,17 @@ record MinosProcess(Process process, Path results, Path transcript) implements A
 
   static MinosProcess start(Path results, Map<String, String> environment, String... words)
       throws IOException {
+    return start(List.of(), results, environment, words);
+  }
+
+  /**
+   * @param entrance words before the command, such as those that enter a namespace
+   */
+  static MinosProcess start(
+      List<String> entrance, Path results, Map<String, String> environment, String... words)
+      throws IOException {
     assertTrue(Files.exists(JAR), JAR.toAbsolutePath() + " is missing: mvn package makes it");
-    List<String> command = new ArrayList<>();
+    List<String> command = new ArrayList<>(entrance);
     if (System.getProperty("os.name").equals("Linux")) {
       // What a background job starts ignores SIGINT, and so would be deaf to interrupt().
       command.addAll(List.of("env", "--default-signal=INT"));
@@ -61,17 +70,19 @@ record MinosProcess(Process process, Path results, Path transcript) implements A
   /**
    * Runs it to its end; once more if Minos says that an overloaded machine kept it from a verdict.
    */
-  static Ended complete(Path results, Map<String, String> environment, String... words)
+  static Ended complete(
+      List<String> entrance, Path results, Map<String, String> environment, String... words)
       throws IOException, InterruptedException {
-    Ended first = once(results, environment, words);
+    Ended first = once(entrance, results, environment, words);
     return first.exit() == ExitCode.UNKNOWN && first.said().contains("overloaded")
-        ? once(results, environment, words)
+        ? once(entrance, results, environment, words)
         : first;
   }
 
-  private static Ended once(Path results, Map<String, String> environment, String... words)
+  private static Ended once(
+      List<String> entrance, Path results, Map<String, String> environment, String... words)
       throws IOException, InterruptedException {
-    try (MinosProcess run = start(results, environment, words)) {
+    try (MinosProcess run = start(entrance, results, environment, words)) {
       return new Ended(run.exit(), run.said());
     }
   }

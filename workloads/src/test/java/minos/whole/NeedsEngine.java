@@ -12,14 +12,12 @@ import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Tests on real containers. Where none can be had they are skipped with the reason, or fail with it
  * where the environment says {@code MINOS_REQUIRE_DOCKER=true}: there a skipped test is a hole.
  */
 @Tag("docker")
-@Isolated("beside other clusters, theirs get too little processor time to elect a leader")
 @ExtendWith(NeedsEngine.Condition.class)
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

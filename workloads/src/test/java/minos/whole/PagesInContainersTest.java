@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @NeedsEngine
 @Tag("long")
+@Tag("alone")
 @DisplayName("What users are told to type, in containers")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class PagesInContainersTest {
@@ -31,7 +32,7 @@ class PagesInContainersTest {
     for (DocPage.Example example : examples) {
       String quick = example.command().replace("--time 60s", "--time 10s");
       String[] words = quick.substring("./minos ".length()).split(" +");
-      MinosProcess.Ended run = MinosProcess.complete(results, Map.of(), words);
+      MinosProcess.Ended run = MinosProcess.complete(List.of(), results, Map.of(), words);
       assertEquals(0, run.exit(), run.said());
     }
     assertTrue(examples.size() >= 3, examples::toString);

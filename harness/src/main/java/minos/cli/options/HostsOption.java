@@ -54,7 +54,7 @@ public final class HostsOption {
 
   /** The machines for a cluster; none in other worlds. */
   public List<String> of(World world, int nodes) throws BadArguments {
-    if (world != World.SSH) {
+    if (!world.needsHosts()) {
       BadArguments.unless(!isSet(), "--hosts does not apply in " + world.label() + "; drop --in");
       return List.of();
     }

@@ -28,6 +28,11 @@ public final class AttachedWorld implements StoreWorld {
     return store.attached().orElse(null) instanceof Attachment.Addresses;
   }
 
+  @Override
+  public String neededKeys() {
+    return "'attach' with addresses";
+  }
+
   /** The faults of one run would hit the other. */
   @Override
   public boolean runsSideBySide(StoreDescription store) {

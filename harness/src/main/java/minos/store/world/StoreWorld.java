@@ -59,6 +59,11 @@ public interface StoreWorld {
 
   World world();
 
+  /** What {@link #runs} asks for, for messages. */
+  default String neededKeys() {
+    return world().runsImages() ? "'image' or 'build'" : "'command'";
+  }
+
   /** Whether a description has what its servers need here. */
   default boolean runs(StoreDescription store) {
     return store.roles().stream()

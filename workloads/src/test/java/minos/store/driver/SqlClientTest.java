@@ -10,8 +10,11 @@ import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import minos.check.anomaly.Isolation;
 import minos.history.Op;
+import minos.store.http.ConnectionSettings;
+import minos.time.RealTime;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -142,5 +145,27 @@ class SqlClientTest {
   })
   void runs_transactions_at_the_promised_level(String promised, int level) {
     assertEquals(level, SqlConnection.level(Isolation.named(promised).orElseThrow()));
+  }
+
+  @Test
+  void uses_and_drops_only_the_tables_of_its_run() {
+    DriverSettings attached =
+        new DriverSettings(
+            List.of(new DriverSettings.Server("n1", database("shared"))),
+            "",
+            "",
+            Isolation.STRICT_SERIALIZABLE,
+            ConnectionSettings.USUAL,
+            "minos_1_");
+    try (DriverRun other = new DriverRun(StoreProtocol.JDBC, database("shared"));
+        DriverRun run = new DriverRun(StoreProtocol.JDBC, attached);
+        DriverRun later = new DriverRun(StoreProtocol.JDBC, attached);
+        StoreDriver driver = StoreProtocol.JDBC.driver(attached, new RealTime())) {
+      assertEquals("ok 7", other.outcome("register", "write", 7L));
+      assertEquals("ok 8", run.outcome("register", "write", 8L));
+      assertEquals(Optional.empty(), driver.removeAll());
+      assertEquals("ok null", later.outcome("register", "read", null));
+      assertEquals("ok 7", other.outcome("register", "read", null));
+    }
   }
 }

@@ -1,0 +1,219 @@
+package minos.whole;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import minos.cli.ExitCode;
+import minos.generate.Seed;
+import minos.local.LocalProgram;
+import minos.time.Polling;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@NeedsEngine
+@Tag("long")
+@Tag("alone")
+@TestInstance(Lifecycle.PER_CLASS)
+@DisplayName("A run on machines")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class MachinesRunTest {
+  private static final String STORE =
+      """
+      command: perl store.pl {client} {data} {others}
+      ports: [client]
+      member: "{address}"
+      read: {http: "GET http://{address}:{client}/{key}", absent: 404}
+      write: {http: "PUT http://{address}:{client}/{key}", body: "{value}"}
+      """;
+
+  @TempDir private Path folder = Path.of(".");
+
+  @SuppressWarnings("NullAway.Init")
+  private TestMachines machines;
+
+  @BeforeAll
+  void start(@TempDir Path home) throws Exception {
+    assumeTrue(
+        LocalProgram.find("ssh").isPresent() && LocalProgram.find("docker").isPresent(),
+        "needs the programs ssh and docker");
+    machines = TestMachines.start(home, 6);
+  }
+
+  @AfterAll
+  void stop() {
+    if (machines != null) {
+      machines.close();
+    }
+  }
+
+  @AfterEach
+  void leaves_nothing() {
+    assertTrue(
+        Polling.until(Duration.ofSeconds(30), () -> machines.leftovers().isEmpty()),
+        machines::leftovers);
+  }
+
+  private MinosProcess.Ended run(String command) throws Exception {
+    return MinosProcess.complete(
+        List.of(), folder.resolve("results"), machines.environment(), command.split(" "));
+  }
+
+  /** Servers that share nothing, so several of them are a broken store. */
+  private String separateServers(String more) throws IOException {
+    Files.copy(Path.of("src/test/programs/bare/store.pl"), folder.resolve("store.pl"));
+    return "run --system exec --program "
+        + Files.writeString(folder.resolve("store.yaml"), STORE + more);
+  }
+
+  @Test
+  void passes_the_reference_store_and_keeps_the_rules_of_others() throws Exception {
+    machines.asRoot("m1", "iptables -A INPUT -s 192.0.2.1 -j DROP");
+    MinosProcess.Ended run =
+        run(
+            "run --hosts m1,m2,m3 --time 15s --faults"
+                + " partition-leader,kill-one,partition-client-one");
+
+    assertEquals(ExitCode.VALID, run.exit(), run.said());
+    assertTrue(run.said().contains("run --in ssh --hosts m1,m2,m3"), run.said());
+    assertTrue(Files.size(folder.resolve("results/latest/nodes/n1/events.jsonl")) > 0);
+    machines.asRoot("m1", "iptables -D INPUT -s 192.0.2.1 -j DROP");
+  }
+
+  @Test
+  void finds_a_broken_store_behind_a_jump_host_and_installs_it_once() throws Exception {
+    String command =
+        separateServers("install: echo once >>/tmp/installed\n")
+            + " --hosts far1,far2 --time 2s --faults none";
+    MinosProcess.Ended first = run(command);
+    MinosProcess.Ended second = run(command);
+
+    assertEquals(ExitCode.INVALID, first.exit(), first.said());
+    assertEquals(ExitCode.INVALID, second.exit(), second.said());
+    assertEquals("once", machines.asRoot("m2", "cat /tmp/installed"));
+    assertEquals("up\n", Files.readString(folder.resolve("results/latest/nodes/n2/server.log")));
+  }
+
+  @Test
+  void heals_when_minos_is_killed_during_a_partition() throws Exception {
+    try (MinosProcess run = partitioned()) {
+      run.kill();
+    }
+  }
+
+  private MinosProcess partitioned() throws IOException {
+    MinosProcess run =
+        MinosProcess.start(
+            folder.resolve("results"),
+            machines.environment(),
+            (separateServers("")
+                    + " --hosts m1,m2 --time 60s --faults partition-one --fault-interval 6s")
+                .split(" "));
+    run.await("a partition", () -> machines.asRoot("m1", "iptables -S").contains("DROP"));
+    return run;
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          guest@m2  | guest@m2: sudo does not work without a password
+          nobody@m2 | nobody@m2: cannot log in
+          tester@m1 | m1 and tester@m1 both have the address
+          m3        | m3: it is not marked as a test machine
+          """)
+  void names_a_machine_that_is_unfit(String second, String message) throws Exception {
+    machines.asRoot("m3", "rm /etc/minos-test-machine");
+    MinosProcess.Ended run = run(separateServers("") + " --hosts m1," + second);
+    machines.asRoot("m3", "touch /etc/minos-test-machine");
+
+    assertEquals(ExitCode.FAILED, run.exit(), run.said());
+    assertTrue(run.said().lines().toList().getLast().startsWith("minos: " + message), run.said());
+  }
+
+  @Test
+  @Tag("nightly")
+  void heals_a_machine_that_is_cut_off_from_minos() throws Exception {
+    try (MinosProcess run = partitioned()) {
+      machines.asRoot("m1", "iptables -t raw -I PREROUTING -p tcp --dport 22 -j DROP");
+      boolean isHealed =
+          Polling.until(
+              Duration.ofSeconds(40),
+              () ->
+                  !machines
+                      .asRoot("m1", "iptables -S; ls /var/lib/minos")
+                      .matches("(?s).*(MINOS|run\\n).*"));
+      machines.asRoot("m1", "iptables -t raw -F");
+
+      assertTrue(isHealed, run::said);
+      assertNotEquals(ExitCode.VALID, run.exit(), run.said());
+    }
+  }
+
+  @Test
+  @Tag("nightly")
+  void heals_when_minos_is_killed_at_any_moment() throws Exception {
+    String command =
+        separateServers("")
+            + " --hosts m1,m2,m3 --time 60s --faults"
+            + " partition,pause,kill,packets-delay,packets-rate --fault-schedule dense"
+            + " --fault-interval 300ms --seed ";
+    for (int seed = 1; seed <= 10; seed++) {
+      try (MinosProcess run =
+          MinosProcess.start(
+              folder.resolve("results"), machines.environment(), (command + seed).split(" "))) {
+        run.awaitSaid("logging in");
+        Polling.pause(Duration.ofMillis(new Seed(seed).below(10_000)));
+        run.kill();
+      }
+      leaves_nothing();
+    }
+  }
+
+  @ParameterizedTest
+  @Tag("nightly")
+  @CsvSource({"docker kill, 0, 1 proven", "true, 2, still answers"})
+  void proves_a_power_loss(String off, int exit, String said) throws Exception {
+    MinosProcess.Ended run =
+        run(
+            separateServers(
+                    "power: {off: '%s %s', on: 'docker start %2$s'}\n"
+                        .formatted(off, machines.container("{host}")))
+                + " --hosts m1 --time 8s --faults power-loss-one");
+
+    assertEquals(exit, run.exit(), run.said());
+    assertTrue(run.said().replaceAll("\\s+", " ").contains(said), run.said());
+  }
+
+  @ParameterizedTest
+  @Tag("nightly")
+  @CsvSource({
+    "nats@2.9.10, 1",
+    "nats@2.10.27, 0",
+    "redis@7.0.15, 1",
+    "etcd@3.5.16 --nodes 3 --time 20s, 0"
+  })
+  void gives_real_stores_their_verdicts(String system, int exit) throws Exception {
+    MinosProcess.Ended run = run("run --hosts m1,m2,m3,m4,m5,m6 --system " + system);
+
+    assertEquals(exit, run.exit(), run.said());
+  }
+}
