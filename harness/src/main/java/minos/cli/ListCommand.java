@@ -1,4 +1,5 @@
 package minos.cli;
+import java.util.Set;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -236,7 +237,9 @@ final class ListCommand implements Callable<Integer> {
     for (World world : World.values()) {
       Map<String, String> lacks = new TreeMap<>();
       Map<String, String> means = new TreeMap<>();
-      if (system.worlds().contains(world) && system.unavailable(world).isEmpty()) {
+      // Listing reaches no other machine, and names remote worlds only for a store without another.
+boolean isShown = world.isRemote() ? system.worlds().equals(Set.of(world)) : system.worlds().contains(world) && system.unavailable(world).isEmpty();
+if (isShown) {
         system.lacks(world).forEach((capability, why) -> lacks.put(capability.label(), why));
         system.means(world).forEach((capability, how) -> means.put(capability.label(), how));
       }

@@ -165,7 +165,7 @@ public final class RunExecution {
       ended.info().writeTo(folder);
       collectLogs(cluster, folder);
       listener.phase(
-          request.keepsCluster() ? "leaving the cluster running" : "removing the cluster");
+          request.keepsCluster() || request.system().isAttached() ? "leaving the cluster running" : "removing the cluster");
       return ended;
     }
   }
@@ -174,9 +174,7 @@ public final class RunExecution {
     Test test = request.test();
     cleanUpKilledRuns(test.deployment().world());
     int nodes = test.deployment().nodes();
-    String starting =
-        "starting %d %s of %s"
-            .formatted(nodes, nodes == 1 ? "node" : "nodes", request.system().storeName());
+    String starting = "%s %d %s of %s".formatted(request.system().isAttached() ? "connecting to" : "starting", nodes, nodes == 1 ? "node" : "nodes", request.system().storeName());
     if (test.isSimulated()) {
       listener.phase(starting);
     } else {

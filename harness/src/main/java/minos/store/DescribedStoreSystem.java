@@ -26,6 +26,7 @@ import minos.cluster.StoreChoices;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
+import minos.fault.Fault;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.SchedulePattern;
 import minos.host.cluster.ServerCluster;
@@ -163,7 +164,16 @@ public class DescribedStoreSystem implements SystemUnderTest, WorkloadSource {
   /** The strongest test that Minos knows. */
   @Override
   public Map<String, String> defaultOptions() {
-    return Map.of("faults", NamedFaults.AVAILABLE, "fault-schedule", SchedulePattern.DENSE.label());
+    boolean allowsNone =
+        store
+                .filter(it ->
+                    it.attached().isPresent()
+                        && it.promises().faults().equals(List.of(Fault.Family.CUSTOM.label())))
+                .isPresent()
+            && customFaults().isEmpty();
+    return allowsNone
+        ? Map.of("faults", "none")
+        : Map.of("faults", NamedFaults.AVAILABLE, "fault-schedule", SchedulePattern.DENSE.label());
   }
 
   @Override
@@ -206,6 +216,11 @@ public class DescribedStoreSystem implements SystemUnderTest, WorkloadSource {
   @Override
   public boolean hasPeers() {
     return store.map(StoreDescription::hasPeers).orElse(true);
+  }
+
+  @Override
+  public boolean isAttached() {
+    return store.flatMap(StoreDescription::attached).isPresent();
   }
 
   @Override

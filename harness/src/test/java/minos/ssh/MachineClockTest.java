@@ -34,21 +34,21 @@ class MachineClockTest {
   private static final String STAND_INS =
       """
       date() {
-        local now=$(command date +%%s%%3N)
-        if [ "$1" = -s ]; then echo $((${2//[@.]/} - now)) >%1$s/offset; else echo $((now + $(<%1$s/offset))); fi
+        local now=$(command date +%s%3N)
+        if [ "$1" = -s ]; then echo $((${2//[@.]/} - now)) >FOLDER/offset; else echo $((now + $(<FOLDER/offset))); fi
       }
-      systemctl() { if [ $1 = is-active ]; then [ $3 = chrony ]; else echo "$@" >>%1$s/calls; fi; }
+      systemctl() { if [ $1 = is-active ]; then [ $3 = chrony ]; else echo "$@" >>FOLDER/calls; fi; }
       export -f date systemctl
       """;
 
   private static final LocalProgram ALONE = LocalProgram.of("unshare", "--map-root-user", "--net");
-  private static final long USUAL_OFFSET = 5_000;
+  private static final double USUAL_OFFSET = 5_000;
 
   @TempDir private Path folder = Path.of(".");
 
   private RemoteHost connect() throws Exception {
     assumeTrue(ALONE.and("true").run(Duration.ofSeconds(10)).succeeded(), "needs user namespaces");
-    Files.writeString(folder.resolve("offset"), String.valueOf(USUAL_OFFSET));
+    Files.writeString(folder.resolve("offset"), String.valueOf((long) USUAL_OFFSET));
     RemoteHost host =
         new RemoteHost(
             "n1",
@@ -56,7 +56,8 @@ class MachineClockTest {
             new RemoteAccess() {
               @Override
               public LocalProgram asRoot(String script) {
-                return ALONE.and("bash", "-c", STAND_INS.formatted(folder) + script);
+                return ALONE.and(
+                    "bash", "-c", STAND_INS.replace("FOLDER", folder.toString()) + script);
               }
 
               @Override
@@ -68,8 +69,8 @@ class MachineClockTest {
     return host;
   }
 
-  private long offset() throws IOException {
-    return Long.parseLong(Files.readString(folder.resolve("offset")).strip());
+  private double offset() throws IOException {
+    return Double.parseDouble(Files.readString(folder.resolve("offset")).strip());
   }
 
   @Test
@@ -77,7 +78,7 @@ class MachineClockTest {
     RemoteHost host = connect();
     String unused = host.control("clock -3600000");
 
-    assertEquals(USUAL_OFFSET - 3_600_000, host.clockOffsetMillis(), 2_000);
+    assertEquals(USUAL_OFFSET - 3_600_000, (double) host.clockOffsetMillis(), 2_000);
     assertEquals(List.of("stop chrony"), Files.readAllLines(folder.resolve("calls")));
     assertEquals(Optional.empty(), host.release());
     assertEquals(USUAL_OFFSET, offset(), 2_000);

@@ -134,8 +134,14 @@ class AttachedStoreTest {
     assertTrue(kill.text().contains("Minos only connects to attached servers"), kill.text());
   }
 
-  @Test
-  void does_not_look_for_a_server_at_another_address() throws IOException {
+  @Test void does_not_pass_off_a_run_without_faults_for_one_with_them() throws IOException {
+String file = store("127.0.0.1", "");
+
+assertTrue(run(file).text().contains("· no faults ·"));
+assertEquals(ExitCode.BAD_ARGUMENTS, run(file, "--faults=available").exitCode());
+}
+
+@Test void does_not_look_for_a_server_at_another_address() throws IOException {
     EmbeddedCommandLine.Result result = run(store("127.0.0.2", "start: {within: 200ms}"));
 
     assertEquals(ExitCode.FAILED, result.exitCode(), result.text());

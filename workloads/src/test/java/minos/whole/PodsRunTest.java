@@ -149,7 +149,8 @@ class PodsRunTest {
   @Test
   @Tag("nightly")
   void names_an_image_that_cannot_be_pulled() throws Exception {
-    MinosProcess.Ended run = run("run --in kubernetes --nodes 1 --image minos-missing");
+    MinosProcess.Ended run =
+        run("run --in kubernetes --nodes 1 --faults none --image minos-missing");
 
     assertEquals(ExitCode.FAILED, run.exit(), run.said());
     assertTrue(
@@ -161,8 +162,13 @@ class PodsRunTest {
   @Test
   @Tag("nightly")
   void gives_the_reference_store_its_verdicts() throws Exception {
-    assertNotEquals(
-        ExitCode.FAILED, run("run --in docker --nodes 1 --time 1s --faults none").exit());
+    MinosProcess.Ended builds =
+        MinosProcess.complete(
+            List.of(),
+            folder,
+            Map.of(),
+            "run --in docker --nodes 1 --time 1s --faults none".split(" "));
+    assertNotEquals(ExitCode.FAILED, builds.exit(), builds.said());
     cluster.load("minos-node");
     MinosProcess.Ended correct =
         run(

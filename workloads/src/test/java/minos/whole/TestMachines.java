@@ -105,8 +105,8 @@ record TestMachines(Path folder, String prefix, int count) implements AutoClosea
             asRoot(
                 "m" + number,
                 "{ iptables -S; iptables -t nat -S; } | grep MINOS; tc qdisc | grep htb; ls -d"
-                    + " /var/lib/minos/run 2>/dev/null; pgrep -a 'java|perl|minos|etcd|redis|tail'"
-                    + " | grep -v defunct; true"))
+                    + " /var/lib/minos/run 2>/dev/null; ps -eo stat,comm | grep -Ev '^Z|STAT|"
+                    + " (docker-init|sshd|sh|ps|grep)$'; true"))
         .collect(Collectors.joining());
   }
 

@@ -17,6 +17,9 @@ public interface WorldSupport {
 
   Set<World> worlds();
 
+/** Whether its servers run before and after a run, which only connects to them. */
+default boolean isAttached() { return false; }
+
   /**
    * Why the system cannot currently run in a world, and what to do about it, in one line; empty if
    * it can. Called only for {@link #worlds()}; takes at most seconds and starts nothing.
