@@ -47,8 +47,10 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
+      <!-- Stands for the logging back end of a user's project. -->
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <!-- For minos.junit alone: whoever uses that has it. -->

@@ -56,8 +56,10 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
+      <!-- Stands for the logging back end of a user's project. -->
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
     </dependency>
     <!-- Goes beside the jar, for systems of the user's own that are compiled against it. -->
     <dependency>

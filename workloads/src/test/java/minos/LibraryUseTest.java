@@ -58,6 +58,16 @@ class LibraryUseTest {
           .because("one seed must give one run");
 
   @ArchTest
+  static final ArchRule only_the_log_sees_SLF4J =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("minos.log")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("org.slf4j..")
+          .because("minos.log must not depend on the back end of a user's project; use MinosLog");
+
+  @ArchTest
   static final ArchRule only_docker_sees_containers =
       noClasses()
           .that()

@@ -51,6 +51,9 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] args) {
+    // By name, so that commands that log nothing do not load SLF4J.
+    System.getProperties().putIfAbsent("slf4j.provider", "minos.log.LibraryLogProvider");
+    System.getProperties().putIfAbsent("slf4j.internal.verbosity", "WARN");
     StandardOutput output = StandardOutput.install();
     Console console = Console.standard(System.getenv());
     int code = ExitCode.FAILED;

@@ -17,7 +17,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import minos.cluster.ClusterFailed;
-import minos.docker.engine.DockerClientLogging;
 import minos.docker.engine.DockerSettings;
 import minos.docker.engine.EnginePing;
 import minos.docker.engine.SshTunnel;
@@ -72,7 +71,7 @@ public final class Engine implements AutoCloseable {
    * @throws ClusterFailed if none responds; the message lists the tried addresses
    */
   public static Engine connect() throws ClusterFailed {
-    DockerClientLogging.silence();
+
     Optional<String> missing = new DockerSettings(System.getenv()).missingContext();
     if (missing.isPresent()) {
       throw new ClusterFailed(

@@ -29,13 +29,12 @@ import minos.docker.engine.TemporaryFolders;
 import minos.docker.image.BuildContextArchive;
 import minos.docker.image.BuildOutput;
 import minos.local.Folders;
+import minos.log.MinosLog;
 import minos.text.MinosCommandName;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Finds and builds images of an engine. */
 public final class Images {
-  private static final Logger LOG = LoggerFactory.getLogger(Images.class);
+  private static final MinosLog LOG = MinosLog.of(Images.class);
 
   /** The default base image for nodes. */
   public static final String BASE = "debian:bookworm-slim";

@@ -8,6 +8,7 @@ import minos.check.knossos.SecondOpinionChecker;
 import minos.cluster.ServerLogFormat;
 import minos.history.History;
 import minos.history.format.HistoryTooLongException;
+import minos.log.MinosLog;
 import minos.results.FaultsJson;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
@@ -15,12 +16,10 @@ import minos.results.RunInfo;
 import minos.results.RunOutcome;
 import minos.results.RunVerdicts;
 import minos.results.VerdictJson;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Checks the recorded history of a run, and stores the verdict. */
 final class CheckPhase {
-  private static final Logger LOG = LoggerFactory.getLogger(CheckPhase.class);
+  private static final MinosLog LOG = MinosLog.of(CheckPhase.class);
 
   private final RunRequest request;
   private final RunListener listener;

@@ -12,9 +12,8 @@ import minos.check.Verdict;
 import minos.check.online.LinearizabilityMonitor;
 import minos.check.online.LinearizabilityViolation;
 import minos.history.Op;
+import minos.log.MinosLog;
 import minos.time.Polling;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks the history of a run during the run. In virtual time it checks synchronously, so that a
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * that clients never wait for it.
  */
 final class LiveChecker implements Consumer<Op>, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(LiveChecker.class);
+  private static final MinosLog LOG = MinosLog.of(LiveChecker.class);
   private static final String NAME = "linearizable";
   private static final int WAITING_MAX = 1 << 17;
   private static final int OPS_BETWEEN_NOTES = 1024;

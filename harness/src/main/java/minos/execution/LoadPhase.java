@@ -22,6 +22,7 @@ import minos.fault.FaultRecord;
 import minos.fault.NamedFaults;
 import minos.fault.inject.ActiveFaultJournal;
 import minos.history.Op;
+import minos.log.MinosLog;
 import minos.results.RunInfo;
 import minos.results.RunVerdicts;
 import minos.results.logs.NodeEventReader;
@@ -34,8 +35,6 @@ import minos.run.trust.AvailabilityCheck;
 import minos.run.trust.RunTrustCheck;
 import minos.time.Time;
 import minos.time.WallClock;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Runs clients and faults on a started cluster, and checks the history live if possible. */
 final class LoadPhase {
@@ -47,7 +46,7 @@ final class LoadPhase {
 
   private static final String INVARIANTS = "invariants";
 
-  private static final Logger LOG = LoggerFactory.getLogger(LoadPhase.class);
+  private static final MinosLog LOG = MinosLog.of(LoadPhase.class);
 
   private final RunRequest request;
   private final RunListener listener;

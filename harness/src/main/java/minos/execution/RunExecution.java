@@ -12,6 +12,8 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.fault.inject.ActiveFaultJournal;
+import minos.log.MinosLog;
+import minos.log.RunLog;
 import minos.results.ActiveFaultJournalFile;
 import minos.results.FileAccessException;
 import minos.results.KilledRuns;
@@ -25,8 +27,6 @@ import minos.run.Test;
 import minos.run.loop.RunAbortedException;
 import minos.time.Time;
 import minos.time.WallClock;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Executes one test: creates its folder, runs it and checks the history. Whatever fails, the
@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RunExecution {
 
-  private static final Logger LOG = LoggerFactory.getLogger(RunExecution.class);
+  private static final MinosLog LOG = MinosLog.of(RunExecution.class);
 
   private final RunRequest request;
   private final RunListener listener;
@@ -74,7 +74,7 @@ public final class RunExecution {
             SoftwareVersions.current(),
             Map.of());
     info.writeTo(folder);
-    try (RunLog log = new RunLog(folder)) {
+    try (RunLog log = openLog(folder)) {
       log.note(info.repeatCommand(folder.path().toString()));
       try (HistorySink sink = new HistorySink(folder)) {
         LoadPhase.Result ended = run(folder, info, sink);
@@ -89,6 +89,14 @@ public final class RunExecution {
       throw new ClusterFailed(e.isLogged() ? why + "; details are in " + folder.log() : why, e);
     } finally {
       secrets.maskLogs(folder.log());
+    }
+  }
+
+  private static RunLog openLog(RunFolder folder) throws FileAccessException {
+    try {
+      return RunLog.open(folder.log());
+    } catch (IOException e) {
+      throw FileAccessException.writing(folder.log(), e);
     }
   }
 

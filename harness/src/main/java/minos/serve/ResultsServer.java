@@ -11,14 +11,13 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import minos.log.MinosLog;
 import minos.results.FileAccessException;
 import minos.time.RealTime;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Serves the results folder over HTTP, read-only. */
 public final class ResultsServer implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(ResultsServer.class);
+  private static final MinosLog LOG = MinosLog.of(ResultsServer.class);
   private static final Set<String> METHODS = Set.of("GET", "HEAD");
   private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
   private static final int BACKLOG = 50;
@@ -76,7 +75,7 @@ public final class ResultsServer implements AutoCloseable {
     try (exchange) {
       send(exchange, answer(exchange));
     } catch (IOException e) {
-      LOG.debug("a client disconnected: {}", e.getMessage());
+      LOG.info("a client disconnected: {}", e.getMessage());
     } catch (RuntimeException e) {
       LOG.error("unexpected error, which is a bug in Minos", e);
       throw e;

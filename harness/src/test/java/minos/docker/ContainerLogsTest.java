@@ -13,7 +13,6 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
 import minos.docker.engine.ContainerLogs;
-import minos.docker.engine.DockerClientLogging;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -32,7 +31,7 @@ class ContainerLogsTest {
 
   @BeforeEach
   void start() throws Exception {
-    DockerClientLogging.silence();
+
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", this::answer);
     server.start();

@@ -16,18 +16,17 @@ import minos.docker.ContainerCluster;
 import minos.docker.Engine;
 import minos.docker.Images;
 import minos.docker.image.ImagePuller;
+import minos.log.MinosLog;
 import minos.store.DescribedStoreSystem;
 import minos.text.BundledText;
 import minos.time.Time;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The store etcd in containers, installed from the Debian package. It is a store description that
  * comes with Minos, etcd.yaml, and the image that it names.
  */
 public final class Etcd implements SystemUnderTest {
-  private static final Logger LOG = LoggerFactory.getLogger(Etcd.class);
+  private static final MinosLog LOG = MinosLog.of(Etcd.class);
   private static final String IMAGE = "minos-etcd";
   private static final String DOCKERFILE = "etcd.Dockerfile";
   private static final String DESCRIPTION = "etcd.yaml";

@@ -9,11 +9,10 @@ import minos.docker.Engine;
 import minos.docker.Images;
 import minos.docker.image.ImagePuller;
 import minos.docker.image.OneShotContainer;
+import minos.log.MinosLog;
 import minos.node.image.HostJavaRuntime;
 import minos.node.image.ImageBuildContext;
 import minos.node.image.ImageJavaRuntime;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Builds the container image of the reference store.
@@ -30,7 +29,7 @@ record RaftKvImage(Engine engine, StartProgress progress) {
    */
   private static final String JDK = "eclipse-temurin:21-jdk";
 
-  private static final Logger LOG = LoggerFactory.getLogger(RaftKvImage.class);
+  private static final MinosLog LOG = MinosLog.of(RaftKvImage.class);
 
   /** Returns the id of the image; builds the image first if it is missing or outdated. */
   String ensure() throws ClusterFailed {

@@ -9,12 +9,11 @@ import java.util.Map;
 import minos.cluster.ClusterFailed;
 import minos.docker.Engine;
 import minos.host.disk.LoopDisk;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import minos.log.MinosLog;
 
 /** Removes containers, volumes and networks from an engine, if they still exist. */
 public record DockerObjectRemover(Engine engine) {
-  private static final Logger LOG = LoggerFactory.getLogger(DockerObjectRemover.class);
+  private static final MinosLog LOG = MinosLog.of(DockerObjectRemover.class);
 
   /** Kills and removes a container with its anonymous volumes. */
   public boolean container(String id) {

@@ -20,10 +20,9 @@ import minos.docker.ContainerSpec;
 import minos.docker.Engine;
 import minos.local.Folders;
 import minos.local.OwnerProcess;
+import minos.log.MinosLog;
 import minos.time.Polling;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds and removes the containers, volumes and networks that killed runs of Minos left in an
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * wants to keep.
  */
 public final class LeftoverRemover {
-  private static final Logger LOG = LoggerFactory.getLogger(LeftoverRemover.class);
+  private static final MinosLog LOG = MinosLog.of(LeftoverRemover.class);
   private static final int LOOKS = 10;
   private static final Duration PAUSE = Duration.ofMillis(300);
   private static final String MINE = DockerLabels.MINOS + "=1";

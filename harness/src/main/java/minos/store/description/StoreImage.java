@@ -11,9 +11,8 @@ import minos.docker.ImageBuild;
 import minos.docker.Images;
 import minos.docker.image.ImageDefaults;
 import minos.docker.image.ImagePuller;
+import minos.log.MinosLog;
 import minos.store.compose.ComposeService;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The container image of a described store.
@@ -23,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * @param place file and line that name it, for errors
  */
 public record StoreImage(String name, Optional<ImageBuild> build, String place) {
-  private static final Logger LOG = LoggerFactory.getLogger(StoreImage.class);
+  private static final MinosLog LOG = MinosLog.of(StoreImage.class);
 
   /**
    * Creates an image that has to be built. Its name is that of the store and of its folder, since

@@ -20,16 +20,15 @@ import minos.docker.Kernel;
 import minos.docker.engine.VolumeAccessCheck;
 import minos.docker.image.ToolsImage;
 import minos.host.clock.VdsoClock;
+import minos.log.MinosLog;
 import minos.store.description.ClusterPlaceholders;
 import minos.store.description.RoleDescription;
 import minos.store.description.StoreDescription;
 import minos.time.Time;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Runs the servers of a described store in containers. */
 public final class ContainerWorld implements StoreWorld {
-  private static final Logger LOG = LoggerFactory.getLogger(ContainerWorld.class);
+  private static final MinosLog LOG = MinosLog.of(ContainerWorld.class);
 
   /** Matches error messages about a server rather than about the container engine. */
   private static final Pattern NODE_FAILED = Pattern.compile("(?:a node exited.*?: )?(n\\d+) ");

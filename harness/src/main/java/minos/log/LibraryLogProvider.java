@@ -1,0 +1,100 @@
+package minos.log;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.ILoggerFactory;
+import org.slf4j.IMarkerFactory;
+import org.slf4j.Marker;
+import org.slf4j.event.Level;
+import org.slf4j.helpers.BasicMarkerFactory;
+import org.slf4j.helpers.LegacyAbstractLogger;
+import org.slf4j.helpers.MessageFormatter;
+import org.slf4j.helpers.NOPLogger;
+import org.slf4j.helpers.NOPMDCAdapter;
+import org.slf4j.spi.MDCAdapter;
+import org.slf4j.spi.SLF4JServiceProvider;
+
+/**
+ * Sends what libraries log through SLF4J to the log of the run, so that it stays off the terminal.
+ * No services file names this class: only the {@code minos} command selects it, and a user's
+ * project keeps its own back end.
+ */
+public final class LibraryLogProvider implements SLF4JServiceProvider {
+  /** Their errors reach the user as exceptions, and all else is noise. */
+  private static final List<String> SILENCED =
+      List.of("org.testcontainers", "com.github.dockerjava", "tc.");
+
+  private final IMarkerFactory markers = new BasicMarkerFactory();
+
+  @Override
+  public ILoggerFactory getLoggerFactory() {
+    return name ->
+        SILENCED.stream().anyMatch(name::startsWith)
+            ? NOPLogger.NOP_LOGGER
+            : new LibraryLogger(name);
+  }
+
+  @Override
+  public IMarkerFactory getMarkerFactory() {
+    return markers;
+  }
+
+  @Override
+  public MDCAdapter getMDCAdapter() {
+    return new NOPMDCAdapter();
+  }
+
+  @Override
+  public String getRequestedApiVersion() {
+    return "2.0.99";
+  }
+
+  @Override
+  public void initialize() {}
+
+  private static final class LibraryLogger extends LegacyAbstractLogger {
+    LibraryLogger(String name) {
+      this.name = name;
+    }
+
+    @Override
+    public boolean isTraceEnabled() {
+      return false;
+    }
+
+    @Override
+    public boolean isDebugEnabled() {
+      return false;
+    }
+
+    @Override
+    public boolean isInfoEnabled() {
+      return RunLog.isAnyOpen();
+    }
+
+    @Override
+    public boolean isWarnEnabled() {
+      return RunLog.isAnyOpen();
+    }
+
+    @Override
+    public boolean isErrorEnabled() {
+      return RunLog.isAnyOpen();
+    }
+
+    @Override
+    protected @Nullable String getFullyQualifiedCallerName() {
+      return null;
+    }
+
+    @Override
+    protected void handleNormalizedLoggingCall(
+        Level level,
+        @Nullable Marker marker,
+        String format,
+        @Nullable Object @Nullable [] arguments,
+        @Nullable Throwable cause) {
+      RunLog.write(level.name(), name, MessageFormatter.basicArrayFormat(format, arguments), cause);
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package minos.log;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import minos.time.WallClock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes everything that is logged during a run to a file, from its creation until it is closed.
+ */
+public final class RunLog implements AutoCloseable {
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS").withZone(ZoneId.systemDefault());
+  private static final List<RunLog> OPEN = new CopyOnWriteArrayList<>();
+
+  /**
+   * Simulated runs execute in parallel, each on one thread. Lines of other threads go to all logs.
+   */
+  private static final ThreadLocal<@Nullable RunLog> OF_THREAD = new ThreadLocal<>();
+
+  private final Writer file;
+
+  private RunLog(Writer file) {
+    this.file = file;
+  }
+
+  /** Begins the log of the run on the calling thread, which must also close it. */
+  public static RunLog open(Path file) throws IOException {
+    RunLog log = new RunLog(Files.newBufferedWriter(file));
+    OF_THREAD.set(log);
+    OPEN.add(log);
+    return log;
+  }
+
+  /** Writes a line about the run itself. */
+  public void note(String line) {
+    write("INFO", "minos", line, null);
+  }
+
+  static boolean isAnyOpen() {
+    return !OPEN.isEmpty();
+  }
+
+  static void write(String level, String writer, String message, @Nullable Throwable cause) {
+    if (!isAnyOpen()) {
+      return;
+    }
+    StringWriter text = new StringWriter();
+    text.append(
+        "%s %-5s %s %s\n".formatted(TIME.format(WallClock.system().now()), level, writer, message));
+    if (cause != null) {
+      cause.printStackTrace(new PrintWriter(text));
+    }
+    RunLog own = OF_THREAD.get();
+    (own == null ? OPEN : List.of(own)).forEach(log -> log.append(text.toString()));
+  }
+
+  private synchronized void append(String text) {
+    try {
+      file.write(text);
+      file.flush();
+    } catch (IOException e) {
+      // The run has ended, or the disk is full, which the run notices by its history.
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    OF_THREAD.remove();
+    OPEN.remove(this);
+    try {
+      file.close();
+    } catch (IOException e) {
+      // Every line was flushed when it was written.
+    }
+  }
+}
