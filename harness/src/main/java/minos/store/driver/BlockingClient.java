@@ -18,7 +18,7 @@ import minos.time.Time;
  * A client with a blocking connection to each server that it has used, and a thread for each open
  * operation.
  */
-final class BlockingClient implements Client {
+public final class BlockingClient implements Client {
   private static final int REDIRECTS_MAX = 2;
 
   private final List<DriverSettings.Server> servers;
@@ -38,7 +38,7 @@ final class BlockingClient implements Client {
   /**
    * @param process decides with which server it begins
    */
-  BlockingClient(
+  public BlockingClient(
       List<DriverSettings.Server> servers, StoreConnection.Opener opener, int process, Time time) {
     this.servers = servers;
     this.nodes = servers.stream().map(DriverSettings.Server::node).toList();

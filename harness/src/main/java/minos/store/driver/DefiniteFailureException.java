@@ -3,7 +3,7 @@ package minos.store.driver;
 import java.util.Optional;
 
 /** Thrown if an operation certainly did not take effect, and never will. */
-final class DefiniteFailureException extends Exception {
+public final class DefiniteFailureException extends Exception {
   private final boolean elsewhere;
   private final Optional<String> address;
 
@@ -16,7 +16,7 @@ final class DefiniteFailureException extends Exception {
   /**
    * Creates a failure that is due to the state of the object, which is the same on every server.
    */
-  static DefiniteFailureException because(String message) {
+  public static DefiniteFailureException because(String message) {
     return new DefiniteFailureException(message, false, Optional.empty());
   }
 

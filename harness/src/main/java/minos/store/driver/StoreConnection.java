@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * <p>It must never retry: the history would not show the retry, and a correct store would look
  * wrong.
  */
-interface StoreConnection extends AutoCloseable {
+public interface StoreConnection extends AutoCloseable {
   /** Opens a connection to one of the servers. */
   interface Opener {
     StoreConnection open(DriverSettings.Server server) throws Exception;
