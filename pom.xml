@@ -327,6 +327,10 @@
           <forkCount>2</forkCount>
           <!-- Without the second compiler and parallel garbage collection, these tests need 40 % less processor time. -->
           <argLine>${test.exports} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+          <environmentVariables>
+            <!-- Its image would have to be pulled. Testcontainers then cleans up when the JVM ends. -->
+            <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
+          </environmentVariables>
           <properties>
             <!-- A test that hangs fails with its name, instead of blocking the build. -->
             <configurationParameters>

@@ -59,6 +59,9 @@ class ArchitectureTest {
         .mayImport("host", "local", "link", "cluster", "history", "text", "time")
         .check(code);
     only("link").mayImport("cluster").check(code);
+    only("testcontainers")
+        .mayImport("store", "docker", "host", "cluster", "history", "time")
+        .check(code);
     only("external")
         .mayImport("run", "check", "model", "generate", "cluster", "history", "local", "text")
         .check(code);

@@ -71,7 +71,7 @@ class LibraryUseTest {
   static final ArchRule only_docker_sees_containers =
       noClasses()
           .that()
-          .resideOutsideOfPackage("minos.docker..")
+          .resideOutsideOfPackages("minos.docker..", "minos.testcontainers")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("org.testcontainers..", "com.github.dockerjava..")

@@ -22,16 +22,37 @@ public final class EmbeddedCommandLine {
    */
   public record Result(int exitCode, String text) {}
 
-  /** Runs a command with the workloads and systems on the class path. */
+  /** Runs a command with the workloads and systems on the class path, and prints nothing. */
   public static Result execute(List<String> arguments) {
+    return execute(arguments, InstalledExtensions.installed(), new StringWriter());
+  }
+
+  /** Runs a command, and also prints its output as it comes, since it may take minutes. */
+  public static Result executeAloud(List<String> arguments, InstalledExtensions catalogue) {
+    return execute(arguments, catalogue, new EchoedText());
+  }
+
+  private static Result execute(
+      List<String> arguments, InstalledExtensions catalogue, StringWriter text) {
     active = true;
-    StringWriter text = new StringWriter();
     PrintWriter writer = new PrintWriter(text);
     Console console = new Console(writer, writer, false, false, COLUMNS);
-    int code =
-        Main.execute(console, InstalledExtensions.installed(), arguments.toArray(String[]::new));
+    int code = Main.execute(console, catalogue, arguments.toArray(String[]::new));
     writer.flush();
     return new Result(code, text.toString());
+  }
+
+  /** Prints what was written whenever it is flushed. */
+  private static final class EchoedText extends StringWriter {
+    private int printed;
+
+    @Override
+    public synchronized void flush() {
+      String news = getBuffer().substring(printed);
+      printed += news.length();
+      System.out.print(news);
+      System.out.flush();
+    }
   }
 
   public static boolean isActive() {

@@ -41,6 +41,26 @@ public interface InstalledExtensions {
     return new ClassPathExtensions();
   }
 
+  /** The workloads on the class path, and a system that need not be on it. */
+  static InstalledExtensions withOnly(SystemUnderTest system) {
+    return new InstalledExtensions() {
+      @Override
+      public List<Workload> workloads() {
+        return InstalledExtensions.installed().workloads();
+      }
+
+      @Override
+      public List<SystemUnderTest> systems() {
+        return List.of(system);
+      }
+
+      @Override
+      public List<Subcommand> subcommands() {
+        return List.of();
+      }
+    };
+  }
+
   default Workload workload(String name) throws BadArguments {
     List<String> known = workloads().stream().map(Workload::name).toList();
     return named("workload", name, workloads(), Workload::name, known);

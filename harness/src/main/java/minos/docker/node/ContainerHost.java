@@ -19,8 +19,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 /**
  * A container as the host of its server.
  *
- * @param tools the container with bash and iptables: the server's own, or one that holds its
- *     network and runs as long as the cluster
+ * @param tools the container with bash and iptables: the server's own, one that holds its network
+ *     and runs as long as the cluster, or one that joins its network
  */
 record ContainerHost(
     Engine engine,
@@ -101,6 +101,6 @@ record ContainerHost(
 
   @Override
   public boolean outlivesServer() {
-    return !tools.equals(server);
+    return server.joinsNetwork();
   }
 }

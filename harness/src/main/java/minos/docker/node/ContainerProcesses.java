@@ -52,6 +52,10 @@ final class ContainerProcesses implements ServerProcess {
     return id;
   }
 
+  boolean joinsNetwork() {
+    return network.isPresent();
+  }
+
   /** The ids of all containers so far, the current one last. */
   List<String> allIds() {
     return Stream.concat(earlier.stream(), Stream.of(id)).toList();

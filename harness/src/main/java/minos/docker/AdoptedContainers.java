@@ -1,0 +1,180 @@
+package minos.docker;
+
+import com.github.dockerjava.api.model.ExposedPort;
+import com.github.dockerjava.api.model.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import minos.cluster.ClusterFailed;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.SystemUnderTest.Setup;
+import minos.docker.engine.ContainerLogs;
+import minos.docker.engine.DockerLabels;
+import minos.docker.engine.DockerObjectRemover;
+import minos.docker.engine.LeftoverRemover;
+import minos.docker.image.ToolsImage;
+import minos.docker.network.ContainerReachability;
+import minos.docker.node.AddressKeeper;
+import minos.docker.node.AdoptedContainer;
+import minos.host.HostNode;
+import minos.host.ParallelTasks;
+import minos.host.cluster.HostServers;
+import minos.host.net.HostNetwork;
+import minos.log.MinosLog;
+import minos.time.Time;
+
+/**
+ * Running containers that somebody else has created, as the nodes {@code n1, n2, ...} of a cluster.
+ * They remain, without faults, when it is closed.
+ */
+public final class AdoptedContainers extends HostServers<HostNode> {
+  private static final MinosLog LOG = MinosLog.of(AdoptedContainers.class);
+
+  private final Engine engine;
+  private final ContainerReachability reach;
+  private final Map<String, String> ids;
+  private final List<String> tools;
+  private final AtomicBoolean closed = new AtomicBoolean();
+
+  private AdoptedContainers(
+      Engine engine, List<HostNode> nodes, Map<String, String> ids, List<String> tools, Time time)
+      throws ClusterFailed {
+    super(nodes, time);
+    this.engine = engine;
+    this.reach = ContainerReachability.of(engine);
+    this.ids = ids;
+    this.tools = tools;
+  }
+
+  /**
+   * Prepares containers for faults.
+   *
+   * @param containers their ids, in the order of the nodes
+   */
+  public static AdoptedContainers adopt(List<String> containers, Setup setup, Time time)
+      throws ClusterFailed {
+    Engine engine = Engine.connect();
+    List<String> tools = new ArrayList<>();
+    try {
+      LeftoverRemover.remove(engine);
+      ToolsImage.ensure(
+          engine,
+          line -> {
+            setup.progress().at("building image " + ToolsImage.NAME, "");
+            LOG.info("{}", line);
+          });
+      Map<String, String> labels = DockerLabels.of(setup.run());
+      AddressKeeper addresses = new AddressKeeper(engine, containers, labels);
+      Map<String, String> ids = new TreeMap<>();
+      List<HostNode> nodes = new ArrayList<>();
+      for (String id : containers) {
+        String name = setup.nodes().get(nodes.size());
+        ids.put(name, id);
+        tools.add(AdoptedContainer.createTools(engine, id, labels));
+        AdoptedContainer container =
+            new AdoptedContainer(engine, name, id, tools.getLast(), addresses);
+
+        nodes.add(new HostNode(container.host(), container));
+      }
+      AdoptedContainers servers = new AdoptedContainers(engine, nodes, ids, tools, time);
+      servers.start(setup.nodes(), setup.progress());
+      return servers;
+    } catch (ClusterFailed | RuntimeException e) {
+      tools.forEach(new DockerObjectRemover(engine)::container);
+      engine.close();
+      throw e instanceof ClusterFailed failed
+          ? failed
+          : new ClusterFailed("cannot prepare the containers for faults: " + Engine.reason(e), e);
+    }
+  }
+
+  /** The host at which clients on this machine reach a node. */
+  public String hostName(String node) {
+    return reach.isDirect() ? node(node).host().address() : reach.host();
+  }
+
+  /**
+   * The port at which clients on this machine reach a port of a node now: a published one changes
+   * with each restart.
+   *
+   * @throws IllegalStateException if it has to be published but is not
+   */
+  public int port(String node, int port) {
+    if (reach.isDirect()) {
+      return port;
+    }
+    Ports.Binding[] published =
+        engine
+            .client()
+            .inspectContainerCmd(id(node))
+            .exec()
+            .getNetworkSettings()
+            .getPorts()
+            .getBindings()
+            .get(ExposedPort.tcp(port));
+    if (published == null || published.length == 0) {
+      throw new IllegalStateException(
+          "%s is down, or does not publish port %d; add withExposedPorts(%<d), or 'ports' to its service"
+              .formatted(node, port));
+    }
+    return Integer.parseInt(published[0].getHostPortSpec());
+  }
+
+  private String id(String node) {
+    return Objects.requireNonNull(ids.get(node));
+  }
+
+  @Override
+  public Map<String, String> description() {
+    Map<String, String> words =
+        new TreeMap<>(Map.of("engine", engine.version(), "kernel", engine.kernel()));
+    for (HostNode node : nodes) {
+      words.put("address-" + node.name(), node.host().address());
+      words.put(
+          "image-" + node.name(),
+          String.valueOf(
+              engine.client().inspectContainerCmd(id(node.name())).exec().getConfig().getImage()));
+    }
+    return words;
+  }
+
+  @Override
+  public void collectLogs(Path folder) throws IOException {
+    for (HostNode node : nodes) {
+      ContainerLogs.collect(
+          engine,
+          List.of(id(node.name())),
+          List.of(),
+          Files.createDirectories(folder.resolve(node.name())));
+    }
+  }
+
+  /** Heals what an aborted run has left, since the owner of the containers may go on using them. */
+  @Override
+  public void close() {
+    super.close();
+    if (!closed.getAndSet(true)) {
+      ParallelTasks.each(nodes, RuntimeException.class, AdoptedContainers::heal);
+      ParallelTasks.each(tools, RuntimeException.class, new DockerObjectRemover(engine)::container);
+      engine.close();
+    }
+  }
+
+  private static boolean heal(HostNode node) {
+    try {
+      node.resume();
+      node.start();
+      HostNetwork.removeAllRules(node.host());
+      return true;
+    } catch (FaultNotInjected e) {
+      LOG.warn("{} was not healed: {}", node.name(), e.getMessage());
+      return false;
+    }
+  }
+}

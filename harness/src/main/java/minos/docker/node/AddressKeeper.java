@@ -1,0 +1,144 @@
+package minos.docker.node;
+
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.model.ContainerNetwork;
+import com.github.dockerjava.api.model.HostConfig;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import minos.cluster.ClusterFailed;
+import minos.cluster.FaultNotInjected;
+import minos.docker.Engine;
+import minos.docker.engine.DockerObjectRemover;
+import minos.docker.image.ToolsImage;
+
+/**
+ * Lets containers keep their addresses when they restart, in a network that has no fixed ones. The
+ * engine gives a starting container the lowest free address, so two that restart in another order
+ * would swap theirs, which neither their peers nor the rules of a partition expect.
+ */
+public final class AddressKeeper {
+  private static final int PLACEHOLDERS_MAX = 16;
+
+  private final Engine engine;
+  private final String network;
+  private final Map<String, String> labels;
+  private final Map<String, String> addresses = new HashMap<>();
+
+  /** Starts a container. */
+  interface Start {
+    void run() throws FaultNotInjected;
+  }
+
+  /**
+   * Remembers the addresses of running containers in a network that they share.
+   *
+   * @param labels for the containers that it creates
+   */
+  public AddressKeeper(Engine engine, List<String> containers, Map<String, String> labels)
+      throws ClusterFailed {
+    this.engine = engine;
+    this.labels = labels;
+    List<String> shared = new ArrayList<>(new TreeSet<>(networks(containers.getFirst()).keySet()));
+    containers.forEach(id -> shared.removeIf(name -> addressIn(name, id).isEmpty()));
+    this.network =
+        shared.stream()
+            .min(Comparator.comparing("bridge"::equals))
+            .orElseThrow(() ->
+                new ClusterFailed(
+                    "the containers have no network in common; call withNetwork with the same"
+                        + " Network on each"));
+    containers.forEach(id -> addresses.put(id, addressIn(network, id)));
+  }
+
+  /** The address that a container had at first. */
+  public String of(String container) {
+    return Objects.requireNonNull(addresses.get(container));
+  }
+
+  /** Starts a container while placeholders occupy all free addresses below its own. */
+  synchronized void restart(String node, String container, Start start) throws FaultNotInjected {
+    List<String> placeholders = new ArrayList<>();
+    try {
+      for (long free = isFixed(container) ? 0 : freeBelow(of(container)); free > 0; free--) {
+        placeholders.add(
+            engine
+                .client()
+                .createContainerCmd(ToolsImage.NAME)
+                .withLabels(labels)
+                .withEntrypoint("sleep", "infinity")
+                .withHostConfig(HostConfig.newHostConfig().withNetworkMode(network))
+                .exec()
+                .getId());
+        engine.client().startContainerCmd(placeholders.getLast()).exec();
+      }
+      start.run();
+      String now = addressIn(network, container);
+      if (!now.isEmpty() && !now.equals(of(container))) {
+        throw new FaultNotInjected(
+            "%s restarted at %s instead of %s; give its network to no other test, or leave out kills"
+                .formatted(node, now, of(container)));
+      }
+    } catch (DockerException e) {
+      throw new FaultNotInjected(node + " does not start: " + Engine.reason(e), e);
+    } finally {
+      placeholders.forEach(new DockerObjectRemover(engine)::container);
+    }
+  }
+
+  /** Whether its creator has chosen its address, as compose files can. */
+  private boolean isFixed(String container) {
+    return Optional.ofNullable(networks(container).get(network))
+        .map(ContainerNetwork::getIpamConfig)
+        .map(ContainerNetwork.Ipam::getIpv4Address)
+        .filter(it -> !it.isEmpty())
+        .isPresent();
+  }
+
+  private long freeBelow(String address) {
+    var state = engine.client().inspectNetworkCmd().withNetworkId(network).exec();
+    List<Long> used =
+        state.getContainers().values().stream()
+            .map(it -> String.valueOf(it.getIpv4Address()))
+            .filter(it -> it.contains("."))
+            .map(AddressKeeper::number)
+            .toList();
+    // The first two addresses are those of the network and of its gateway.
+    long first =
+        state.getIpam().getConfig().stream()
+            .map(it -> it.getIpRange() == null ? String.valueOf(it.getSubnet()) : it.getIpRange())
+            .filter(it -> it.contains("."))
+            .mapToLong(it -> number(it) + 2)
+            .findFirst()
+            .orElse(number(address));
+    return LongStream.range(first, number(address))
+        .filter(it -> !used.contains(it))
+        .limit(PLACEHOLDERS_MAX)
+        .count();
+  }
+
+  /** Converts {@code 172.18.0.2} or {@code 172.18.0.2/16}. */
+  private static long number(String address) {
+    return Stream.of(address.split("[./]", -1))
+        .limit(4)
+        .mapToLong(Long::parseLong)
+        .reduce(0, (high, low) -> high << 8 | low);
+  }
+
+  /** Empty if the container is down, or not in the network. */
+  private String addressIn(String name, String container) {
+    ContainerNetwork found = networks(container).get(name);
+    return found == null ? "" : Objects.requireNonNullElse(found.getIpAddress(), "");
+  }
+
+  private Map<String, ContainerNetwork> networks(String container) {
+    return engine.client().inspectContainerCmd(container).exec().getNetworkSettings().getNetworks();
+  }
+}

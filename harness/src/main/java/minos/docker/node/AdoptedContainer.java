@@ -1,0 +1,122 @@
+package minos.docker.node;
+
+import com.github.dockerjava.api.model.Capability;
+import com.github.dockerjava.api.model.HostConfig;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node;
+import minos.docker.Engine;
+import minos.docker.image.ToolsImage;
+import minos.host.Host;
+import minos.host.ServerProcess;
+import minos.host.ServerProcess.Signal;
+import minos.time.Polling;
+
+/**
+ * A container that somebody else has created. It has neither the tools nor the permission to change
+ * its network, so a container with both joins that network after each start.
+ */
+public final class AdoptedContainer implements ServerProcess {
+  private static final Duration END_LIMIT = Duration.ofSeconds(10);
+
+  private final ContainerHost host;
+  private final AddressKeeper addresses;
+
+  /** Until its tools have started for the first time, it counts as down, like any new node. */
+  private volatile boolean isAdopted;
+
+  /**
+   * @param tools id of the container from {@link #createTools}
+   */
+  public AdoptedContainer(
+      Engine engine, String name, String id, String tools, AddressKeeper addresses) {
+    this.addresses = addresses;
+    this.host =
+        new ContainerHost(
+            engine,
+            new NodeShell(engine),
+            name,
+            addresses.of(id),
+            new ContainerProcesses(engine, id, name, Optional.empty()),
+            new ContainerProcesses(
+                engine, tools, "the network tools of " + name, Optional.empty()));
+  }
+
+  /** Creates the container with the tools for another one, and returns its id. */
+  public static String createTools(Engine engine, String id, Map<String, String> labels) {
+    return engine
+        .client()
+        .createContainerCmd(ToolsImage.NAME)
+        .withLabels(labels)
+        .withEntrypoint("sleep", "infinity")
+        .withHostConfig(
+            HostConfig.newHostConfig()
+                .withNetworkMode("container:" + id)
+                .withCapAdd(Capability.NET_ADMIN))
+        .exec()
+        .getId();
+  }
+
+  public Host host() {
+    return host;
+  }
+
+  /** Starts the container, which is running already the first time, and then its tools. */
+  @Override
+  public void start() throws FaultNotInjected {
+    // A restarted container has a new network namespace, and the tools are still in the old one.
+    if (!host.tools().hasEnded()) {
+      host.tools().signal(Signal.KILL);
+      boolean unused = Polling.until(END_LIMIT, host.tools()::hasEnded);
+    }
+    if (isAdopted) {
+      addresses.restart(host.name(), host.server().id(), host.server()::start);
+    }
+    isAdopted = true;
+    try {
+      host.tools().start();
+    } catch (FaultNotInjected e) {
+      if (!hasEnded()) { // otherwise the node reports its exit, which says more
+        throw e;
+      }
+    }
+  }
+
+  @Override
+  public void signal(Signal signal) throws FaultNotInjected {
+    host.server().signal(signal);
+  }
+
+  @Override
+  public Node.State state() throws FaultNotInjected {
+    return isAdopted ? host.server().state() : Node.State.GONE;
+  }
+
+  @Override
+  public boolean hasEnded() throws FaultNotInjected {
+    return !isAdopted || host.server().hasEnded();
+  }
+
+  @Override
+  public String fate() {
+    return host.server().fate();
+  }
+
+  @Override
+  public String program() throws FaultNotInjected {
+    return host.server().program();
+  }
+
+  @Override
+  public void followOutput(Consumer<String> listener) {
+    host.server().followOutput(listener);
+  }
+
+  @Override
+  public String lastWords() {
+    return host.server().lastWords();
+  }
+}

@@ -1,0 +1,119 @@
+package minos.testcontainers;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import minos.cluster.Client;
+import minos.cluster.SystemUnderTest.Setup;
+import minos.docker.AdoptedContainers;
+import minos.history.Op;
+import minos.host.ParallelTasks;
+import minos.host.cluster.StoreAdapter;
+import minos.store.driver.BlockingClient;
+import minos.store.driver.DriverSettings;
+import minos.store.driver.StoreConnection;
+import minos.time.Time;
+
+/** Opens the clients of a {@link ContainerStore}, and finds out when its nodes serve. */
+final class DriverAdapter implements StoreAdapter {
+  /** The store is unknown, so it may have slow elections. */
+  private static final Duration TAKEOVER = Duration.ofSeconds(10);
+
+  private static final Duration START_LIMIT = Duration.ofSeconds(60);
+  private static final Duration READ_LIMIT = Duration.ofSeconds(10);
+  private static final Op PROBE = new Op(0, 0, 0, Op.Type.INVOKE, "read", "probe", null, Map.of());
+
+  private final List<DriverSettings.Server> servers;
+  private final StoreConnection.Opener opener;
+  private final Time time;
+  private volatile String lastError = "no answer";
+
+  private record Address(AdoptedContainers cluster, String name) implements NodeAddress {
+    @Override
+    public String host() {
+      return cluster.hostName(name);
+    }
+
+    @Override
+    public int port(int port) {
+      return cluster.port(name, port);
+    }
+
+    @Override
+    public List<NodeAddress> all() {
+      return cluster.nodes().stream()
+          .<NodeAddress>map(node -> new Address(cluster, node.name()))
+          .toList();
+    }
+  }
+
+  DriverAdapter(AdoptedContainers cluster, DriverCalls<?> calls, Setup setup, Time time) {
+    // Containers may outlive a run, and the checker expects every object to begin empty.
+    String prefix = "minos-%x-".formatted(setup.run().hashCode());
+    this.servers =
+        setup.nodes().stream().map(node -> new DriverSettings.Server(node, node)).toList();
+    this.opener = server -> calls.open(new Address(cluster, server.node()), prefix);
+    this.time = time;
+  }
+
+  @Override
+  public Client open(int process) {
+    return new BlockingClient(servers, opener, process, time);
+  }
+
+  /** Whether any node answers a read; in many stores only the leader does. */
+  @Override
+  public boolean isReady() {
+    return ParallelTasks.each(servers, RuntimeException.class, this::answers).contains(true);
+  }
+
+  private boolean answers(DriverSettings.Server server) {
+    FutureTask<Boolean> read =
+        new FutureTask<>(() -> {
+          try (StoreConnection connection = opener.open(server)) {
+            Object unused = connection.perform(PROBE);
+            return true;
+          }
+        });
+    // On a thread of its own, since the driver may have no timeout.
+    Thread.ofPlatform().daemon().name("probe " + server.node()).start(read);
+    try {
+      return read.get(READ_LIMIT.toSeconds(), TimeUnit.SECONDS);
+    } catch (ExecutionException e) {
+      lastError =
+          server.node() + ": " + String.valueOf(e.getCause()).lines().findFirst().orElse("");
+    } catch (TimeoutException e) {
+      read.cancel(true);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return false;
+  }
+
+  @Override
+  public String whyNotReady() {
+    return "no node answers a read of the driver (" + lastError + ")";
+  }
+
+  @Override
+  public Duration startLimit() {
+    return START_LIMIT;
+  }
+
+  @Override
+  public Duration takeover() {
+    return TAKEOVER;
+  }
+
+  @Override
+  public List<String> primaries() {
+    return List.of();
+  }
+
+  @Override
+  public void close() {}
+}

@@ -1,0 +1,89 @@
+package minos.testcontainers;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import minos.cluster.OperationArguments;
+import minos.history.Op;
+import minos.store.driver.StoreConnection;
+import minos.store.request.StoreOperations;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How the Java driver of a store performs operations.
+ *
+ * @param calls by the name of the operation
+ */
+record DriverCalls<D>(
+    ContainerStore.Connector<D> connector, Map<String, ContainerStore.Call<D>> calls) {
+  DriverCalls<D> with(String name, ContainerStore.Call<D> call) {
+    Map<String, ContainerStore.Call<D>> all = new TreeMap<>(calls);
+    all.put(name, call);
+    return new DriverCalls<>(connector, all);
+  }
+
+  boolean has(String name) {
+    return calls.containsKey(name);
+  }
+
+  /**
+   * @param prefix of all keys
+   */
+  StoreConnection open(NodeAddress node, String prefix) throws Exception {
+    D driver = connector.connect(node);
+    return new StoreConnection() {
+      @Override
+      public @Nullable Object perform(Op op) throws Exception {
+        return call(driver, prefix + OperationArguments.key(op), op);
+      }
+
+      @Override
+      public void close() throws IOException {
+        try {
+          if (driver instanceof AutoCloseable closeable) {
+            closeable.close();
+          }
+        } catch (Exception e) {
+          throw new IOException(e);
+        }
+      }
+    };
+  }
+
+  private @Nullable Object call(D driver, String key, Op op) throws Exception {
+    String name = StoreOperations.name(op);
+    ContainerStore.Call<D> call = calls.get(name);
+    if (call == null) {
+      throw new IllegalArgumentException(
+          "the workload needs '%s', but the ContainerStore has only %s; add it, or choose another workload"
+              .formatted(name, String.join(", ", calls.keySet())));
+    }
+    try {
+      Object result = call.call(driver, key, op.value());
+      return StoreOperations.mayHaveResult(name) ? value(result) : op.value();
+    } catch (IllegalArgumentException | AssertionError | LinkageError e) {
+      // Like any other failure of the driver; the first of these would be taken for a mistake of
+      // the workload.
+      throw new IOException(e);
+    }
+  }
+
+  /** Converts a result to a value of a history, whose numbers drivers often return as text. */
+  private static @Nullable Object value(@Nullable Object result) {
+    return switch (result) {
+      case null -> null;
+      case Optional<?> maybe -> value(maybe.orElse(null));
+      case Collection<?> many -> many.stream().<@Nullable Object>map(DriverCalls::value).toList();
+      case Map<?, ?> fields -> fields;
+      case Boolean is -> is;
+      case byte[] bytes -> value(new String(bytes, StandardCharsets.UTF_8));
+      default ->
+          result.toString().matches("-?\\d{1,18}")
+              ? (Object) Long.valueOf(result.toString())
+              : result.toString();
+    };
+  }
+}

@@ -1,0 +1,27 @@
+package minos.testcontainers;
+
+import java.util.List;
+
+/**
+ * Where a driver finds a node now. Use it instead of {@code getMappedPort}, which does not know
+ * that a container has restarted.
+ */
+public interface NodeAddress {
+  /** {@code n1} for the first container, {@code n2} for the second. */
+  String name();
+
+  String host();
+
+  /**
+   * @param port on which the server listens in its container
+   */
+  int port(int port);
+
+  /** All nodes, for drivers that want to know the whole cluster. */
+  List<NodeAddress> all();
+
+  /** Such as {@code 172.18.0.2:2379}. */
+  default String hostAndPort(int port) {
+    return host() + ":" + port(port);
+  }
+}

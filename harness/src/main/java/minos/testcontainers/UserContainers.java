@@ -1,0 +1,112 @@
+package minos.testcontainers;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import minos.cluster.ClusterFailed;
+import minos.host.ParallelTasks;
+import org.testcontainers.DockerClientFactory;
+import org.testcontainers.containers.ComposeContainer;
+import org.testcontainers.containers.ContainerState;
+import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.containers.Network;
+
+/** The containers of a user's test. Minos stops only those that it has started. */
+sealed interface UserContainers {
+  int count();
+
+  /**
+   * Starts those that are not running.
+   *
+   * @param cleanUps receives what undoes that, also if the start fails
+   * @return the ids of all
+   */
+  List<String> start(List<Runnable> cleanUps) throws ClusterFailed;
+
+  /** Containers that each are one node. */
+  record Single(List<GenericContainer<?>> containers) implements UserContainers {
+    @Override
+    public int count() {
+      return containers.size();
+    }
+
+    @Override
+    public List<String> start(List<Runnable> cleanUps) {
+      List<GenericContainer<?>> idle =
+          containers.stream().filter(it -> it.getContainerId() == null).toList();
+      cleanUps.add(() -> stop(idle));
+      // All at once: a server may not be ready before its peers are.
+      ParallelTasks.each(
+          idle,
+          RuntimeException.class,
+          it -> {
+            it.start();
+            return it;
+          });
+      return containers.stream().map(GenericContainer::getContainerId).toList();
+    }
+
+    private static void stop(List<GenericContainer<?>> started) {
+      List<Network> networks =
+          started.stream()
+              .filter(it -> it.getContainerId() != null)
+              .<Network>map(GenericContainer::getNetwork)
+              .filter(Objects::nonNull)
+              .distinct()
+              .toList();
+      ParallelTasks.each(
+          started,
+          RuntimeException.class,
+          it -> {
+            it.stop();
+            return it;
+          });
+      // An engine has addresses for about 30 networks, and a test may create one for each seed.
+      networks.stream().filter(Single::isUnused).forEach(Network::close);
+    }
+
+    private static boolean isUnused(Network network) {
+      return DockerClientFactory.lazyClient()
+          .listContainersCmd()
+          .withShowAll(true)
+          .withNetworkFilter(List.of(network.getId()))
+          .exec()
+          .isEmpty();
+    }
+  }
+
+  /** Services of a compose file, of which each is one node. */
+  record Composed(ComposeContainer compose, List<String> services) implements UserContainers {
+    @Override
+    public int count() {
+      return services.size();
+    }
+
+    @Override
+    public List<String> start(List<Runnable> cleanUps) throws ClusterFailed {
+      if (services.stream().allMatch(service -> running(service).isEmpty())) {
+        cleanUps.add(compose::stop);
+        compose.start();
+      }
+      List<String> ids = new ArrayList<>();
+      for (String service : services) {
+        ids.add(
+            running(service)
+                .orElseThrow(() ->
+                    new ClusterFailed(
+                        "the compose file has no running service '%s'; name a service, or one of its containers such as '%<s-2'"
+                            .formatted(service)))
+                .getContainerId());
+      }
+      return ids;
+    }
+
+    private Optional<ContainerState> running(String service) {
+      return compose
+          .getContainerByServiceName(service)
+          .or(() -> compose.getContainerByServiceName(service + "-1"))
+          .filter(ContainerState::isRunning);
+    }
+  }
+}

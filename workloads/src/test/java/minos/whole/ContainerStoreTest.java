@@ -1,0 +1,177 @@
+package minos.whole;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import minos.cli.EmbeddedCommandLine;
+import minos.cli.ExitCode;
+import minos.cli.InstalledExtensions;
+import minos.cluster.Client;
+import minos.cluster.Cluster;
+import minos.cluster.Deployment;
+import minos.cluster.Evidence;
+import minos.cluster.Grudge;
+import minos.cluster.SystemUnderTest;
+import minos.cluster.World;
+import minos.docker.Images;
+import minos.history.Op;
+import minos.testcontainers.ContainerStore;
+import minos.time.Polling;
+import minos.time.RealTime;
+import minos.time.Time;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.containers.Network;
+
+@NeedsEngine
+@DisplayName("A store in the containers of a test")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class ContainerStoreTest {
+  /** Registers in files, one request for each connection. The nodes do not replicate them. */
+  private static final String SERVER =
+      """
+      use IO::Socket::INET;
+      $s = IO::Socket::INET->new(LocalPort => 7000, Listen => 50, ReuseAddr => 1);
+      while ($c = $s->accept) {
+        ($key, $value) = split " ", <$c>;
+        if (length $value) { open F, ">", "/tmp/new"; print F $value; close F; rename "/tmp/new", "/tmp/$key" }
+        print $c (open(F, "/tmp/$key") ? <F> : "none"), "\\n";
+        close $c;
+      }
+      """;
+
+  @TempDir private Path results = Path.of(".");
+
+  private final Network network = Network.newNetwork();
+  private final List<GenericContainer<?>> nodes =
+      Stream.<GenericContainer<?>>generate(this::node).limit(2).toList();
+
+  private GenericContainer<?> node() {
+    GenericContainer<?> node = new GenericContainer<>(Images.BASE);
+    node.setNetwork(network);
+    node.setCommand("perl", "-e", "$SIG{PIPE} = 'IGNORE';" + SERVER);
+    return node;
+  }
+
+  @AfterEach
+  void removes_the_containers() {
+    nodes.forEach(GenericContainer::stop);
+    network.close();
+  }
+
+  @Test
+  void has_its_violation_found_and_the_containers_that_Minos_started_are_removed()
+      throws Exception {
+    EmbeddedCommandLine.Result result = run(store(), "--faults", "none", "--time", "2s");
+
+    assertEquals(ExitCode.INVALID, result.exitCode(), result.text());
+    assertTrue(result.text().contains("fits no order"), result.text());
+    assertTrue(nodes.stream().allMatch(node -> node.getContainerId() == null));
+  }
+
+  @Test
+  void keeps_addresses_and_partitions_over_restarts_and_is_left_running_without_faults()
+      throws Exception {
+    nodes.forEach(GenericContainer::start);
+    String run = "adopted-" + ProcessHandle.current().pid();
+    RealTime time = new RealTime();
+    Deployment deployment = new Deployment("testcontainers", World.DOCKER, 2, List.of(), "");
+    List<String> addresses = addresses();
+
+    try (Cluster cluster = store().start(new SystemUnderTest.Setup(run, deployment, 1), time)) {
+      assertEquals(Op.Type.OK, perform(cluster, time, "write", 7L).type());
+      cluster.nodes().getFirst().kill();
+      cluster.nodes().getLast().kill();
+      cluster.nodes().getLast().start(); // Docker would give it the address of the first
+      cluster.nodes().getFirst().start();
+
+      assertEquals(addresses, addresses());
+      assertTrue(
+          Polling.until(
+              Duration.ofSeconds(60),
+              () -> Long.valueOf(7).equals(perform(cluster, time, "read", null).value())));
+      Evidence cut = cluster.network().drop(new Grudge(Map.of("n1", Set.of("n2"))));
+      assertTrue(
+          cut.observations().stream()
+              .anyMatch(line -> line.matches("n2 to n1: \\d+ packets dropped")),
+          cut::toString);
+      cluster.nodes().getLast().pause();
+      assertEquals(List.of(), cluster.deaths());
+    }
+
+    String ask =
+        "exec 3<>/dev/tcp/%s/7000; echo x >&3; head -1 <&3".formatted(addresses.getFirst());
+    assertEquals(
+        "none\n", nodes.getLast().execInContainer("timeout", "30", "bash", "-c", ask).getStdout());
+    assertEquals(List.of(), InEngine.of(run));
+  }
+
+  @Test
+  void says_that_it_cannot_read_before_it_starts_anything() {
+    EmbeddedCommandLine.Result result = run(ContainerStore.of(nodes, node -> node));
+
+    assertTrue(
+        result.text().contains("minos: the ContainerStore cannot read; add .read("), result.text());
+  }
+
+  private List<String> addresses() {
+    return nodes.stream()
+        .flatMap(node ->
+            node.getCurrentContainerInfo().getNetworkSettings().getNetworks().values().stream())
+        .map(it -> String.valueOf(it.getIpAddress()))
+        .toList();
+  }
+
+  private ContainerStore<InetSocketAddress> store() {
+    return ContainerStore.of(nodes, node -> new InetSocketAddress(node.host(), node.port(7000)))
+        .read(ContainerStoreTest::send)
+        .write((server, key, value) -> send(server, key + " " + value));
+  }
+
+  private static @Nullable String send(InetSocketAddress server, String line) throws IOException {
+    try (Socket socket = new Socket()) {
+      socket.setSoTimeout(20_000);
+      socket.connect(server, 20_000);
+      socket.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
+      String answer =
+          new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+      return answer.equals("none") ? null : answer;
+    }
+  }
+
+  private static Client.Completion perform(
+      Cluster cluster, Time time, String f, @Nullable Object value) {
+    List<Client.Completion> done = new ArrayList<>();
+    try (Client client = cluster.open(0)) {
+      client.invoke(new Op(0, 0, 0, Op.Type.INVOKE, f, 1, value, Map.of()), done::add);
+      time.runUntil(() -> !done.isEmpty());
+    }
+    return done.getFirst();
+  }
+
+  private EmbeddedCommandLine.Result run(SystemUnderTest store, String... options) {
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                "run", "--system", store.name(), "--seed", "1", "--results", results.toString()));
+    arguments.addAll(List.of(options));
+    return EmbeddedCommandLine.executeAloud(arguments, InstalledExtensions.withOnly(store));
+  }
+}
