@@ -30,11 +30,29 @@ public @interface LinearizabilityTest {
    */
   String model() default "";
 
-  String system() default "raft-kv";
+  /**
+   * The store description of your own store, such as {@code minos.yaml}; a relative path begins at
+   * the working folder of the tests. For other systems, the value of {@code --program}.
+   */
+  String program() default "";
 
-  String workload() default "register";
+  /**
+   * The name of a method of the test class that has no parameters and returns the store: a {@link
+   * minos.testcontainers.ContainerStore}, or any other {@link minos.cluster.SystemUnderTest}. It is
+   * called once for each seed.
+   */
+  String store() default "";
 
-  String faults() default "partition,kill,pause";
+  String system() default StoreRun.SYSTEM;
+
+  /** With {@link #program()} or {@link #store()}, the default value lets the store choose. */
+  String workload() default StoreRun.WORKLOAD;
+
+  /**
+   * With {@link #program()} or {@link #store()}, the default value lets the store choose, as {@code
+   * minos run} without {@code --faults} does.
+   */
+  String faults() default StoreRun.FAULTS;
 
   /** The number of runs, with consecutive seeds. */
   int runs() default 1;
@@ -46,8 +64,11 @@ public @interface LinearizabilityTest {
 
   String time() default "10s";
 
-  /** Where the store runs: {@code sim}, {@code docker} or {@code process}. */
-  String in() default "sim";
+  /**
+   * Where the store runs: {@code sim}, {@code docker} or {@code process}. With the default value, a
+   * store that cannot be simulated runs in the first world that fits it.
+   */
+  String in() default StoreRun.IN;
 
   /**
    * The time limit within which the store must serve clients again after all faults were healed,

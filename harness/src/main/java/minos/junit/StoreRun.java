@@ -1,36 +1,93 @@
 package minos.junit;
 
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import minos.cli.BadArguments;
 import minos.cli.EmbeddedCommandLine;
 import minos.cli.ExitCode;
+import minos.cli.InstalledExtensions;
+import minos.cluster.SystemUnderTest;
+import minos.cluster.World;
 import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
 import org.junit.jupiter.api.extension.Extension;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
+import org.junit.platform.commons.support.ModifierSupport;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Runs a store with one seed and checks the run, before the test method is called. */
 record StoreRun(LinearizabilityTest asked, long seed) implements TestTemplateInvocationContext {
+  // The defaults of the annotation.
+  static final String SYSTEM = "raft-kv";
+  static final String WORKLOAD = "register";
+  static final String FAULTS = "partition,kill,pause";
+  static final String IN = "sim";
+
+  private static final Pattern FOLDER = Pattern.compile("(?m)^  folder +(.+)$");
+
+  StoreRun {
+    if (!asked.store().isEmpty() && !(asked.program().isEmpty() && asked.system().equals(SYSTEM))) {
+      throw new ExtensionConfigurationException(
+          "store = \"%s\" names the store already; drop program and system"
+              .formatted(asked.store()));
+    }
+  }
+
   @Override
   public String getDisplayName(int invocationIndex) {
-    return asked.workload() + " under " + asked.faults() + ", seed " + seed;
+    String own = asked.store() + asked.program();
+    String what = own.isEmpty() ? asked.workload() : own + workload().map(", "::concat).orElse("");
+    return what + faults().map(" under "::concat).orElse("") + ", seed " + seed;
   }
 
   @Override
   public List<Extension> getAdditionalExtensions() {
-    BeforeTestExecutionCallback run = context -> run();
+    BeforeTestExecutionCallback run = context -> run(context.getRequiredTestInstance());
     return List.of(run);
   }
 
-  void run() {
-    EmbeddedCommandLine.Result result = execute();
+  /**
+   * @param test the instance of the test class
+   */
+  void run(Object test) {
+    EmbeddedCommandLine.Result result = execute(test);
     if (result.exitCode() != ExitCode.VALID) {
-      throw new AssertionError(result.text());
+      throw new AssertionError(result.text() + reportLine(result.text()) + junitLine());
     }
   }
 
-  private EmbeddedCommandLine.Result execute() {
+  /** Names the report by its address, which an IDE shows as a link. */
+  private static String reportLine(String output) {
+    return FOLDER
+        .matcher(output)
+        .results()
+        .map(found -> Path.of(found.group(1), "report.html"))
+        .filter(Files::exists)
+        .map(report -> "  report  " + report.toUri() + "\n")
+        .collect(Collectors.joining());
+  }
+
+  /** The command in the report does not know the methods of a test. */
+  private String junitLine() {
+    return asked.store().isEmpty()
+        ? ""
+        : "  junit   seed = %d, runs = 1 repeats this run\n".formatted(seed);
+  }
+
+  private EmbeddedCommandLine.Result execute(Object test) {
     try {
-      return EmbeddedCommandLine.execute(arguments());
+      InstalledExtensions catalogue =
+          asked.store().isEmpty()
+              ? InstalledExtensions.installed()
+              : InstalledExtensions.withOnly(store(asked.store(), test));
+      return EmbeddedCommandLine.executeAloud(arguments(catalogue), catalogue);
     } catch (NoClassDefFoundError e) {
       // minos-junit leaves out the libraries that only stores need.
       throw new AssertionError(
@@ -43,18 +100,82 @@ record StoreRun(LinearizabilityTest asked, long seed) implements TestTemplateInv
   }
 
   /** The command line of {@code minos} for this run. */
-  List<String> arguments() {
-    List<String> arguments = new ArrayList<>(List.of("run", "--system", asked.system()));
-    arguments.addAll(List.of("--workload", asked.workload(), "--faults", asked.faults()));
-    if (asked.nodes() != 0) {
-      arguments.addAll(List.of("--nodes", Integer.toString(asked.nodes())));
+  List<String> arguments(InstalledExtensions catalogue) {
+    String system = system(catalogue);
+    List<String> arguments = new ArrayList<>(List.of("run", "--system", system));
+    BiConsumer<String, String> add = (option, value) -> arguments.addAll(List.of(option, value));
+    if (!asked.program().isEmpty()) {
+      add.accept("--program", asked.program());
     }
-    arguments.addAll(List.of("--time", asked.time(), "--in", asked.in()));
-    arguments.addAll(List.of("--seed", Long.toString(seed), "--results", asked.results()));
+    workload().ifPresent(workload -> add.accept("--workload", workload));
+    faults().ifPresent(faults -> add.accept("--faults", faults));
+    if (asked.nodes() != 0) {
+      add.accept("--nodes", Integer.toString(asked.nodes()));
+    }
+    add.accept("--time", asked.time());
+    if (!asked.in().equals(IN) || canBeSimulated(system, catalogue)) {
+      add.accept("--in", asked.in());
+    }
+    add.accept("--seed", Long.toString(seed));
+    add.accept("--results", asked.results());
     if (!asked.recovery().isEmpty()) {
-      arguments.addAll(List.of("--recovery", asked.recovery()));
+      add.accept("--recovery", asked.recovery());
     }
     arguments.addAll(List.of(asked.options()));
     return arguments;
+  }
+
+  private String system(InstalledExtensions catalogue) {
+    if (!asked.store().isEmpty()) {
+      return catalogue.systems().getFirst().name();
+    }
+    return !asked.program().isEmpty() && asked.system().equals(SYSTEM) ? "exec" : asked.system();
+  }
+
+  private static boolean canBeSimulated(String system, InstalledExtensions catalogue) {
+    try {
+      return catalogue.system(system).worlds().contains(World.SIM);
+    } catch (BadArguments e) {
+      return false; // The command reports the unknown name.
+    }
+  }
+
+  private Optional<String> workload() {
+    return chosen(asked.workload(), WORKLOAD);
+  }
+
+  private Optional<String> faults() {
+    return chosen(asked.faults(), FAULTS);
+  }
+
+  /** The defaults of the annotation fit the reference store; a store of the user has its own. */
+  private Optional<String> chosen(String value, String usual) {
+    boolean isOwn = !asked.program().isEmpty() || !asked.store().isEmpty();
+    return isOwn && value.equals(usual) ? Optional.empty() : Optional.of(value);
+  }
+
+  /**
+   * Calls the method that creates the store.
+   *
+   * @param test the instance of the test class; a nested test may also use a static method of a
+   *     class around it
+   */
+  private static SystemUnderTest store(String method, Object test) {
+    Optional<Method> found = Optional.empty();
+    for (Class<?> type = test.getClass();
+        type != null && found.isEmpty();
+        type = type.getEnclosingClass()) {
+      found =
+          ReflectionSupport.findMethod(type, method)
+              .filter(
+                  it -> it.getDeclaringClass().isInstance(test) || ModifierSupport.isStatic(it));
+    }
+    if (found.isEmpty()
+        || !(ReflectionSupport.invokeMethod(found.get(), test) instanceof SystemUnderTest store)) {
+      throw new ExtensionConfigurationException(
+          "store = \"%1$s\": %2$s has no method %1$s() that returns a store; add one that returns a ContainerStore or a SimulatedStore"
+              .formatted(method, test.getClass().getSimpleName()));
+    }
+    return store;
   }
 }

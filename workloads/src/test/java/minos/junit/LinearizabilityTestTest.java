@@ -5,14 +5,25 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import minos.cli.InstalledExtensions;
+import minos.cluster.SystemUnderTest;
+import minos.systems.RaftKv;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 @DisplayName("A linearizability test in a user's suite")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class LinearizabilityTestTest {
+  private int created;
 
   @LinearizabilityTest(workload = "queue", faults = "kill-leader", runs = 2, nodes = 3, time = "5s")
   void passes_where_the_store_does(Minos minos) {
@@ -21,12 +32,72 @@ class LinearizabilityTestTest {
 
   @Test
   void fails_with_the_counterexample_and_the_command_that_repeats_it() throws Exception {
-    AssertionError failure = assertThrows(AssertionError.class, () -> run("stale", 2));
+    PrintStream before = System.out;
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
+    AssertionError failure;
+    try {
+      failure = assertThrows(AssertionError.class, () -> run("stale", 2));
+    } finally {
+      System.setOut(before);
+    }
+
+    assertTrue(printed.toString(StandardCharsets.UTF_8).startsWith("raft-kv x5 in sim"));
 
     String message = String.valueOf(failure.getMessage());
     assertTrue(message.contains("NOT LINEARIZABLE"), message);
     assertTrue(message.contains("<- fits no order"), message);
+    assertTrue(
+        Files.exists(
+            Path.of(URI.create(message.replaceFirst("(?s).*\\n  report  (\\S+)\\n", "$1")))),
+        message);
     assertTrue(message.contains("repeat  ./minos run --in sim"), message);
+  }
+
+  @LinearizabilityTest(store = "own", time = "3s")
+  void tests_the_store_that_a_method_returns() {
+    assertEquals(1, created);
+  }
+
+  SystemUnderTest own() {
+    created++;
+    return new RaftKv();
+  }
+
+  @Test
+  void leaves_world_workload_and_faults_to_a_described_store() throws Exception {
+    assertEquals(
+        "run --system exec --program minos.yaml --time 10s --seed 3 --results target/minos",
+        command("described"));
+    assertEquals("minos.yaml, seed 3", seed("described", 3).getDisplayName(1));
+  }
+
+  @Test
+  void passes_on_what_was_chosen_for_a_described_store() throws Exception {
+    assertTrue(
+        command("chosen").contains("--faults pause --time 10s --in docker"), command("chosen"));
+  }
+
+  @Test
+  void does_not_ask_for_the_simulation_where_a_system_has_none() throws Exception {
+    assertFalse(command("neverSimulated").contains("--in"));
+  }
+
+  @Test
+  void says_what_is_wrong_with_the_method_of_a_store() {
+    assertEquals(
+        "store = \"absent\": LinearizabilityTestTest has no method absent() that returns a store;"
+            + " add one that returns a ContainerStore or a SimulatedStore",
+        assertThrows(ExtensionConfigurationException.class, () -> run("notReturned", 1))
+            .getMessage());
+    assertEquals(
+        "store = \"own\" names the store already; drop program and system",
+        assertThrows(ExtensionConfigurationException.class, () -> run("namedTwice", 1))
+            .getMessage());
+  }
+
+  private static String command(String method) throws Exception {
+    return String.join(" ", seed(method, 3).arguments(InstalledExtensions.installed()));
   }
 
   @Test
@@ -45,7 +116,7 @@ class LinearizabilityTestTest {
 
   @Test
   void leaves_to_the_system_how_many_nodes_are_usual() throws Exception {
-    assertFalse(seed("stale", 2).arguments().contains("--nodes"));
+    assertFalse(seed("stale", 2).arguments(InstalledExtensions.installed()).contains("--nodes"));
   }
 
   /** What users may write; JUnit runs no methods of an interface. */
@@ -58,10 +129,25 @@ class LinearizabilityTestTest {
 
     @LinearizabilityTest(workload = "registre")
     void misspelt();
+
+    @LinearizabilityTest(program = "minos.yaml")
+    void described();
+
+    @LinearizabilityTest(program = "minos.yaml", faults = "pause", in = "docker")
+    void chosen();
+
+    @LinearizabilityTest(system = "etcd")
+    void neverSimulated();
+
+    @LinearizabilityTest(store = "absent")
+    void notReturned();
+
+    @LinearizabilityTest(store = "own", program = "minos.yaml")
+    void namedTwice();
   }
 
   private static void run(String method, long seed) throws Exception {
-    seed(method, seed).run();
+    seed(method, seed).run(new LinearizabilityTestTest());
   }
 
   private static StoreRun seed(String method, long seed) throws Exception {
