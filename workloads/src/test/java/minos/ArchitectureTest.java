@@ -54,7 +54,8 @@ class ArchitectureTest {
   void worlds_know_the_ports_and_not_each_other(JavaClasses code) {
     only("host").mayImport("cluster", "history", "local", "text", "time").check(code);
     only("docker").mayImport("host", "cluster", "history", "local", "text", "time").check(code);
-    only("sim").mayImport("link", "cluster", "history", "time").check(code);
+    only("disk").mayImport().check(code);
+    only("sim").mayImport("disk", "link", "cluster", "history", "time").check(code);
     only("process")
         .mayImport("host", "local", "link", "cluster", "history", "text", "time")
         .check(code);

@@ -5,10 +5,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import minos.node.disk.Disk;
+import minos.disk.Disk;
+import minos.disk.DiskCrashPoint;
+import minos.disk.SabotagedDisk;
 import minos.node.json.JsonFormatter;
-import minos.node.sabotage.DiskCrashPoint;
-import minos.node.sabotage.SabotagedDisk;
+import minos.node.storage.StorageFileRoles;
 
 /** Carries out commands that make a server fail, for tests; requires {@code --sabotage obeyed}. */
 final class SabotageCommands {
@@ -23,7 +24,9 @@ final class SabotageCommands {
    * @param kind of the disk, for reports
    */
   SabotageCommands(Disk below, String kind, Consumer<String> log) {
-    this.disk = new SabotagedDisk(below, kind, point -> halt(point, log), SabotageCommands::sleep);
+    this.disk =
+        new SabotagedDisk(
+            below, kind, StorageFileRoles::of, point -> halt(point, log), SabotageCommands::sleep);
   }
 
   Disk disk() {

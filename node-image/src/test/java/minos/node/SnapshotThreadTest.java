@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import minos.node.disk.MemoryDisk;
+import minos.disk.MemoryDisk;
 import minos.node.replica.QueuedSnapshotOperations;
 import minos.node.storage.SnapshotStore;
 import minos.raft.RaftRules;

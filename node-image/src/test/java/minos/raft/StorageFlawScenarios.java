@@ -12,11 +12,11 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import minos.node.disk.Disk;
-import minos.node.disk.MemoryDisk;
-import minos.node.disk.VolatileDisk;
-import minos.node.sabotage.FailingDisk;
-import minos.node.sabotage.FailingDisk.Operation;
+import minos.disk.Disk;
+import minos.disk.FailingDisk;
+import minos.disk.FailingDisk.Operation;
+import minos.disk.MemoryDisk;
+import minos.disk.VolatileDisk;
 import minos.node.storage.DurableLog;
 
 /** Scenarios for flaws of a server's storage. */

@@ -1,6 +1,7 @@
 package minos.node.disk;
 
 import java.io.EOFException;
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -13,6 +14,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.disk.Disk;
 
 /** Stores the files in a folder of the file system. */
 public final class FolderDisk implements Disk {

@@ -1,9 +1,12 @@
 package minos.node.disk;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import minos.disk.Disk;
+import minos.disk.ForwardingDisk;
 
 /** A disk that measures how long its writes and fsyncs take. */
 public final class MeasuredDisk extends ForwardingDisk {

@@ -1,7 +1,4 @@
-/**
- * What a server needs of a file system. Read {@link minos.node.disk.Disk} first: its real and
- * simulated implementations have the same contract.
- */
+/** The real files of a server, as a {@link minos.disk.Disk}. */
 @NullMarked
 package minos.node.disk;
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import minos.node.disk.Disk;
+import minos.disk.Disk;
 
 /**
  * Moves the damaged part of a log to other files, so that the server can continue with the rest.

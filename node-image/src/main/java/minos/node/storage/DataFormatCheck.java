@@ -3,9 +3,9 @@ package minos.node.storage;
 import java.io.IOException;
 import java.util.Optional;
 import minos.bytes.MalformedBytesException;
+import minos.disk.Disk;
 import minos.kv.SnapshotDecoder;
 import minos.kv.SnapshotEncoder;
-import minos.node.disk.Disk;
 
 /**
  * Checks that this build can read the format of every file, before it changes anything in a data

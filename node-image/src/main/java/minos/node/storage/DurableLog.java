@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import minos.node.disk.Disk;
+import minos.disk.Disk;
 import minos.raft.Assertion;
 import minos.raft.DiskSpace;
 import minos.raft.Effect;

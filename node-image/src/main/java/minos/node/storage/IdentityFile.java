@@ -3,8 +3,8 @@ package minos.node.storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import minos.node.disk.Disk;
-import minos.node.disk.VolatileDisk;
+import minos.disk.Disk;
+import minos.disk.VolatileDisk;
 import minos.raft.Member;
 
 /**

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import minos.node.disk.Disk;
+import minos.disk.Disk;
 import minos.raft.StorageRules;
 
 /** Reads the segments of a log up to the first damage. */

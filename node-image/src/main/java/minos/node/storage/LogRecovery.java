@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
-import minos.node.disk.Disk;
+import minos.disk.Disk;
 import minos.raft.EntryId;
 import minos.raft.NodeId;
 import minos.raft.StorageRules;

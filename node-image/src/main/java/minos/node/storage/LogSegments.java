@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import minos.node.disk.Disk;
+import minos.disk.Disk;
 import minos.raft.StorageRules;
 
 /**

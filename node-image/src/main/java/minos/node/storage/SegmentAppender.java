@@ -2,7 +2,7 @@ package minos.node.storage;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import minos.node.disk.Disk;
+import minos.disk.Disk;
 
 /** Appends records to the newest segment. */
 final class SegmentAppender implements AutoCloseable {

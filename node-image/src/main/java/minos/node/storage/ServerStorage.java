@@ -2,7 +2,7 @@ package minos.node.storage;
 
 import java.io.IOException;
 import java.util.function.Consumer;
-import minos.node.disk.Disk;
+import minos.disk.Disk;
 import minos.raft.RecoveredState;
 
 /**

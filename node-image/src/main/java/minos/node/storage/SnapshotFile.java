@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 import minos.bytes.Decoder;
 import minos.bytes.MalformedBytesException;
-import minos.node.disk.Disk;
+import minos.disk.Disk;
 import minos.raft.SnapshotMetadata;
 import minos.wire.SnapshotMetadataCodec;
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import minos.bytes.Encoder;
-import minos.node.disk.Disk;
+import minos.disk.Disk;
 import minos.raft.SnapshotMetadata;
 import minos.wire.SnapshotMetadataCodec;
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import minos.node.disk.Disk;
+import minos.disk.Disk;
 import minos.raft.EntryId;
 import minos.raft.RecoveredState;
 import minos.raft.SnapshotMetadata;

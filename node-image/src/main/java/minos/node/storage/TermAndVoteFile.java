@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.Consumer;
-import minos.node.disk.Disk;
-import minos.node.disk.VolatileDisk;
+import minos.disk.Disk;
+import minos.disk.VolatileDisk;
 import minos.raft.NodeId;
 import minos.raft.TermAndVote;
 

@@ -12,9 +12,10 @@ import java.util.function.LongSupplier;
 import minos.cluster.Cluster;
 import minos.cluster.Members;
 import minos.cluster.Sighting;
+import minos.disk.SimulatedDisk;
 import minos.invariant.DeviationCounter;
 import minos.invariant.TimingAssumptions;
-import minos.node.sabotage.SimulatedDisk;
+import minos.node.storage.StorageFileRoles;
 import minos.raft.NodeId;
 import minos.raft.RaftRules;
 import minos.raft.flaw.Flaw;
@@ -70,9 +71,11 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer, Simu
   @Override
   public SimulatedKvStorage format(String node) {
     SimulatedDisk disk =
-        new SimulatedDisk(point -> {
-          throw new SimulatedCrashException("stopped at crash point " + point.label());
-        });
+        new SimulatedDisk(
+            StorageFileRoles::of,
+            point -> {
+              throw new SimulatedCrashException("stopped at crash point " + point.label());
+            });
     return new SimulatedKvStorage(disk, watched(node));
   }
 

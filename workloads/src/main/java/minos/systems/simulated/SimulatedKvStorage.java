@@ -8,9 +8,9 @@ import java.util.random.RandomGenerator;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Saboteur;
 import minos.cluster.StoredFiles;
-import minos.node.disk.Disk;
-import minos.node.sabotage.SabotagedDisk;
-import minos.node.sabotage.SimulatedDisk;
+import minos.disk.Disk;
+import minos.disk.SabotagedDisk;
+import minos.disk.SimulatedDisk;
 import minos.sim.SimStorage;
 import minos.systems.kv.RaftKvFileClassifier;
 

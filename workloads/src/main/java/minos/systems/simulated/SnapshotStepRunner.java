@@ -2,8 +2,8 @@ package minos.systems.simulated;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import minos.disk.SimulatedDisk;
 import minos.node.replica.QueuedSnapshotOperations;
-import minos.node.sabotage.SimulatedDisk;
 import minos.sim.SimProgramEnvironment;
 
 /**

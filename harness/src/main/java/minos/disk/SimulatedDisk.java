@@ -1,14 +1,11 @@
-package minos.node.sabotage;
+package minos.disk;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
-import minos.node.disk.Disk;
-import minos.node.disk.ForwardingDisk;
-import minos.node.disk.MemoryDisk;
-import minos.node.disk.VolatileDisk;
 
 /**
  * A disk in memory whose fsyncs take virtual time. After {@link #beginSlowFsyncs}, an fsync returns
@@ -28,23 +25,17 @@ public final class SimulatedDisk extends ForwardingDisk {
     void run() throws IOException;
   }
 
-  /** Creates a disk that never crashes its process. */
-  public SimulatedDisk() {
-    this(point -> {
-      throw new IllegalStateException(
-          "no process that uses this disk can crash at " + point.label());
-    });
-  }
-
   /**
+   * @param roles of the files, by their names
    * @param crash ends the process by throwing something that is no IOException
    */
-  public SimulatedDisk(Consumer<DiskCrashPoint> crash) {
-    this(new VolatileDisk(new MemoryDisk()), crash);
+  public SimulatedDisk(Function<String, FileRole> roles, Consumer<DiskCrashPoint> crash) {
+    this(new VolatileDisk(new MemoryDisk()), roles, crash);
   }
 
-  private SimulatedDisk(VolatileDisk cache, Consumer<DiskCrashPoint> crash) {
-    this(cache, new SabotagedDisk(cache, "volatile", crash, nanos -> {}));
+  private SimulatedDisk(
+      VolatileDisk cache, Function<String, FileRole> roles, Consumer<DiskCrashPoint> crash) {
+    this(cache, new SabotagedDisk(cache, "volatile", roles, crash, nanos -> {}));
   }
 
   private SimulatedDisk(VolatileDisk cache, SabotagedDisk disk) {

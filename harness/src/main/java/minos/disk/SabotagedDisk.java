@@ -1,4 +1,4 @@
-package minos.node.sabotage;
+package minos.disk;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -9,9 +9,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
-import minos.node.disk.Disk;
-import minos.node.disk.ForwardingDisk;
 
 /**
  * A disk that tests can make slow, full or broken, or that crashes the server at a {@link
@@ -23,6 +22,7 @@ public final class SabotagedDisk extends ForwardingDisk {
 
   private final FailingDisk faulty;
   private final String kind;
+  private final Function<String, FileRole> roles;
   private final Consumer<DiskCrashPoint> crash;
   private final LongConsumer wait;
 
@@ -47,18 +47,29 @@ public final class SabotagedDisk extends ForwardingDisk {
 
   /**
    * @param kind for the report
+   * @param roles of the files, by their names
    * @param crash ends the server; must not return normally
    * @param wait sleeps for so many nanoseconds
    */
-  public SabotagedDisk(Disk below, String kind, Consumer<DiskCrashPoint> crash, LongConsumer wait) {
-    this(new FailingDisk(below), kind, crash, wait);
+  public SabotagedDisk(
+      Disk below,
+      String kind,
+      Function<String, FileRole> roles,
+      Consumer<DiskCrashPoint> crash,
+      LongConsumer wait) {
+    this(new FailingDisk(below), kind, roles, crash, wait);
   }
 
   private SabotagedDisk(
-      FailingDisk faulty, String kind, Consumer<DiskCrashPoint> crash, LongConsumer wait) {
+      FailingDisk faulty,
+      String kind,
+      Function<String, FileRole> roles,
+      Consumer<DiskCrashPoint> crash,
+      LongConsumer wait) {
     super(faulty);
     this.faulty = faulty;
     this.kind = kind;
+    this.roles = roles;
     this.crash = crash;
     this.wait = wait;
   }
@@ -140,7 +151,7 @@ public final class SabotagedDisk extends ForwardingDisk {
    * before the fsync takes effect now.
    */
   void beginFsync(String name) {
-    reach(DiskCrashPoint.ofForce(name, true));
+    reach(DiskCrashPoint.ofForce(roles.apply(name), true));
     begun.add(name);
   }
 
@@ -158,9 +169,9 @@ public final class SabotagedDisk extends ForwardingDisk {
 
   @Override
   public void rename(String from, String to) throws IOException {
-    reach(DiskCrashPoint.ofRename(to, true));
+    reach(DiskCrashPoint.ofRename(roles.apply(to), true));
     super.rename(from, to);
-    reach(DiskCrashPoint.ofRename(to, false));
+    reach(DiskCrashPoint.ofRename(roles.apply(to), false));
   }
 
   private final class SabotagedFile extends ForwardingFile {
@@ -174,7 +185,7 @@ public final class SabotagedDisk extends ForwardingDisk {
     @Override
     public void write(long position, ByteBuffer bytes) throws IOException {
       super.write(position, bytes);
-      reach(DiskCrashPoint.ofWrite(name));
+      reach(DiskCrashPoint.ofWrite(roles.apply(name)));
     }
 
     @Override
@@ -185,10 +196,10 @@ public final class SabotagedDisk extends ForwardingDisk {
         wait.accept(more);
       }
       if (!begun.remove(name)) {
-        reach(DiskCrashPoint.ofForce(name, true));
+        reach(DiskCrashPoint.ofForce(roles.apply(name), true));
       }
       super.fsync();
-      reach(DiskCrashPoint.ofForce(name, false));
+      reach(DiskCrashPoint.ofForce(roles.apply(name), false));
     }
   }
 }

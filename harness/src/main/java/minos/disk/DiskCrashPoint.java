@@ -1,12 +1,9 @@
-package minos.node.sabotage;
+package minos.disk;
 
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import minos.node.storage.LogSegments;
-import minos.node.storage.SnapshotStore;
-import minos.node.storage.TermAndVoteFile;
 
 /** A point at which a test can crash a server, to check that it recovers. */
 public enum DiskCrashPoint {
@@ -49,25 +46,25 @@ public enum DiskCrashPoint {
                         .collect(Collectors.joining(", "))));
   }
 
-  static Optional<DiskCrashPoint> ofForce(String file, boolean before) {
-    if (file.startsWith(LogSegments.PREFIX)) {
+  static Optional<DiskCrashPoint> ofForce(FileRole file, boolean before) {
+    if (file == FileRole.LOG) {
       return Optional.of(before ? BEFORE_LOG_FORCE : AFTER_LOG_FORCE);
     }
-    return file.equals(TermAndVoteFile.FILE)
+    return file == FileRole.VOTE
         ? Optional.of(before ? BEFORE_BALLOT_FORCE : AFTER_BALLOT_FORCE)
         : Optional.empty();
   }
 
-  static Optional<DiskCrashPoint> ofWrite(String file) {
+  static Optional<DiskCrashPoint> ofWrite(FileRole file) {
     return switch (file) {
-      case SnapshotStore.TAKEN -> Optional.of(IN_SNAPSHOT);
-      case SnapshotStore.RECEIVED -> Optional.of(IN_INSTALL);
-      default -> Optional.empty();
+      case TAKEN_SNAPSHOT -> Optional.of(IN_SNAPSHOT);
+      case RECEIVED_SNAPSHOT -> Optional.of(IN_INSTALL);
+      case LOG, VOTE, SNAPSHOT, OTHER -> Optional.empty();
     };
   }
 
-  static Optional<DiskCrashPoint> ofRename(String to, boolean before) {
-    return to.equals(SnapshotStore.FILE)
+  static Optional<DiskCrashPoint> ofRename(FileRole to, boolean before) {
+    return to == FileRole.SNAPSHOT
         ? Optional.of(before ? BEFORE_SNAPSHOT_NAMED : AFTER_SNAPSHOT_NAMED)
         : Optional.empty();
   }

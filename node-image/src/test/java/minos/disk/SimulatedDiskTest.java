@@ -1,4 +1,4 @@
-package minos.node.sabotage;
+package minos.disk;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -11,10 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
-import minos.node.disk.Disk;
-import minos.node.disk.DiskContract;
 import minos.node.storage.DurableLog;
 import minos.node.storage.LogSegments;
+import minos.node.storage.StorageFileRoles;
 import minos.node.storage.TermAndVoteFile;
 import minos.raft.Effect;
 import minos.raft.Entry;
@@ -35,7 +34,7 @@ class SimulatedDiskTest extends DiskContract {
       new DurableLog.Settings(N1, 1, 1 << 12, true, RaftRules.OF_THE_PAPER);
   private static final byte[] DATA = {1, 2, 3};
 
-  private final SimulatedDisk disk = new SimulatedDisk();
+  private final SimulatedDisk disk = new SimulatedDisk(StorageFileRoles::of, point -> {});
 
   /** With forces that take their time, as those of a server that runs. */
   @Override
@@ -56,7 +55,7 @@ class SimulatedDiskTest extends DiskContract {
   void can_lose_writes_until_their_fsync_has_ended() throws IOException {
     int lost = 0;
     for (int seed = 0; seed < 50; seed++) {
-      SimulatedDisk each = new SimulatedDisk();
+      SimulatedDisk each = new SimulatedDisk(StorageFileRoles::of, point -> {});
       each.beginSlowFsyncs();
       Disk.File file = each.open("f");
       file.write(0, DATA);
@@ -89,9 +88,11 @@ class SimulatedDiskTest extends DiskContract {
   void keeps_what_was_fsynced_before_the_fsync_at_which_the_process_ends(long seed)
       throws IOException {
     SimulatedDisk dying =
-        new SimulatedDisk(point -> {
-          throw new IllegalStateException(point.label());
-        });
+        new SimulatedDisk(
+            StorageFileRoles::of,
+            point -> {
+              throw new IllegalStateException(point.label());
+            });
     Disk.File ballots = dying.open(TermAndVoteFile.FILE);
     Disk.File log = dying.open(LogSegments.name(1));
     dying.fsyncFolder();
@@ -172,9 +173,11 @@ class SimulatedDiskTest extends DiskContract {
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void holds_nothing_later_where_its_process_ends_before_an_fsync(long seed) throws IOException {
     SimulatedDisk each =
-        new SimulatedDisk(point -> {
-          throw new IllegalStateException(point.label());
-        });
+        new SimulatedDisk(
+            StorageFileRoles::of,
+            point -> {
+              throw new IllegalStateException(point.label());
+            });
     DurableLog log = DurableLog.open(each, SETTINGS, line -> {});
     each.beginSlowFsyncs();
     SabotagedDisk.Report ignored = each.obey("crash before-ballot-force");

@@ -1,12 +1,10 @@
-package minos.node.sabotage;
+package minos.disk;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.TreeMap;
-import minos.node.disk.Disk;
-import minos.node.disk.ForwardingDisk;
 
 /**
  * A disk that fails on command, for tests and the simulation. A failing write may have written half

@@ -1,4 +1,4 @@
-package minos.node.disk;
+package minos.disk;
 
 import java.io.EOFException;
 import java.nio.ByteBuffer;

@@ -1,4 +1,4 @@
-package minos.node.disk;
+package minos.disk;
 
 import org.junit.jupiter.api.DisplayName;
 

@@ -1,4 +1,4 @@
-package minos.node.sabotage;
+package minos.disk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -7,11 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import minos.node.disk.Disk;
-import minos.node.disk.DiskContract;
-import minos.node.disk.MemoryDisk;
-import minos.node.disk.VolatileDisk;
 import minos.node.storage.SnapshotStore;
+import minos.node.storage.StorageFileRoles;
 import minos.node.storage.TermAndVoteFile;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -30,6 +27,7 @@ class SabotagedDiskTest extends DiskContract {
       new SabotagedDisk(
           cache,
           "volatile",
+          StorageFileRoles::of,
           point -> {
             throw new Ended(point.label());
           },

@@ -1,13 +1,10 @@
-package minos.node.sabotage;
+package minos.disk;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
-import minos.node.disk.Disk;
-import minos.node.disk.DiskContract;
-import minos.node.disk.MemoryDisk;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

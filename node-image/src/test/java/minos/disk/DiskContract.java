@@ -1,4 +1,4 @@
-package minos.node.disk;
+package minos.disk;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;

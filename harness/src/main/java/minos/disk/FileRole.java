@@ -1,0 +1,26 @@
+package minos.disk;
+
+/** What a store keeps in a file; crash points and faults that damage files need to know that. */
+public enum FileRole {
+  LOG,
+  /** The term and the vote. */
+  VOTE,
+  /** A complete snapshot. */
+  SNAPSHOT,
+  /** A snapshot that the server is writing, and will rename. */
+  TAKEN_SNAPSHOT,
+  /** A snapshot that the server is receiving, and will rename. */
+  RECEIVED_SNAPSHOT,
+  OTHER;
+
+  /**
+   * The role of a file whose name begins with {@code log}, {@code vote} or {@code snapshot}; a
+   * snapshot ends with {@code .tmp} until it is complete.
+   */
+  public static FileRole byName(String file) {
+    if (file.startsWith("snapshot")) {
+      return file.endsWith(".tmp") ? TAKEN_SNAPSHOT : SNAPSHOT;
+    }
+    return file.startsWith("log") ? LOG : file.startsWith("vote") ? VOTE : OTHER;
+  }
+}
