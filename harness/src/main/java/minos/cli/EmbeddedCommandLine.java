@@ -24,7 +24,11 @@ public final class EmbeddedCommandLine {
 
   /** Runs a command with the workloads and systems on the class path, and prints nothing. */
   public static Result execute(List<String> arguments) {
-    return execute(arguments, InstalledExtensions.installed(), new StringWriter());
+    return execute(arguments, InstalledExtensions.installed());
+  }
+
+  public static Result execute(List<String> arguments, InstalledExtensions catalogue) {
+    return execute(arguments, catalogue, new StringWriter());
   }
 
   /** Runs a command, and also prints its output as it comes, since it may take minutes. */

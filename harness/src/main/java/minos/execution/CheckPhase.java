@@ -25,6 +25,7 @@ final class CheckPhase {
   private final RunListener listener;
   private final TimedCheck check;
   private volatile boolean checking;
+  private volatile boolean stopAsked;
 
   CheckPhase(RunRequest request, RunListener listener) {
     this.request = request;
@@ -34,6 +35,7 @@ final class CheckPhase {
 
   /** Ends the check if it has begun. Thread-safe. */
   void stop() {
+    stopAsked = true;
     if (checking) {
       check.cancel();
     }
@@ -64,13 +66,22 @@ final class CheckPhase {
         checked.nanos());
   }
 
-  /** The verdict on the run itself, with those on the servers' logs. */
+  /** The verdict on the run itself, with those on the servers' logs and on a repetition. */
   private Verdict ofRun(RunFolder folder, LoadPhase.Result ended, TimedCheck.CheckedHistory checked)
       throws FileAccessException {
     Optional<ServerLogFormat> format = request.system().logFormat();
     Verdict ofRun =
         new LogLineCheck(request.system().logLines(), ended.faults())
             .extend(ended.runVerdict(), folder, ended.info(), checked.history());
+    if (request.runsTwice()
+        && !stopAsked
+        && !checked.history().ops().isEmpty()
+        && !RepeatabilityCheck.isPartOf(ofRun)) {
+      listener.phase("running the seed again");
+      LOG.info("running the seed again");
+      ofRun =
+          RunVerdicts.and(ofRun, new RepeatabilityCheck(request.run()).check(checked.history()));
+    }
     return format.isEmpty()
         ? ofRun
         : ServerLogCheck.extend(

@@ -17,6 +17,7 @@ import minos.check.online.LinearizabilityViolation;
 import minos.cluster.Capability;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
+import minos.cluster.Sighting;
 import minos.cluster.UnexpectedReplyException;
 import minos.fault.FaultRecord;
 import minos.fault.NamedFaults;
@@ -43,6 +44,9 @@ final class LoadPhase {
    * checked anyway.
    */
   private static final Duration LIVE_REST = Duration.ofSeconds(10);
+
+  /** In simulated time, as in a hunt. */
+  private static final Duration SETTLE_LIMIT = Duration.ofSeconds(10);
 
   private static final String INVARIANTS = "invariants";
 
@@ -117,8 +121,13 @@ final class LoadPhase {
               .complete(loaded, active.unusedLoad());
       live.ifPresent(LiveChecker::close);
       RunTrustCheck.remark(result).ifPresent(listener::notice);
-      Verdict runVerdict =
+      Verdict trust =
           request.checksInvariants() ? withInvariants(cluster, result) : RunTrustCheck.of(result);
+      Verdict runVerdict =
+          cluster
+              .foreignCall()
+              .map(call -> RunVerdicts.and(trust, RepeatabilityCheck.foreignCall(call)))
+              .orElse(trust);
       return new Result(
           begun.withMessages(cluster.messages()).withFlawDeviations(cluster.flawDeviations()),
           secrets.mask(stopped(withAvailability(runVerdict, result), live)),
@@ -209,10 +218,14 @@ final class LoadPhase {
    * Makes the verdict invalid if the nodes broke an invariant or ended by themselves, which clients
    * may not notice.
    */
-  private static Verdict withInvariants(Cluster cluster, RunResult result) {
+  private Verdict withInvariants(Cluster cluster, RunResult result) {
     Verdict honest = RunTrustCheck.of(result);
     Optional<Verdict> broken =
-        cluster.sighting().map(seen -> Verdict.invalid(INVARIANTS, seen.sentence()));
+        cluster
+            .sighting()
+            .map(Sighting::sentence)
+            .or(() -> unrest(cluster, result))
+            .map(why -> Verdict.invalid(INVARIANTS, why));
     return broken.isEmpty() && result.servers().deaths().isEmpty()
         ? honest
         : new Verdict(
@@ -223,6 +236,25 @@ final class LoadPhase {
                 .toList(),
             Stream.concat(broken.stream(), honest.parts().stream().map(LoadPhase::withoutExcuse))
                 .toList());
+  }
+
+  /**
+   * Why the nodes of a user's store do not settle after a complete run; a node that stays behind is
+   * invisible to clients.
+   */
+  private Optional<String> unrest(Cluster cluster, RunResult result) {
+    boolean shouldSettle =
+        request.system().simulatesForeignCode()
+            && !result.stopped()
+            && result.servers().deaths().isEmpty()
+            && result.faults().stream().allMatch(fault -> fault.healed() || fault.hitNobody());
+    return !shouldSettle || cluster.await(SETTLE_LIMIT, () -> cluster.unrest().isEmpty())
+        ? Optional.empty()
+        : cluster
+            .unrest()
+            .map(why ->
+                "The nodes have not settled %d s after the final reads: %s."
+                    .formatted(SETTLE_LIMIT.toSeconds(), why));
   }
 
   /** Makes a part of the verdict invalid if it reports that a server failed. */

@@ -28,7 +28,9 @@ public record RunRequest(
     /** The first contradiction ends the load. */
     FAIL_FAST,
     /** A broken invariant, or a node that ends by itself, makes the run invalid, too. */
-    CHECK_INVARIANTS
+    CHECK_INVARIANTS,
+    /** The seed is not run a second time, because another run of its series is. */
+    ONLY_ONCE
   }
 
   /** A usual run, with the default limits. */
@@ -77,8 +79,18 @@ public record RunRequest(
     return modes.contains(Mode.FAIL_FAST);
   }
 
-  /** Runs whose settings are drawn from the seed always do: they search for bugs of the store. */
+  /**
+   * Runs whose settings are drawn from the seed always do: they search for bugs of the store. So do
+   * those of a user's code.
+   */
   boolean checksInvariants() {
-    return modes.contains(Mode.CHECK_INVARIANTS) || test().deployment().swarm();
+    return modes.contains(Mode.CHECK_INVARIANTS)
+        || test().deployment().swarm()
+        || system().simulatesForeignCode();
+  }
+
+  /** Whether the seed is run again, to compare the histories; a run that ends early cannot be. */
+  boolean runsTwice() {
+    return system().simulatesForeignCode() && !modes.contains(Mode.ONLY_ONCE) && !failFast();
   }
 }

@@ -94,7 +94,8 @@ public final class LibraryLogProvider implements SLF4JServiceProvider {
         String format,
         @Nullable Object @Nullable [] arguments,
         @Nullable Throwable cause) {
-      RunLog.write(level.name(), name, MessageFormatter.basicArrayFormat(format, arguments), cause);
+      RunLog.write(
+          level.name(), name, MessageFormatter.basicArrayFormat(format, arguments), cause, false);
     }
   }
 }

@@ -50,23 +50,33 @@ public final class RunLog implements AutoCloseable {
   }
 
   static void write(String level, String writer, String message, @Nullable Throwable cause) {
+    write(level, writer, message, cause, true);
+  }
+
+  /**
+   * @param flushes false for libraries, which may log thousands of lines in a simulated second
+   */
+  static void write(
+      String level, String writer, String message, @Nullable Throwable cause, boolean flushes) {
     if (!isAnyOpen()) {
       return;
     }
     StringWriter text = new StringWriter();
-    text.append(
-        "%s %-5s %s %s\n".formatted(TIME.format(WallClock.system().now()), level, writer, message));
+    TIME.formatTo(WallClock.system().now(), text);
+    text.append(" " + level + " ".repeat(6 - level.length()) + writer + " " + message + "\n");
     if (cause != null) {
       cause.printStackTrace(new PrintWriter(text));
     }
     RunLog own = OF_THREAD.get();
-    (own == null ? OPEN : List.of(own)).forEach(log -> log.append(text.toString()));
+    (own == null ? OPEN : List.of(own)).forEach(log -> log.append(text.toString(), flushes));
   }
 
-  private synchronized void append(String text) {
+  private synchronized void append(String text, boolean flushes) {
     try {
       file.write(text);
-      file.flush();
+      if (flushes) {
+        file.flush();
+      }
     } catch (IOException e) {
       // The run has ended, or the disk is full, which the run notices by its history.
     }
@@ -79,7 +89,7 @@ public final class RunLog implements AutoCloseable {
     try {
       file.close();
     } catch (IOException e) {
-      // Every line was flushed when it was written.
+      // The disk is full, which the run notices by its other files.
     }
   }
 }

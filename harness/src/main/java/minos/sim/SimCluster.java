@@ -21,7 +21,10 @@ import minos.cluster.Members;
 import minos.cluster.Network;
 import minos.cluster.Node;
 import minos.cluster.Sighting;
+import minos.cluster.SystemUnderTest;
 import minos.cluster.Traced;
+import minos.disk.FileRole;
+import minos.disk.SimulatedDisk;
 import minos.history.Op;
 import minos.link.PartitionPacketFilter;
 import minos.time.Time;
@@ -30,12 +33,12 @@ import minos.time.Time;
  * A cluster of simulated programs on one event loop. All calls must come from the loop's thread,
  * which in virtual time also runs offloaded work.
  */
-public final class SimCluster<P extends SimProgram, S extends SimStorage> implements Cluster {
-  private final SimSystem<P, S> system;
-  private final SimProcess.Environment world;
+public final class SimCluster<P extends SimProgram> implements Cluster {
+  private final SimSystem<P> system;
+  private final SimSharedState world;
   private final SimSettings afterwards;
   private final List<String> names;
-  private final List<SimNode<P, S>> nodes = new ArrayList<>();
+  private final List<SimNode<P>> nodes = new ArrayList<>();
 
   /**
    * Creates a cluster and starts all nodes.
@@ -44,7 +47,7 @@ public final class SimCluster<P extends SimProgram, S extends SimStorage> implem
    * @throws ClusterFailed if the program of a node crashes at its start
    */
   public SimCluster(
-      SimSystem<P, S> system,
+      SimSystem<P> system,
       List<String> names,
       long seed,
       SimSettings settings,
@@ -57,17 +60,25 @@ public final class SimCluster<P extends SimProgram, S extends SimStorage> implem
     SplittableRandom random = new SplittableRandom(seed);
     SimNetwork network = new SimNetwork(time, this.names, settings, random.split());
     PowerFailurePolicy grid = new PowerFailurePolicy(time, settings.powerLoss(), random.split());
-    this.world = new SimProcess.Environment(time, network, grid, seed);
+    this.world = new SimSharedState(time, network, grid, seed);
     for (int place = 0; place < this.names.size(); place++) {
       nodes.add(new SimNode<>(this.names.get(place), place, system, world, random.split()));
     }
-    for (SimNode<P, S> node : nodes) {
+    for (SimNode<P> node : nodes) {
       try {
         node.start();
       } catch (FaultNotInjected e) {
         throw new ClusterFailed("the cluster did not start: " + e.getMessage(), e);
       }
     }
+  }
+
+  /** Starts the cluster of a run, with the settings of {@link SimSettings#of}. */
+  public static Cluster start(SimSystem<?> system, SystemUnderTest.Setup setup, Time time)
+      throws ClusterFailed {
+    SimSettings afterwards = setup.deployment().swarm() ? SimSettings.CALM : SimSettings.DEFAULT;
+    return new SimCluster<>(
+        system, setup.nodes(), setup.seed(), SimSettings.of(setup), afterwards, time);
   }
 
   @Override
@@ -88,7 +99,7 @@ public final class SimCluster<P extends SimProgram, S extends SimStorage> implem
             PartitionPacketFilter.CLIENTS,
             1,
             new SimLogFiles(),
-            new SimMachine(world.time()));
+            new SimMachine(world.time(), new SimulatedDisk(FileRole::byName, point -> {})));
     SimProcess host =
         new SimProcess(
             identity,
@@ -96,9 +107,12 @@ public final class SimCluster<P extends SimProgram, S extends SimStorage> implem
             failure -> {
               // A client is part of the harness: its exception is a bug in Minos, and must end the
               // run.
-              throw failure;
-            });
-    SimClient client = system.connect(host, names);
+              throw failure instanceof RuntimeException unchecked
+                  ? unchecked
+                  : new IllegalStateException(failure);
+            },
+            () -> {});
+    SimClient client = system.connect(host);
     host.runs(client);
     world.network().join(host);
     return new Opened(client, host, world.network());
@@ -113,7 +127,7 @@ public final class SimCluster<P extends SimProgram, S extends SimStorage> implem
   public List<String> primaries() {
     record Claim(String node, long term) {}
     List<Claim> claims = new ArrayList<>();
-    for (SimNode<P, S> node : nodes) {
+    for (SimNode<P> node : nodes) {
       node.answering()
           .map(system::leads)
           .orElse(OptionalLong.empty())
@@ -169,7 +183,17 @@ public final class SimCluster<P extends SimProgram, S extends SimStorage> implem
 
   @Override
   public Optional<Sighting> sighting() {
-    return system.sighting();
+    return Optional.ofNullable(world.sighting().get()).or(system::sighting);
+  }
+
+  @Override
+  public Optional<String> foreignCall() {
+    return Optional.ofNullable(world.foreignCall().get());
+  }
+
+  @Override
+  public Duration takeover() {
+    return system.takeover();
   }
 
   @Override
@@ -186,7 +210,7 @@ public final class SimCluster<P extends SimProgram, S extends SimStorage> implem
 
   @Override
   public void collectLogs(Path folder) throws IOException {
-    for (SimNode<P, S> node : nodes) {
+    for (SimNode<P> node : nodes) {
       node.log().writeTo(folder.resolve(node.name()));
     }
   }

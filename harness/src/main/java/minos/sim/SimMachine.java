@@ -3,21 +3,28 @@ package minos.sim;
 import minos.cluster.Evidence;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Resources;
+import minos.disk.SimulatedDisk;
 import minos.time.Time;
 
-/** The machine of one simulated node, which outlives its processes: clocks and CPU. */
+/** The machine of one simulated node, which outlives its processes: clocks, CPU and disk. */
 final class SimMachine implements Resources {
   /** The CPU time to handle a message if the CPU is not limited. */
   private static final long MESSAGE_NANOS = 100_000;
 
   private final Time time;
   private final SimClock clock;
+  private final SimulatedDisk disk;
   private double share = 1;
   private long busyUntil;
 
-  SimMachine(Time time) {
+  SimMachine(Time time, SimulatedDisk disk) {
+    this.disk = disk;
     this.time = time;
     this.clock = new SimClock(time);
+  }
+
+  SimulatedDisk disk() {
+    return disk;
   }
 
   SimClock clock() {

@@ -47,6 +47,10 @@ final class SimNetwork implements Network {
             nodes, () -> this.settings.tcp().resend(), time::nanos, "the simulated network");
   }
 
+  List<String> nodes() {
+    return nodes;
+  }
+
   SimSettings settings() {
     return settings;
   }

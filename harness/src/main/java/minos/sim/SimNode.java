@@ -1,5 +1,6 @@
 package minos.sim;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,17 +11,21 @@ import minos.cluster.Node;
 import minos.cluster.NodeClock;
 import minos.cluster.Resources;
 import minos.cluster.Saboteur;
+import minos.cluster.Sighting;
 import minos.cluster.StoredFiles;
+import minos.disk.DiskCrashPoint;
+import minos.disk.SabotagedDisk;
+import minos.disk.SimulatedDisk;
 import org.jspecify.annotations.Nullable;
 
 /** A simulated node: a disk, a log, and a process that can be killed and restarted. */
-final class SimNode<P extends SimProgram, S extends SimStorage> implements Node {
+final class SimNode<P extends SimProgram> implements Node {
   private final String name;
   private final int place;
-  private final SimSystem<P, S> system;
-  private final SimProcess.Environment world;
+  private final SimSystem<P> system;
+  private final SimSharedState world;
   private final RandomGenerator random;
-  private final S storage;
+
   private final SimLogFiles log = new SimLogFiles();
   private final SimMachine machine;
 
@@ -32,18 +37,14 @@ final class SimNode<P extends SimProgram, S extends SimStorage> implements Node 
   private boolean mayEnd;
 
   SimNode(
-      String name,
-      int place,
-      SimSystem<P, S> system,
-      SimProcess.Environment world,
-      RandomGenerator random) {
+      String name, int place, SimSystem<P> system, SimSharedState world, RandomGenerator random) {
     this.name = name;
     this.place = place;
     this.system = system;
     this.world = world;
     this.random = random;
-    this.storage = system.format(name);
-    this.machine = new SimMachine(world.time());
+
+    this.machine = new SimMachine(world.time(), new SimulatedDisk(system::roleOf, this::crashAt));
   }
 
   @Override
@@ -82,17 +83,23 @@ final class SimNode<P extends SimProgram, S extends SimStorage> implements Node 
       say("starts, life " + lives);
       SimProcess booting =
           new SimProcess(
-              new SimProcess.Identity(name, place, lives, log, machine), world, this::diedBecause);
+              new SimProcess.Identity(name, place, lives, log, machine),
+              world,
+              this::diedBecause,
+              this::checkInvariants);
+      machine.disk().beginInstantFsyncs();
       process = booting;
       try {
-        P booted = system.boot(booting, storage);
+        P booted = system.boot(booting);
+        booting.throwIfCrashed();
         booting.runs(booted);
         program = booted;
         world.network().join(booting);
-      } catch (RuntimeException e) {
+      } catch (IOException | RuntimeException | AssertionError e) {
         diedBecause(e);
         throw new FaultNotInjected(name + " crashed at its start: " + e, e);
       }
+      checkInvariants();
     }
   }
 
@@ -114,7 +121,7 @@ final class SimNode<P extends SimProgram, S extends SimStorage> implements Node 
             : "killed; its writes are kept");
     end(killed);
     if (losesPower) {
-      storage.losePower(random);
+      machine.disk().losePower(random);
     }
   }
 
@@ -145,11 +152,51 @@ final class SimNode<P extends SimProgram, S extends SimStorage> implements Node 
   }
 
   @Override
-  public Saboteur saboteur() throws FaultNotInjected {
-    return storage
-        .saboteur()
-        .orElseThrow(
-            () -> new FaultNotInjected(name + " cannot have faults injected inside its process"));
+  public Saboteur saboteur() {
+    return order -> {
+      SabotagedDisk.Report report = machine.disk().obey(order);
+      return new Saboteur.Report(
+          report.disk(),
+          report.armed(),
+          report.slowMillis(),
+          report.full(),
+          report.slowed(),
+          report.failed());
+    };
+  }
+
+  private void crashAt(DiskCrashPoint point) {
+    SimulatedCrashException crash =
+        new SimulatedCrashException("stopped at crash point " + point.label());
+    if (process != null) {
+      process.crash(crash);
+    }
+    throw crash;
+  }
+
+  /**
+   * Keeps the first violation in the cluster; the run continues, so that its history can be checked
+   * as well.
+   */
+  private void checkInvariants() {
+    if (program == null || world.sighting().get() != null) {
+      return;
+    }
+    try {
+      system.checkInvariants(program);
+    } catch (AssertionError | RuntimeException e) {
+      String[] parts =
+          (e instanceof AssertionError ? String.valueOf(e.getMessage()) : "its check failed: " + e)
+              .split(": ", 2);
+      world
+          .sighting()
+          .set(
+              new Sighting(
+                  parts.length == 2 ? parts[0] : "after a step of " + name,
+                  parts[parts.length - 1],
+                  world.time().nanos()));
+      say("violated an invariant: " + e.getMessage());
+    }
   }
 
   @Override
@@ -165,8 +212,9 @@ final class SimNode<P extends SimProgram, S extends SimStorage> implements Node 
     return !stored().list(kind).isEmpty();
   }
 
-  private StoredFiles stored() throws FaultNotInjected {
-    return storage.files().orElseThrow(() -> new FaultNotInjected(name + " has no files"));
+  private StoredFiles stored() {
+    return new SimStoredFiles(
+        machine.disk().files(), system::roleOf, () -> system.onFilesChanged(name));
   }
 
   @Override
@@ -208,7 +256,7 @@ final class SimNode<P extends SimProgram, S extends SimStorage> implements Node 
    * Ends the process after its program has thrown an exception; its writes are kept, unless the
    * crash simulates a power loss.
    */
-  private void diedBecause(RuntimeException cause) {
+  private void diedBecause(Throwable cause) {
     SimProcess dead = process;
     if (cause instanceof SimulatedCrashException && dead != null) {
       kill(dead, world.grid().failsNow());

@@ -1,8 +1,11 @@
 package minos.sim;
 
+import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -10,6 +13,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import minos.cluster.Node;
+import minos.disk.Disk;
+import minos.disk.SimulatedDisk;
+import minos.history.Op;
 import minos.link.PartitionPacketFilter;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
@@ -23,12 +29,20 @@ final class SimProcess implements SimProgramEnvironment {
   private static final int UNDER_WAY_MAX = 100_000;
 
   private final Identity identity;
-  private final Environment world;
+  private final SimSharedState world;
   private final RandomGenerator random;
   private final long clockOrigin;
-  private final Consumer<RuntimeException> failed;
+  private final Consumer<Throwable> failed;
+  private final Runnable stepped;
 
-  /** Tasks that became due while the process was paused, in order. */
+  /** For each blocking fsync in progress, what the program has sent after it. */
+  private final ArrayDeque<List<Runnable>> fsyncs = new ArrayDeque<>();
+
+  private long blockedUntil;
+  private @Nullable Disk disk;
+  private @Nullable RuntimeException crashed;
+
+  /** Tasks that became due while the process was paused or blocked, in order. */
   private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
 
   /** Processes that hold a connection to this one, in the order of their first messages. */
@@ -43,12 +57,15 @@ final class SimProcess implements SimProgramEnvironment {
 
   /**
    * @param failed called if the program throws, before the process ends
+   * @param stepped called after each step that it survives
    */
-  SimProcess(Identity identity, Environment world, Consumer<RuntimeException> failed) {
+  SimProcess(
+      Identity identity, SimSharedState world, Consumer<Throwable> failed, Runnable stepped) {
+    this.stepped = stepped;
     this.identity = identity;
     this.world = world;
     this.failed = failed;
-    this.random = new SplittableRandom(identity.seed(world.seed));
+    this.random = new SplittableRandom(identity.seed(world.seed()));
     this.clockOrigin = random.nextLong(3_600_000_000_000L);
   }
 
@@ -76,7 +93,11 @@ final class SimProcess implements SimProgramEnvironment {
   /** Resumes the process and runs the waiting tasks in order. */
   void resume() {
     state = Node.State.RUNNING;
-    while (state == Node.State.RUNNING && !waiting.isEmpty()) {
+    runWaiting();
+  }
+
+  private void runWaiting() {
+    while (state == Node.State.RUNNING && fsyncs.isEmpty() && !waiting.isEmpty()) {
       run(waiting.remove());
     }
   }
@@ -98,13 +119,22 @@ final class SimProcess implements SimProgramEnvironment {
   void receive(SimProcess from, Object message) {
     callers.put(from.name(), from);
     Runnable task =
-        underWay > UNDER_WAY_MAX
-            ? this::crashByFlood
-            : () -> program().receive(from.name(), message);
+        underWay > UNDER_WAY_MAX ? this::crashByFlood : () -> deliver(from.name(), message);
     if (identity.machine.isSlow()) {
       identity.machine.work(() -> run(task));
     } else {
       run(task);
+    }
+  }
+
+  private void deliver(String from, Object message) {
+    if (message instanceof SimRequestClient.Request(long number, Op op)) {
+      program()
+          .request(
+              new SimRequest(
+                  op, completion -> send(from, new SimRequestClient.Response(number, completion))));
+    } else {
+      program().receive(from, message);
     }
   }
 
@@ -140,7 +170,13 @@ final class SimProcess implements SimProgramEnvironment {
 
   private void run(Runnable task) {
     switch (state) {
-      case RUNNING -> attempt(task);
+      case RUNNING -> {
+        if (fsyncs.isEmpty()) {
+          attempt(task);
+        } else {
+          waiting.add(task);
+        }
+      }
       case PAUSED -> waiting.add(task);
       case GONE, LOST -> {}
     }
@@ -149,9 +185,67 @@ final class SimProcess implements SimProgramEnvironment {
   private void attempt(Runnable task) {
     try {
       task.run();
-    } catch (RuntimeException e) {
-      failed.accept(e);
+      throwIfCrashed();
+    } catch (RuntimeException | AssertionError e) {
+      failed.accept(crashed == null ? e : crashed);
+      return;
     }
+    stepped.run();
+  }
+
+  void throwIfCrashed() {
+    if (crashed != null) {
+      throw crashed;
+    }
+  }
+
+  @Override
+  public void crash(Exception cause) {
+    if (crashed == null) {
+      crashed =
+          cause instanceof RuntimeException unchecked
+              ? unchecked
+              : new IllegalStateException(cause.toString(), cause);
+    }
+  }
+
+  @Override
+  public List<String> nodes() {
+    return world.network().nodes();
+  }
+
+  @Override
+  public Disk disk() {
+    if (disk == null) {
+      disk = new BlockingFsyncDisk(backgroundDisk(), this::beginFsync);
+    }
+    return disk;
+  }
+
+  @Override
+  public SimulatedDisk backgroundDisk() {
+    return identity.machine.disk();
+  }
+
+  private void beginFsync() {
+    long now = world.time().nanos();
+    blockedUntil = Math.max(now, blockedUntil) + drawForceNanos();
+    fsyncs.add(new ArrayList<>());
+    world.time().after(blockedUntil - now, this::endFsync);
+  }
+
+  private void endFsync() {
+    if (state.isGone()) {
+      return;
+    }
+    try {
+      backgroundDisk().finishFsyncs();
+    } catch (IOException | RuntimeException e) {
+      failed.accept(e);
+      return;
+    }
+    fsyncs.remove().forEach(Runnable::run);
+    runWaiting();
   }
 
   @Override
@@ -166,19 +260,28 @@ final class SimProcess implements SimProgramEnvironment {
 
   @Override
   public Time.Timer after(long delayNanos, Runnable task) {
+    world.requireLoopThread(name(), "after");
     Alarm alarm = new Alarm(task);
-    world.time.after(identity.machine.clock().really(delayNanos), alarm);
+    world.time().after(identity.machine.clock().really(delayNanos), alarm);
     return alarm;
   }
 
   @Override
   public void send(String to, Object message) {
-    world.network.send(this, to, message);
+    world.requireLoopThread(name(), "send");
+    if (crashed != null) {
+      return;
+    }
+    if (fsyncs.isEmpty()) {
+      world.network().send(this, to, message);
+    } else {
+      fsyncs.getLast().add(() -> world.network().send(this, to, message));
+    }
   }
 
   @Override
   public long drawForceNanos() {
-    return world.settings().force().draw(random);
+    return world.settings().force().draw(random) + backgroundDisk().slowNanos();
   }
 
   @Override
@@ -188,26 +291,18 @@ final class SimProcess implements SimProgramEnvironment {
 
   @Override
   public void log(String line) {
-    identity.log.add(world.time.nanos(), line);
+    identity.log.add(world.time().nanos(), line);
   }
 
   @Override
   public void write(String file, Supplier<String> line) {
     identity.log.write(file, line);
-    world.network.noted(name(), line);
+    world.network().noted(name(), line);
   }
 
   @Override
   public long wallNanos() {
     return identity.machine.clock().wallNanos();
-  }
-
-  /** The environment that all processes of a cluster share. */
-  record Environment(Time time, SimNetwork network, PowerFailurePolicy grid, long seed) {
-    /** The current settings, which change when all faults are healed. */
-    SimSettings settings() {
-      return network.settings();
-    }
   }
 
   /**

@@ -12,6 +12,15 @@ public interface SimProgram {
   void receive(String from, Object message);
 
   /**
+   * Receives an operation of a client, unless the system has {@linkplain SimSystem#connect clients
+   * of its own}.
+   */
+  default void request(SimRequest request) {
+    throw new UnsupportedOperationException(
+        getClass().getName() + " serves no clients; implement request(SimRequest)");
+  }
+
+  /**
    * Called when a connection breaks because the peer has ended. Messages to it may or may not have
    * been received. Not called for a peer that is paused or partitioned.
    */

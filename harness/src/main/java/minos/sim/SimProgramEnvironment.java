@@ -1,13 +1,23 @@
 package minos.sim;
 
+import java.time.Clock;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import minos.disk.Disk;
+import minos.disk.SimulatedDisk;
 import minos.time.Time;
 
 /** The environment of a simulated program: clock, timers, network, disk and log of one process. */
 public interface SimProgramEnvironment {
   /** The name that others use to send messages to this process. */
   String name();
+
+  /** The names of all nodes, in order. */
+  List<String> nodes();
 
   /**
    * The monotonic clock of this process. As with System.nanoTime, readings of different processes
@@ -28,8 +38,26 @@ public interface SimProgramEnvironment {
    */
   void send(String to, Object message);
 
+  /**
+   * The disk of this node, which outlives the process. An fsync blocks: what the program sends
+   * after it leaves when it is over, and no other step runs meanwhile.
+   */
+  Disk disk();
+
+  /**
+   * The same disk, for programs that fsync on another thread: they decide when an fsync is over, by
+   * {@link #drawForceNanos}. A program uses only one of the two.
+   */
+  SimulatedDisk backgroundDisk();
+
   /** Draws the duration of an fsync. */
   long drawForceNanos();
+
+  /**
+   * Ends the process after this step, as an exception of the step does; it sends nothing more. For
+   * callbacks whose exceptions a library would swallow.
+   */
+  void crash(Exception cause);
 
   /** A random generator with a seed of its own for each process. */
   RandomGenerator random();
@@ -49,4 +77,11 @@ public interface SimProgramEnvironment {
    * unless a fault has set it. It may jump, also back.
    */
   long wallNanos();
+
+  /** The wall clock, for libraries; the cluster began in the year 2000. */
+  default Clock clock() {
+    Instant began = Instant.parse("2000-01-01T00:00:00Z");
+    InstantSource source = () -> began.plusNanos(wallNanos());
+    return source.withZone(ZoneOffset.UTC);
+  }
 }

@@ -2,6 +2,7 @@ package minos.sim;
 
 import java.util.Map;
 import java.util.TreeMap;
+import minos.cluster.SystemUnderTest;
 import minos.link.DelayDistribution;
 import minos.link.Fractions;
 
@@ -57,6 +58,13 @@ public record SimSettings(
     Fractions.require("resets", resets);
     Fractions.require("duplication", duplication);
     Fractions.require("powerLoss", powerLoss);
+  }
+
+  /**
+   * The settings of a run: drawn from its seed with {@code --swarm}, otherwise {@link #DEFAULT}.
+   */
+  public static SimSettings of(SystemUnderTest.Setup setup) {
+    return setup.deployment().swarm() ? RandomSimSettings.drawn(setup.seed()) : DEFAULT;
   }
 
   SimSettings with(Retransmission repeats) {

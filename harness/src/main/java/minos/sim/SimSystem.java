@@ -1,5 +1,7 @@
 package minos.sim;
 
+import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -7,36 +9,71 @@ import java.util.OptionalLong;
 import minos.cluster.Cluster;
 import minos.cluster.Members;
 import minos.cluster.Sighting;
+import minos.cluster.capability.LeaderSource;
+import minos.disk.FileRole;
 
 /**
- * A system under test whose nodes are simulated programs, for {@link SimCluster}.
+ * The code of a store in one simulated run: how its nodes start, and what Minos may ask them. Only
+ * {@link #boot} is required. Each run has an instance of its own, which may keep state for {@link
+ * #checkInvariants}.
  *
  * @param <P> program of its nodes
- * @param <S> disk of a node
  */
-public interface SimSystem<P extends SimProgram, S extends SimStorage> {
-  /** Creates an empty disk for a node, before its first boot. */
-  S format(String node);
-
+@FunctionalInterface
+public interface SimSystem<P extends SimProgram> {
   /** Starts the program of a node from its disk; called at the start and at each restart. */
-  P boot(SimProgramEnvironment host, S storage);
+  P boot(SimProgramEnvironment host) throws IOException;
 
   /**
-   * Starts a client.
-   *
-   * @param nodes names of all nodes
+   * Starts a client. By default it sends each operation to one node, which gets it in {@link
+   * SimProgram#request}.
    */
-  SimClient connect(SimProgramEnvironment host, List<String> nodes);
+  default SimClient connect(SimProgramEnvironment host) {
+    return new SimRequestClient(host);
+  }
 
   /** The term in which this program considers itself leader; empty if it does not. */
-  OptionalLong leads(P program);
+  default OptionalLong leads(P program) {
+    return OptionalLong.empty();
+  }
+
+  /**
+   * Called after each step of a node: its start, a message, a request or a timer. It must not
+   * change the node.
+   *
+   * @throws AssertionError if an invariant is violated, with a message such as {@code Election
+   *     Safety: n1 and n2 lead in term 3}; the run is then invalid
+   */
+  default void checkInvariants(P program) {}
+
+  /**
+   * Why the running programs have not reached a stable state, such as a missing leader; empty if
+   * they have, or if that is unknown. A run is invalid if this lasts for 10 s after its final
+   * reads.
+   */
+  default Optional<String> unrest(List<P> programs) {
+    return Optional.empty();
+  }
+
+  /** How long the store may be unavailable after a minority of its nodes has failed. */
+  default Duration takeover() {
+    return LeaderSource.USUAL_TAKEOVER;
+  }
+
+  /** What a file on the disk of a node is, for crash points and for faults that damage files. */
+  default FileRole roleOf(String file) {
+    return FileRole.byName(file);
+  }
+
+  /** Called before a fault changes the files of a node, which is down. */
+  default void onFilesChanged(String node) {}
 
   /** The members of a cluster, if they can be changed. */
   default Optional<Members> members(Cluster cluster) {
     return Optional.empty();
   }
 
-  /** The first violation of the system's own invariants, if it checks them. */
+  /** The first violation of invariants that the system checks in the middle of steps. */
   default Optional<Sighting> sighting() {
     return Optional.empty();
   }
@@ -49,14 +86,8 @@ public interface SimSystem<P extends SimProgram, S extends SimStorage> {
     return OptionalLong.empty();
   }
 
-  /**
-   * Why the running programs have not reached a stable state, such as a missing leader; empty if
-   * they have, or if that is unknown.
-   */
-  default Optional<String> unrest(List<P> programs) {
-    return Optional.empty();
-  }
-
   /** Versions and settings, for run.json. */
-  Map<String, String> description();
+  default Map<String, String> description() {
+    return Map.of();
+  }
 }

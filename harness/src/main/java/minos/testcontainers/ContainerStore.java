@@ -250,6 +250,10 @@ public final class ContainerStore<D> implements SystemUnderTest {
   }
 
   private static void runOnce(List<Runnable> cleanUps) {
-    cleanUps.stream().filter(cleanUps::remove).forEach(Runnable::run);
+    for (Runnable cleanUp : List.copyOf(cleanUps)) {
+      if (cleanUps.remove(cleanUp)) {
+        cleanUp.run();
+      }
+    }
   }
 }

@@ -88,4 +88,9 @@ public final class RealTime implements Time {
       lock.unlock();
     }
   }
+
+  /** The monotonic clock of this machine, with the origin that other code in this process sees. */
+  public static long systemNanos() {
+    return System.nanoTime();
+  }
 }

@@ -50,11 +50,11 @@ class SimClusterTest {
     List<Integer> losses = new ArrayList<>();
 
     for (int i = 0; i < 40; i++) {
-      int before = powerLosses();
+      int before = powerLosses(cluster);
       for (Node node : cluster.nodes()) {
         node.kill();
       }
-      losses.add(powerLosses() - before);
+      losses.add(powerLosses(cluster) - before);
       for (Node node : cluster.nodes()) {
         node.start();
       }
@@ -64,8 +64,8 @@ class SimClusterTest {
     assertEquals(Set.of(0, cluster.nodes().size()), Set.copyOf(losses));
   }
 
-  private int powerLosses() {
-    return ToySystem.THREE.stream().mapToInt(n -> toy.server(n).tally.powerLosses).sum();
+  private static int powerLosses(Cluster cluster) {
+    return (int) cluster.nodes().stream().mapToLong(ToySystem::powerLosses).sum();
   }
 
   @Test
@@ -107,7 +107,7 @@ class SimClusterTest {
 
   @Test
   void shows_the_programs_that_run() throws Exception {
-    SimCluster<ToySystem.Server, ToySystem.Tally> cluster = toy.start(1, SimSettings.CALM);
+    SimCluster<ToySystem.Server> cluster = toy.start(1, SimSettings.CALM);
     cluster.nodes().get(1).kill();
 
     List<String> seen = new ArrayList<>();
@@ -178,18 +178,18 @@ class SimClusterTest {
 
   @Test
   void does_not_start_with_a_node_that_cannot() {
-    SimSystem<ToySystem.Server, ToySystem.Tally> broken = new BrokenToy(toy);
+    toy.broken = true;
 
     ClusterFailed failure =
         assertThrows(
             ClusterFailed.class,
             () ->
                 new SimCluster<>(
-                    broken, ToySystem.THREE, 1, SimSettings.CALM, SimSettings.CALM, toy.time));
+                    toy, ToySystem.THREE, 1, SimSettings.CALM, SimSettings.CALM, toy.time));
 
     assertEquals(
         "the cluster did not start: n1 crashed at its start: java.lang.IllegalStateException: the"
-            + " tally is broken",
+            + " toy is broken",
         failure.getMessage());
   }
 
@@ -226,35 +226,5 @@ class SimClusterTest {
     cluster.network().heal();
     toy.pass(100 * MS);
     return toy.heard;
-  }
-
-  /** A toy whose disks are broken from the beginning. */
-  private record BrokenToy(ToySystem toy) implements SimSystem<ToySystem.Server, ToySystem.Tally> {
-    @Override
-    public ToySystem.Tally format(String node) {
-      ToySystem.Tally tally = toy.format(node);
-      tally.broken = true;
-      return tally;
-    }
-
-    @Override
-    public ToySystem.Server boot(SimProgramEnvironment host, ToySystem.Tally storage) {
-      return toy.boot(host, storage);
-    }
-
-    @Override
-    public SimClient connect(SimProgramEnvironment host, List<String> nodes) {
-      return toy.connect(host, nodes);
-    }
-
-    @Override
-    public OptionalLong leads(ToySystem.Server program) {
-      return toy.leads(program);
-    }
-
-    @Override
-    public Map<String, String> description() {
-      return toy.description();
-    }
   }
 }

@@ -7,10 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import minos.cluster.Cluster;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
+import minos.cluster.Saboteur;
 import minos.time.Time;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -39,7 +45,7 @@ class SimNodeTest {
     assertEquals(Node.State.RUNNING, n1.state());
     assertNotSame(first, toy.server("n1"));
     assertEquals(0, toy.server("n1").count);
-    assertEquals(1, toy.server("n1").tally.forced);
+    assertEquals(1, toy.server("n1").written());
   }
 
   @Test
@@ -60,41 +66,79 @@ class SimNodeTest {
 
   @Test
   void loses_what_it_did_not_force_only_with_its_power() throws Exception {
-    Node n1 = startN1(SimSettings.CALM.withPowerLoss(1));
-    ToySystem.Tally tally = toy.server("n1").tally;
-    tally.written = 5;
-    tally.forced = 3;
-
-    n1.kill();
-
-    assertEquals(3, tally.written);
-    assertEquals(List.of(), ((SimNode<?, ?>) n1).deaths());
+    assertEquals(Set.of(1L, 2L), sizesAfterKills(1));
   }
 
   @Test
   void keeps_what_it_did_not_force_when_only_the_process_dies() throws Exception {
-    Node n1 = startN1(SimSettings.CALM.withPowerLoss(0));
-    ToySystem.Tally tally = toy.server("n1").tally;
-    tally.written = 5;
-    tally.forced = 3;
+    assertEquals(Set.of(2L), sizesAfterKills(0));
+  }
 
-    n1.kill();
+  /** The sizes of a file with one byte that was fsynced, and one that was not. */
+  private static Set<Long> sizesAfterKills(double powerLoss) throws Exception {
+    Set<Long> sizes = new TreeSet<>();
+    for (long seed = 0; seed < 20; seed++) {
+      ToySystem toy = new ToySystem();
+      Node n1 = toy.start(seed, SimSettings.CALM.withPowerLoss(powerLoss)).nodes().getFirst();
+      toy.server("n1").write(true);
+      toy.pass(200 * MS);
+      toy.server("n1").write(false);
+      n1.kill();
+      n1.start();
+      sizes.add(toy.server("n1").written());
+    }
+    return sizes;
+  }
 
-    assertEquals(5, tally.written);
+  @Test
+  void sends_nothing_and_runs_nothing_until_its_fsync_is_over() throws Exception {
+    Node n1 = startN1(SimSettings.CALM);
+    Saboteur.Report unused = n1.saboteur().slowForces(500);
+    toy.host("n2").send("n1", "add");
+    toy.host("n1").after(100 * MS, () -> ran.add("timer"));
+
+    toy.pass(900 * MS); // two fsyncs: of the folder and of the file
+    List<String> meanwhile = Stream.concat(ran.stream(), toy.heardBy("n2").stream()).toList();
+    toy.pass(400 * MS);
+
+    assertEquals(List.of(), meanwhile);
+    assertEquals(List.of("timer"), ran);
+    assertEquals(List.of("n1: added"), toy.heardBy("n2"));
+  }
+
+  @Test
+  void dies_of_a_failed_assertion_and_of_a_crash_that_a_library_has_swallowed() throws Exception {
+    Cluster cluster = toy.start(1, SimSettings.CALM);
+    SimProgramEnvironment n2 = toy.host("n2");
+    toy.host("n3").send("n1", "assert");
+    n2.after(
+        MS,
+        () -> {
+          n2.crash(new IOException("no disk"));
+          n2.send("n3", "after the crash");
+        });
+
+    toy.pass(40 * MS);
+
+    assertEquals(
+        List.of(
+            "n1 crashed at 0.0 s: java.lang.AssertionError: told to fail",
+            "n2 crashed at 0.0 s: java.lang.IllegalStateException: java.io.IOException: no disk"),
+        cluster.deaths());
+    assertEquals(List.of("lost n1"), toy.heardBy("n3"));
   }
 
   @Test
   void loses_its_power_in_about_every_other_kill() throws Exception {
     Node n1 = startN1(SimSettings.CALM);
-    ToySystem.Tally tally = toy.server("n1").tally;
-
     for (int i = 0; i < 100; i++) {
       n1.kill();
       n1.start();
       toy.pass(MS);
     }
 
-    assertTrue(tally.powerLosses > 30 && tally.powerLosses < 70, tally.powerLosses + " of 100");
+    long losses = ToySystem.powerLosses(n1);
+    assertTrue(losses > 30 && losses < 70, losses + " of 100");
   }
 
   @Test
@@ -146,7 +190,7 @@ class SimNodeTest {
 
     assertEquals(Node.State.GONE, n1.state());
     assertEquals(List.of("lost n1"), toy.heardBy("n2"));
-    SimNode<?, ?> node = (SimNode<?, ?>) n1;
+    SimNode<?> node = (SimNode<?>) n1;
     List<String> log = node.log().text();
     assertTrue(
         log.stream()
@@ -159,7 +203,7 @@ class SimNodeTest {
 
   @Test
   void dies_of_a_storm_of_messages_instead_of_going_on_for_ever() throws Exception {
-    SimCluster<ToySystem.Server, ToySystem.Tally> cluster = toy.start(1, SimSettings.CALM);
+    SimCluster<ToySystem.Server> cluster = toy.start(1, SimSettings.CALM);
     for (int message = 0; message < 100_002; message++) {
       toy.host("n1").send("n2", "hello");
     }
@@ -176,12 +220,12 @@ class SimNodeTest {
   void does_not_count_as_started_if_it_dies_on_its_way_up() throws Exception {
     Node n1 = startN1(SimSettings.CALM);
     n1.kill();
-    toy.server("n1").tally.broken = true;
+    toy.broken = true;
 
     FaultNotInjected failure = assertThrows(FaultNotInjected.class, n1::start);
 
     assertEquals(
-        "n1 crashed at its start: java.lang.IllegalStateException: the tally is broken",
+        "n1 crashed at its start: java.lang.IllegalStateException: the toy is broken",
         failure.getMessage());
     assertEquals(Node.State.GONE, n1.state());
   }

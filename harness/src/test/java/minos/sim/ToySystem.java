@@ -1,29 +1,32 @@
 package minos.sim;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 import minos.cluster.ClusterFailed;
+import minos.cluster.Node;
+import minos.disk.Disk;
 import minos.history.Op;
 import minos.time.Time;
 import minos.time.VirtualTime;
 import org.jspecify.annotations.Nullable;
 
 /** A system that knows no protocol: it notes all it hears, answers echoes, and counts. */
-final class ToySystem implements SimSystem<ToySystem.Server, ToySystem.Tally> {
+final class ToySystem implements SimSystem<ToySystem.Server> {
   static final List<String> THREE = List.of("n1", "n2", "n3");
   static final long MS = 1_000_000;
 
   final VirtualTime time = new VirtualTime();
   final List<String> heard = new ArrayList<>();
   final Map<String, Server> servers = new LinkedHashMap<>();
-  final Map<String, Tally> tallies = new LinkedHashMap<>();
+  boolean broken;
 
-  SimCluster<Server, Tally> start(long seed, SimSettings settings) throws ClusterFailed {
+  SimCluster<Server> start(long seed, SimSettings settings) throws ClusterFailed {
     return new SimCluster<>(this, THREE, seed, settings, settings, time);
   }
 
@@ -54,30 +57,28 @@ final class ToySystem implements SimSystem<ToySystem.Server, ToySystem.Tally> {
         .toList();
   }
 
+  static long powerLosses(Node node) {
+    return ((SimNode<?>) node)
+        .log().text().stream().filter(line -> line.contains("by a power loss")).count();
+  }
+
   private void note(SimProgramEnvironment host, String what) {
     heard.add(time.nanos() + " " + host.name() + " " + what);
   }
 
   @Override
-  public Tally format(String node) {
-    Tally tally = new Tally();
-    tallies.put(node, tally);
-    return tally;
-  }
-
-  @Override
-  public Server boot(SimProgramEnvironment host, Tally storage) {
-    if (storage.broken) {
-      throw new IllegalStateException("the tally is broken");
+  public Server boot(SimProgramEnvironment host) {
+    if (broken) {
+      throw new IllegalStateException("the toy is broken");
     }
-    Server server = new Server(host, storage);
+    Server server = new Server(host);
     servers.put(host.name(), server);
     return server;
   }
 
   @Override
-  public SimClient connect(SimProgramEnvironment host, List<String> nodes) {
-    return new Caller(host, nodes.getFirst());
+  public SimClient connect(SimProgramEnvironment host) {
+    return new Caller(host, host.nodes().getFirst());
   }
 
   @Override
@@ -93,13 +94,29 @@ final class ToySystem implements SimSystem<ToySystem.Server, ToySystem.Tally> {
   /** Counts what it is told to add, in memory and on disk. */
   final class Server implements SimProgram {
     final SimProgramEnvironment host;
-    final Tally tally;
+
     int count;
     OptionalLong term = OptionalLong.empty();
 
-    Server(SimProgramEnvironment host, Tally tally) {
+    Server(SimProgramEnvironment host) {
       this.host = host;
-      this.tally = tally;
+    }
+
+    /** Appends a byte to its file. */
+    void write(boolean fsync) {
+      try (Disk.File file = host.disk().open("tally")) {
+        host.disk().fsyncFolder();
+        file.write(file.size(), new byte[1]);
+        if (fsync) {
+          file.fsync();
+        }
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    long written() throws IOException {
+      return host.disk().open("tally").size();
     }
 
     /** Sends a number to every other node again and again, at random times. */
@@ -119,9 +136,10 @@ final class ToySystem implements SimSystem<ToySystem.Server, ToySystem.Tally> {
         case "echo" -> host.send(from, "echoed");
         case "add" -> {
           count++;
-          tally.written = count;
-          host.after(host.drawForceNanos(), () -> tally.forced = tally.written);
+          write(true);
+          host.send(from, "added");
         }
+        case "assert" -> throw new AssertionError("told to fail");
         case "die" -> throw new IllegalStateException("told to die");
         default -> {}
       }
@@ -135,20 +153,6 @@ final class ToySystem implements SimSystem<ToySystem.Server, ToySystem.Tally> {
     @Override
     public void unreachable(String peer) {
       note(host, "cannot reach " + peer);
-    }
-  }
-
-  /** A disk with one number on it. */
-  static final class Tally implements SimStorage {
-    int written;
-    int forced;
-    boolean broken;
-    int powerLosses;
-
-    @Override
-    public void losePower(RandomGenerator random) {
-      powerLosses++;
-      written = forced;
     }
   }
 

@@ -22,9 +22,9 @@ import minos.raft.RaftRules;
 import minos.raft.flaw.Flaw;
 import minos.raft.flaw.Flaws;
 import minos.run.WorkloadSettings;
-import minos.sim.RandomSimSettings;
 import minos.sim.SimCluster;
 import minos.sim.SimSettings;
+import minos.sim.SimulatedStore;
 import minos.systems.maelstrom.Maelstrom;
 import minos.systems.simulated.RaftKvSimulation;
 import minos.systems.simulated.SimulatedKvSettings;
@@ -104,11 +104,7 @@ public final class RaftKv implements SystemUnderTest {
     lacks.putAll(
         world.runsImages()
             ? EngineFaultLimits.of(RaftKvImage.NAME)
-            : Map.of(
-                Capability.MEMORY,
-                "simulated nodes have no memory limit",
-                Capability.HELD_DATA,
-                "simulated nodes have no connections that could hold data"));
+            : SimulatedStore.lacksInSimulation());
     return lacks;
   }
 
@@ -149,19 +145,14 @@ public final class RaftKv implements SystemUnderTest {
   }
 
   private Cluster simulate(Setup setup, Time time) throws ClusterFailed {
-    boolean swarm = setup.deployment().swarm();
-    SimSettings settings = swarm ? RandomSimSettings.drawn(setup.seed()) : SimSettings.DEFAULT;
-    return new SimCluster<>(
+    return SimCluster.start(
         new RaftKvSimulation(
             setup.nodes(),
             rules(setup.deployment().flaws()),
-            tuning(setup, settings),
+            tuning(setup, SimSettings.of(setup)),
             readsAnywhere(setup),
             setup.watched() ? Optional.of(time::nanos) : Optional.empty()),
-        setup.nodes(),
-        setup.seed(),
-        settings,
-        swarm ? SimSettings.CALM : SimSettings.DEFAULT,
+        setup,
         time);
   }
 

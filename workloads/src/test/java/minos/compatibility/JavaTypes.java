@@ -30,6 +30,8 @@ final class JavaTypes {
           "NodeClock",
           "Resources",
           "Saboteur",
+          "SimProgramEnvironment",
+          "NodeAddress",
           "StoredFiles",
           "Time",
           "Timer");

@@ -32,7 +32,6 @@ import minos.sim.SimSettings;
 import minos.systems.simulated.RaftKvSimulation;
 import minos.systems.simulated.SimulatedKvServer;
 import minos.systems.simulated.SimulatedKvSettings;
-import minos.systems.simulated.SimulatedKvStorage;
 import minos.time.VirtualTime;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
@@ -54,7 +53,7 @@ class RaftKvTest {
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3})
   void serves_its_clients_through_partitions_kills_and_pauses(long seed) throws Exception {
-    SimCluster<SimulatedKvServer, SimulatedKvStorage> cluster = start(SimSettings.CALM);
+    SimCluster<SimulatedKvServer> cluster = start(SimSettings.CALM);
     ManualRun session = new ManualRun(time, cluster, seed, 5, 10);
 
     session.suffer(9);
@@ -204,8 +203,7 @@ class RaftKvTest {
             .getMessage());
   }
 
-  private SimCluster<SimulatedKvServer, SimulatedKvStorage> start(SimSettings settings)
-      throws ClusterFailed {
+  private SimCluster<SimulatedKvServer> start(SimSettings settings) throws ClusterFailed {
     return new SimCluster<>(
         new RaftKvSimulation(
             FIVE, RaftRules.OF_THE_PAPER, SimulatedKvSettings.DEFAULT, false, Optional.empty()),

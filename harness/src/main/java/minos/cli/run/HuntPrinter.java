@@ -202,8 +202,12 @@ final class HuntPrinter {
         .filter(FlawResult::isWithoutFlaw)
         .forEach(none ->
             console.say(
-                "without a flaw: %d false alarms in %s, %d unknown"
-                    .formatted(none.caught(), runs(none.trials()), none.unknown())));
+                "without a flaw: %d %s in %s, %d unknown"
+                    .formatted(
+                        none.caught(),
+                        tested.simulatesForeignCode() ? "violations" : "false alarms",
+                        runs(none.trials()),
+                        none.unknown())));
     List<FlawResult> caught = rows.stream().filter(row -> row.example().isPresent()).toList();
     caught.stream()
         .filter(FlawResult::isWithoutFlaw)

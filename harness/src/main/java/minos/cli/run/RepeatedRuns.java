@@ -89,7 +89,10 @@ public final class RepeatedRuns {
 
   private Result one(Test test) throws FileAccessException, ClusterFailed {
     long begun = clock.nanos();
-    RunOutcome outcome = runs.execute(first.with(test), listener);
+    RunOutcome outcome =
+        runs.execute(
+            first.with(test).with(RunRequest.Mode.ONLY_ONCE, test.seed() != first.test().seed()),
+            listener);
     Validity validity = outcome.verdict().validity();
     boolean brief = validity == Validity.VALID && test.isSimulated();
     RunReport report =

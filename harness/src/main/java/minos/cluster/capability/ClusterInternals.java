@@ -37,6 +37,14 @@ public interface ClusterInternals {
   }
 
   /**
+   * The first call of a simulated node's code from another thread, in words; such a run shows
+   * nothing.
+   */
+  default Optional<String> foreignCall() {
+    return Optional.empty();
+  }
+
+  /**
    * How often nodes with a planted flaw have behaved differently from correct ones so far. As long
    * as this is 0, no test can detect the flaw. Empty if there is no flaw, or if it is unknown.
    */

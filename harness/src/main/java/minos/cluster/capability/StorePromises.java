@@ -39,6 +39,14 @@ public interface StorePromises {
     return Optional.empty();
   }
 
+  /**
+   * Whether its simulated nodes run code that is not part of Minos. Then each run checks their
+   * invariants, and Minos runs a seed twice to see that the code is deterministic.
+   */
+  default boolean simulatesForeignCode() {
+    return false;
+  }
+
   /** The known bug that explains a violation; empty if it is not known. */
   default Optional<KnownBug> explain(ObservedViolation violation) {
     return Optional.empty();

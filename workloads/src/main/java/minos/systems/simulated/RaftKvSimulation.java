@@ -1,7 +1,6 @@
 package minos.systems.simulated;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +11,7 @@ import java.util.function.LongSupplier;
 import minos.cluster.Cluster;
 import minos.cluster.Members;
 import minos.cluster.Sighting;
-import minos.disk.SimulatedDisk;
+import minos.disk.FileRole;
 import minos.invariant.DeviationCounter;
 import minos.invariant.TimingAssumptions;
 import minos.node.storage.StorageFileRoles;
@@ -22,11 +21,10 @@ import minos.raft.flaw.Flaw;
 import minos.sim.SimClient;
 import minos.sim.SimProgramEnvironment;
 import minos.sim.SimSystem;
-import minos.sim.SimulatedCrashException;
 import minos.systems.kv.RaftKvMembers;
 
 /** Runs the reference store in the simulation, with its real protocol, log and client code. */
-public final class RaftKvSimulation implements SimSystem<SimulatedKvServer, SimulatedKvStorage> {
+public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
   /** The time limit of a client's call, in the simulation and in containers. */
   public static final Duration CALL_LIMIT = Duration.ofSeconds(1);
 
@@ -69,24 +67,18 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer, Simu
   }
 
   @Override
-  public SimulatedKvStorage format(String node) {
-    SimulatedDisk disk =
-        new SimulatedDisk(
-            StorageFileRoles::of,
-            point -> {
-              throw new SimulatedCrashException("stopped at crash point " + point.label());
-            });
-    return new SimulatedKvStorage(disk, watched(node));
+  public FileRole roleOf(String file) {
+    return StorageFileRoles.of(file);
   }
 
   @Override
-  public SimulatedKvServer boot(SimProgramEnvironment host, SimulatedKvStorage storage) {
-    try {
-      return new SimulatedKvServer(
-          host, servers, storage.disk(), rules, tuning, watched(host.name()));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  public void onFilesChanged(String node) {
+    watched(node).ifPresent(MonitoredServer::onFilesChanged);
+  }
+
+  @Override
+  public SimulatedKvServer boot(SimProgramEnvironment host) throws IOException {
+    return new SimulatedKvServer(host, servers, rules, tuning, watched(host.name()));
   }
 
   private Optional<MonitoredServer> watched(String node) {
@@ -104,7 +96,7 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer, Simu
   }
 
   @Override
-  public SimClient connect(SimProgramEnvironment host, List<String> nodes) {
+  public SimClient connect(SimProgramEnvironment host) {
     return new SimulatedKvClient(
         host, servers, CALL_LIMIT, tuning.patience(), readsAnywhere, rules);
   }

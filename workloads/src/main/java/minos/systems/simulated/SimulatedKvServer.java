@@ -77,18 +77,17 @@ public final class SimulatedKvServer implements SimProgram {
   SimulatedKvServer(
       SimProgramEnvironment host,
       List<NodeId> servers,
-      SimulatedDisk disk,
       RaftRules rules,
       SimulatedKvSettings tuning,
       Optional<MonitoredServer> watched)
       throws IOException {
     this.watched = watched;
     this.host = host;
-    this.disk = disk;
+    this.disk = host.backgroundDisk();
     this.rules = rules;
     this.pace = tuning.pace();
     NodeId self = new NodeId(host.name());
-    disk.beginInstantFsyncs();
+
     this.incarnation = IdentityFile.of(disk, host.random().nextLong());
     DurableLog.Settings settings =
         new DurableLog.Settings(
@@ -100,7 +99,7 @@ public final class SimulatedKvServer implements SimProgram {
     this.ticked = rules.timeNanos(host.nanos(), host.wallNanos());
     this.observer = new EventRecorder(self, host::nanos, event -> write(self, event), host::log);
     observer.started();
-    SnapshotStepRunner steps = new SnapshotStepRunner(host, disk);
+    SnapshotStepRunner steps = new SnapshotStepRunner(host);
     this.snapshots =
         new QueuedSnapshotOperations(memory.snapshots(), rules, steps::add, this::send, this::tell);
     RaftConfig config = tuning.config(self, servers, incarnation, host.random().nextLong());
@@ -213,7 +212,7 @@ public final class SimulatedKvServer implements SimProgram {
   private void beginForce(long upTo) {
     forcing = true;
     crashIfFails(log::commit);
-    host.after(SnapshotStepRunner.forceNanos(host, disk), () -> endForce(upTo));
+    host.after(host.drawForceNanos(), () -> endForce(upTo));
   }
 
   /** Allocates the next segment, as the disk thread of a real server does. */

@@ -2,7 +2,6 @@ package minos.systems.simulated;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import minos.disk.SimulatedDisk;
 import minos.node.replica.QueuedSnapshotOperations;
 import minos.sim.SimProgramEnvironment;
 
@@ -12,31 +11,26 @@ import minos.sim.SimProgramEnvironment;
  */
 final class SnapshotStepRunner {
   private final SimProgramEnvironment host;
-  private final SimulatedDisk disk;
+
   private final Deque<QueuedSnapshotOperations.Step> steps = new ArrayDeque<>();
 
-  SnapshotStepRunner(SimProgramEnvironment host, SimulatedDisk disk) {
+  SnapshotStepRunner(SimProgramEnvironment host) {
     this.host = host;
-    this.disk = disk;
   }
 
   void add(QueuedSnapshotOperations.Step step) {
     steps.addLast(step);
     if (steps.size() == 1) {
-      host.after(forceNanos(host, disk), this::carryOut);
+      host.after(host.drawForceNanos(), this::carryOut);
     }
   }
 
   private void carryOut() {
-    SimulatedKvServer.crashIfFails(() -> disk.withInstantFsyncs(steps.getFirst()::run));
+    SimulatedKvServer.crashIfFails(
+        () -> host.backgroundDisk().withInstantFsyncs(steps.getFirst()::run));
     steps.removeFirst();
     if (!steps.isEmpty()) {
-      host.after(forceNanos(host, disk), this::carryOut);
+      host.after(host.drawForceNanos(), this::carryOut);
     }
-  }
-
-  /** The simulated duration of the next fsync. */
-  static long forceNanos(SimProgramEnvironment host, SimulatedDisk disk) {
-    return host.drawForceNanos() + disk.slowNanos();
   }
 }

@@ -3,6 +3,7 @@ package minos.systems.simulated;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.function.Consumer;
 import minos.client.ClientRequest;
 import minos.client.ClientResponse;
 import minos.cluster.Cluster;
+import minos.disk.SimulatedDisk;
 import minos.history.Op;
 import minos.kv.Command;
 import minos.kv.Command.Change;
@@ -42,7 +44,7 @@ class SimulatedKvServerTest {
 
   private final VirtualTime time = new VirtualTime();
   private final List<ClientResponse> answers = new ArrayList<>();
-  private final List<SimulatedKvStorage> disks = new ArrayList<>();
+  private final List<SimulatedDisk> disks = new ArrayList<>();
   private final List<Cluster> clusters = new ArrayList<>();
 
   @Test
@@ -90,12 +92,12 @@ class SimulatedKvServerTest {
   void refuses_writes_and_serves_reads_while_its_disk_is_full() throws Exception {
     SimProgramEnvironment client = clientOf(RaftRules.OF_THE_PAPER);
     long session = open(client);
-    disks.getFirst().disk().limitTo(0);
+    disks.getFirst().limitTo(0);
 
     int puts = putWhile(false, client, session, 0);
     ask(client, 1);
     ClientResponse read = answers.getLast();
-    disks.getFirst().disk().limitTo(1 << 20);
+    disks.getFirst().limitTo(1 << 20);
     putWhile(true, client, session, puts - 1);
 
     assertEquals(
@@ -183,7 +185,7 @@ class SimulatedKvServerTest {
   private SimProgramEnvironment clientOf(RaftRules rules) throws Exception {
     List<SimProgramEnvironment> hosts = new ArrayList<>();
     List<String> one = List.of("n1");
-    SimCluster<SimulatedKvServer, SimulatedKvStorage> cluster =
+    SimCluster<SimulatedKvServer> cluster =
         new SimCluster<>(
             new WithBareClients(
                 new RaftKvSimulation(
@@ -207,21 +209,17 @@ class SimulatedKvServerTest {
       RaftKvSimulation store,
       List<ClientResponse> answers,
       List<SimProgramEnvironment> hosts,
-      List<SimulatedKvStorage> disks)
-      implements SimSystem<SimulatedKvServer, SimulatedKvStorage> {
+      List<SimulatedDisk> disks)
+      implements SimSystem<SimulatedKvServer> {
+
     @Override
-    public SimulatedKvStorage format(String node) {
-      disks.add(store.format(node));
-      return disks.getLast();
+    public SimulatedKvServer boot(SimProgramEnvironment host) throws IOException {
+      disks.add(host.backgroundDisk());
+      return store.boot(host);
     }
 
     @Override
-    public SimulatedKvServer boot(SimProgramEnvironment host, SimulatedKvStorage storage) {
-      return store.boot(host, storage);
-    }
-
-    @Override
-    public SimClient connect(SimProgramEnvironment host, List<String> nodes) {
+    public SimClient connect(SimProgramEnvironment host) {
       hosts.add(host);
       return new BareClient(answers);
     }

@@ -1,0 +1,34 @@
+package minos.sim;
+
+import java.io.File;
+import java.io.IOException;
+import minos.disk.ForwardingDisk;
+import minos.disk.SimulatedDisk;
+
+/** Tells a process about each fsync, for which it has to wait. */
+final class BlockingFsyncDisk extends ForwardingDisk {
+  private final Runnable block;
+
+  BlockingFsyncDisk(SimulatedDisk disk, Runnable block) {
+    super(disk);
+    this.block = block;
+    disk.beginSlowFsyncs();
+  }
+
+  @Override
+  public void fsyncFolder() throws IOException {
+    super.fsyncFolder();
+    block.run();
+  }
+
+  @Override
+  protected File filtered(String name, File file) {
+    return new ForwardingFile(file) {
+      @Override
+      public void fsync() throws IOException {
+        super.fsync();
+        block.run();
+      }
+    };
+  }
+}

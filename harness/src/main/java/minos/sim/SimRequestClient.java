@@ -1,0 +1,87 @@
+package minos.sim;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import minos.cluster.Client;
+import minos.history.Op;
+import minos.time.Time;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The client of stores that have none of their own: sends each operation once, to the node that the
+ * run has chosen.
+ */
+final class SimRequestClient implements SimClient {
+  private static final long TIMEOUT_NANOS = 1_000_000_000;
+
+  /** The message with an operation. */
+  record Request(long number, Op op) {}
+
+  /** The message with the outcome of the request with this number. */
+  record Response(long number, Completion completion) {}
+
+  private record Open(Op op, String node, Consumer<Completion> done, Time.Timer timeout) {}
+
+  private final SimProgramEnvironment host;
+  private @Nullable Open open;
+  private long requests;
+
+  SimRequestClient(SimProgramEnvironment host) {
+    this.host = host;
+  }
+
+  @Override
+  public void invoke(Op invocation, Consumer<Completion> done) {
+    List<String> nodes = host.nodes();
+    String node =
+        nodes.get(Client.position(invocation, nodes, host.random().nextInt(nodes.size())));
+    open =
+        new Open(
+            invocation,
+            node,
+            done,
+            host.after(TIMEOUT_NANOS, () -> giveUp(node, Op.Type.INFO, "timeout")));
+    host.send(node, new Request(++requests, invocation));
+  }
+
+  @Override
+  public void receive(String from, Object message) {
+    if (open != null
+        && message instanceof Response(long number, Completion completion)
+        && number == requests) {
+      finish(open, completion);
+    }
+  }
+
+  @Override
+  public void disconnected(String node) {
+    giveUp(node, Op.Type.INFO, "connection lost");
+  }
+
+  @Override
+  public void unreachable(String node) {
+    giveUp(node, Op.Type.FAIL, "connection refused");
+  }
+
+  private void giveUp(String node, Op.Type type, String why) {
+    if (open != null && open.node.equals(node)) {
+      finish(open, new Completion(type, open.op.value(), Map.of("error", why)));
+    }
+  }
+
+  private void finish(Open ended, Completion completion) {
+    open = null;
+    ended.timeout.cancel();
+    Map<String, Object> extra = new TreeMap<>(completion.extra());
+    extra.put("node", ended.node);
+    boolean isHarmless =
+        completion.type() == Op.Type.INFO && List.of("read", "get").contains(ended.op.f());
+    ended.done.accept(
+        new Completion(isHarmless ? Op.Type.FAIL : completion.type(), completion.value(), extra));
+  }
+
+  @Override
+  public void close() {}
+}

@@ -1,0 +1,144 @@
+package minos.sim;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import minos.cluster.Capability;
+import minos.cluster.Cluster;
+import minos.cluster.ClusterFailed;
+import minos.cluster.SystemUnderTest;
+import minos.cluster.SystemUnderTest.Setup;
+import minos.cluster.World;
+import minos.time.Time;
+
+/**
+ * A store of your own in the simulation. A JUnit test can return one; the {@code minos} command
+ * finds a subclass with a public constructor through {@code
+ * META-INF/services/minos.cluster.SystemUnderTest}.
+ *
+ * {@snippet :
+ * new SimulatedStore("my-store", setup -> MyServer::new)
+ * }
+ *
+ * <p>By default it has registers, and gets all faults that need nothing from its code. Override
+ * {@link #workloads} and {@link #tolerates} for more, and {@link #tellsWhoLeads} if it implements
+ * {@link SimSystem#leads}.
+ */
+public class SimulatedStore implements SystemUnderTest {
+  /** Faults that need code of the store, or that few stores promise to survive. */
+  private static final Set<Capability> OPTIONAL =
+      Set.of(
+          Capability.CRASH_POINT,
+          Capability.DISK_ROT,
+          Capability.WIPE,
+          Capability.WIPE_RESTART,
+          Capability.MEMBERSHIP,
+          Capability.MEMBER_ROLES);
+
+  private final String name;
+  private final Code code;
+
+  /** Creates the code of the store for each run. */
+  @FunctionalInterface
+  public interface Code {
+    SimSystem<?> of(Setup setup) throws ClusterFailed;
+  }
+
+  /**
+   * @param name for {@code --system}
+   */
+  public SimulatedStore(String name, Code code) {
+    this.name = name;
+    this.code = code;
+  }
+
+  /** The workloads whose operations it serves; the first is the default. */
+  protected List<String> workloads() {
+    return List.of("register", "cas-register", "read-write");
+  }
+
+  /**
+   * Which of these faults it also has to survive: {@code CRASH_POINT} and {@code DISK_ROT} (see
+   * {@link SimSystem#roleOf}), {@code WIPE} and {@code WIPE_RESTART}, {@code MEMBERSHIP} and {@code
+   * MEMBER_ROLES} (see {@link SimSystem#members}).
+   */
+  protected Set<Capability> tolerates() {
+    return Set.of();
+  }
+
+  /** The faults that no simulated node has, each with the reason. */
+  public static Map<Capability, String> lacksInSimulation() {
+    return Map.of(
+        Capability.MEMORY,
+        "simulated nodes have no memory limit",
+        Capability.HELD_DATA,
+        "simulated nodes have no connections that could hold data");
+  }
+
+  @Override
+  public final String name() {
+    return name;
+  }
+
+  @Override
+  public String summary() {
+    return "a store whose own code runs in the simulation";
+  }
+
+  @Override
+  public final Set<World> worlds() {
+    return Set.of(World.SIM);
+  }
+
+  @Override
+  public Optional<String> workload() {
+    return workloads().stream().findFirst();
+  }
+
+  @Override
+  public Optional<String> refuses(String workload) {
+    return workloads().contains(workload)
+        ? Optional.empty()
+        : Optional.of(String.join(", ", workloads()));
+  }
+
+  @Override
+  public boolean tellsWhoLeads() {
+    return false;
+  }
+
+  @Override
+  public boolean clientsSwitchNodes() {
+    return true;
+  }
+
+  @Override
+  public final boolean simulatesForeignCode() {
+    return true;
+  }
+
+  @Override
+  public Map<Capability, String> lacks(World world) {
+    Map<Capability, String> lacks = new EnumMap<>(lacksInSimulation());
+    for (Capability each :
+        List.of(
+            Capability.KILL_FOR_GOOD,
+            Capability.SPARES,
+            Capability.UPGRADE,
+            Capability.CUSTOM_FAULTS)) {
+      lacks.put(each, "simulated nodes do not support it");
+    }
+    OPTIONAL.stream()
+        .filter(each -> !tolerates().contains(each))
+        .forEach(
+            each -> lacks.put(each, "%s does not have %s in tolerates()".formatted(name, each)));
+    return lacks;
+  }
+
+  @Override
+  public final Cluster start(Setup setup, Time time) throws ClusterFailed {
+    return SimCluster.start(code.of(setup), setup, time);
+  }
+}
