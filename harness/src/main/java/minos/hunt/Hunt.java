@@ -127,7 +127,7 @@ public final class Hunt {
 
   /** Continues a hunt for some time, and returns whether it is over. */
   private boolean isOver(FlawResultBuilder hunt, long nanos) throws ClusterFailed {
-    long until = clock.nanos() + nanos;
+    long until = Math.min(end, clock.nanos() + nanos);
     while (!stopped && !isDone(hunt) && clock.nanos() < until) {
       runNextTrial(hunt);
     }
