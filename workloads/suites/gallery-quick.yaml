@@ -43,6 +43,20 @@ scenarios:
     time: 10s
     rate: 0
     concurrency: 1
+  - name: "known bug: a leader that only a learner answers returns old values"
+    system: "microraft@0.5"
+    in: sim
+    nodes: 4
+    faults: partition-halves
+    time: 60s
+    expect: invalid
+    attempts: 10
+  - name: "without the bug: a leader that only a learner answers returns old values"
+    system: "microraft@0.9"
+    in: sim
+    nodes: 4
+    faults: partition-halves
+    time: 60s
   - name: "known bug: a compare-and-set succeeds although another write came between"
     system: "nats@2.9.10"
     nodes: 3

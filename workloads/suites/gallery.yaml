@@ -153,6 +153,36 @@ scenarios:
     time: 10s
     rate: 0
     concurrency: 1
+  - name: "known bug: a leader that only a learner answers returns old values"
+    system: "microraft@0.5"
+    in: sim
+    nodes: 4
+    faults: partition-halves
+    time: 60s
+    expect: invalid
+    attempts: 10
+  - name: "without the bug: a leader that only a learner answers returns old values"
+    system: "microraft@0.9"
+    in: sim
+    nodes: 4
+    faults: partition-halves
+    time: 60s
+  - name: "known bug: a former leader with a snapshot never catches up"
+    system: "microraft@0.7"
+    in: sim
+    nodes: 3
+    faults: partition-leader
+    time: 10s
+    seed: 4
+    expect: invalid
+    attempts: 99
+  - name: "without the bug: a former leader with a snapshot never catches up"
+    system: "microraft@0.9"
+    in: sim
+    nodes: 3
+    faults: partition-leader
+    time: 10s
+    seed: 4
   - name: "known bug: with the write concern 1, a primary that is cut off acknowledges writes, which are rolled back"
     system: "mongodb@8.0.23-w1"
     nodes: 3

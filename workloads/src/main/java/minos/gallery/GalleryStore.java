@@ -3,6 +3,9 @@ package minos.gallery;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import minos.cluster.KnownBug;
+import minos.cluster.ObservedViolation;
 
 /**
  * A store of the gallery.
@@ -34,5 +37,21 @@ record GalleryStore(
   /** The value of {@code --system} for a version: {@code nats@2.9.10}. */
   String system(String version) {
     return name + "@" + version;
+  }
+
+  String summary(GalleryVersion version) {
+    return bugs(version).isEmpty()
+        ? "promises " + promise
+        : "known bug: "
+            + bugs(version).stream()
+                .map(bug -> bug.known().violation())
+                .collect(Collectors.joining("; "));
+  }
+
+  Optional<KnownBug> explain(GalleryVersion version, ObservedViolation violation) {
+    return bugs(version).stream()
+        .filter(bug -> bug.explains(violation))
+        .map(GalleryBug::known)
+        .findFirst();
   }
 }

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.KnownBug;
@@ -94,11 +93,7 @@ final class GallerySystem extends DescribedStoreSystem {
 
   @Override
   public String summary() {
-    List<GalleryBug> bugs = store.bugs(version);
-    return bugs.isEmpty()
-        ? "promises " + store.promise()
-        : "known bug: "
-            + bugs.stream().map(bug -> bug.known().violation()).collect(Collectors.joining("; "));
+    return store.summary(version);
   }
 
   /** The options that find the version's known bug, or show that it is fixed. */
@@ -123,10 +118,7 @@ final class GallerySystem extends DescribedStoreSystem {
 
   @Override
   public Optional<KnownBug> explain(ObservedViolation violation) {
-    return store.bugs(version).stream()
-        .filter(bug -> bug.explains(violation))
-        .map(GalleryBug::known)
-        .findFirst();
+    return store.explain(version, violation);
   }
 
   @Override

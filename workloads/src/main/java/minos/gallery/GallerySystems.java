@@ -52,6 +52,9 @@ public final class GallerySystems implements VersionedSystems {
   }
 
   private static SystemUnderTest system(GalleryStore store, GalleryVersion version) {
-    return new GallerySystem(store, version, StoreCache.ofUser(System.getenv()));
+    StoreCache cache = StoreCache.ofUser(System.getenv());
+    return version.isSimulated()
+        ? new SimulatedGallerySystem(store, version, cache)
+        : new GallerySystem(store, version, cache);
   }
 }

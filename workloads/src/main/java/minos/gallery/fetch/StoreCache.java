@@ -74,10 +74,25 @@ public record StoreCache(Path root, String path) {
    */
   public Path provide(String store, StorePackages packages, Path files, StartProgress progress)
       throws PackagesUnavailableException {
+    return provide(store, packages, files, Optional.empty(), progress);
+  }
+
+  /**
+   * The same for a store whose sources run inside Minos.
+   *
+   * @param minos the jar or the folder with the classes that they use
+   */
+  public Path provide(
+      String store,
+      StorePackages packages,
+      Path files,
+      Optional<Path> minos,
+      StartProgress progress)
+      throws PackagesUnavailableException {
     Path folder = folder(store, packages);
     RegistryClientRunner clients = new RegistryClientRunner(path, progress);
     try {
-      CacheLock.holding(folder, () -> prepare(folder, packages, files, clients));
+      CacheLock.holding(folder, () -> prepare(folder, packages, files, minos, clients));
       return folder;
     } catch (IOException e) {
       throw new PackagesUnavailableException(
@@ -86,7 +101,11 @@ public record StoreCache(Path root, String path) {
   }
 
   private void prepare(
-      Path folder, StorePackages packages, Path files, RegistryClientRunner clients)
+      Path folder,
+      StorePackages packages,
+      Path files,
+      Optional<Path> minos,
+      RegistryClientRunner clients)
       throws IOException, PackagesUnavailableException {
     if (Files.exists(folder.resolve(CHECKSUMS))) {
       requireUnchanged(folder);
@@ -95,8 +114,10 @@ public record StoreCache(Path root, String path) {
     }
     copy(files, folder);
     if (!sources(folder).isEmpty()) {
-      copy(files.resolveSibling(SHARED_SOURCES), folder);
-      compile(folder, clients);
+      if (minos.isEmpty()) {
+        copy(files.resolveSibling(SHARED_SOURCES), folder);
+      }
+      compile(folder, minos, clients);
     }
   }
 
@@ -171,7 +192,7 @@ public record StoreCache(Path root, String path) {
   }
 
   /** Compiles servers that the gallery has for stores that are Java libraries. */
-  private static void compile(Path folder, RegistryClientRunner clients)
+  private static void compile(Path folder, Optional<Path> minos, RegistryClientRunner clients)
       throws IOException, PackagesUnavailableException {
     List<String> sources =
         sources(folder).stream().filter(name -> !isCompiled(folder, name)).toList();
@@ -179,7 +200,15 @@ public record StoreCache(Path root, String path) {
       return;
     }
     List<String> words = new ArrayList<>();
-    words.addAll(List.of("-nowarn", "--release", "17", "-cp", "lib:lib/*", "-d", LIBRARIES));
+    words.addAll(
+        List.of(
+            "-nowarn",
+            "--release",
+            minos.isPresent() ? "21" : "17",
+            "-cp",
+            "lib:lib/*" + minos.map(it -> ":" + it).orElse(""),
+            "-d",
+            LIBRARIES));
     words.addAll(sources);
     List<String> unused = clients.run(COMPILER, folder, words);
   }

@@ -1,0 +1,132 @@
+package minos.gallery;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import minos.cluster.ClusterFailed;
+import minos.cluster.KnownBug;
+import minos.cluster.ObservedViolation;
+import minos.cluster.StartProgress;
+import minos.cluster.World;
+import minos.gallery.fetch.PackagesUnavailableException;
+import minos.gallery.fetch.StoreCache;
+import minos.sim.SimSystem;
+import minos.sim.SimulatedStore;
+
+/**
+ * One version of a library in the gallery that runs in the simulation. It is fetched, and its
+ * adapter is compiled against it, when its first cluster starts.
+ */
+final class SimulatedGallerySystem extends SimulatedStore {
+  /** Loaded once, since every run would otherwise begin with code that is not compiled yet. */
+  private static final Map<String, Class<?>> ADAPTERS = new HashMap<>();
+
+  private final GalleryStore store;
+  private final GalleryVersion version;
+  private final StoreCache cache;
+
+  SimulatedGallerySystem(GalleryStore store, GalleryVersion version, StoreCache cache) {
+    super(
+        store.system(version.name()),
+        setup -> create(store, version, withOwnCompiler(cache), setup.progress()));
+    this.store = store;
+    this.version = version;
+    this.cache = withOwnCompiler(cache);
+  }
+
+  /** The {@code javac} on the path may be too old for the classes of Minos. */
+  private static StoreCache withOwnCompiler(StoreCache cache) {
+    return new StoreCache(
+        cache.root(),
+        Path.of(System.getProperty("java.home"), "bin") + File.pathSeparator + cache.path());
+  }
+
+  private static SimSystem<?> create(
+      GalleryStore store, GalleryVersion version, StoreCache cache, StartProgress progress)
+      throws ClusterFailed {
+    String name = store.system(version.name());
+    try {
+      return (SimSystem<?>) adapter(store, version, cache, progress).getConstructor().newInstance();
+    } catch (PackagesUnavailableException e) {
+      throw new ClusterFailed("cannot fetch " + name + ": " + e.getMessage(), e);
+    } catch (IOException | URISyntaxException | ReflectiveOperationException e) {
+      throw new ClusterFailed("cannot load the adapter of " + name + ": " + e, e);
+    }
+  }
+
+  private static synchronized Class<?> adapter(
+      GalleryStore store, GalleryVersion version, StoreCache cache, StartProgress progress)
+      throws PackagesUnavailableException, IOException, URISyntaxException, ClassNotFoundException {
+    String key = cache.root() + " " + store.system(version.name());
+    Class<?> adapter = ADAPTERS.get(key);
+    if (adapter == null) {
+      Path minos =
+          Path.of(SimSystem.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+      Path folder =
+          cache.provide(
+              store.name(), version.packages(), store.folder(), Optional.of(minos), progress);
+      adapter =
+          new LibraryLoader(folder.resolve("lib"))
+              .loadClass(version.description().replace(".java", ""));
+      ADAPTERS.put(key, adapter);
+    }
+    return adapter;
+  }
+
+  @Override
+  public String summary() {
+    return store.summary(version);
+  }
+
+  @Override
+  public boolean tellsWhoLeads() {
+    return true;
+  }
+
+  /** Those that find the known bug; a version without one gets all the usual faults. */
+  @Override
+  public Map<String, String> defaultOptions() {
+    return store.bugs(version).stream().map(GalleryBug::options).findFirst().orElse(Map.of());
+  }
+
+  @Override
+  public Optional<KnownBug> explain(ObservedViolation violation) {
+    return store.explain(version, violation);
+  }
+
+  @Override
+  public Optional<String> unavailable(World world) {
+    return cache.unavailable(store.name(), version.packages());
+  }
+
+  /**
+   * Loads the classes and jars of a folder. Of the class path it sees only Minos and SLF4J, since
+   * that may have another version of the library.
+   */
+  private static final class LibraryLoader extends URLClassLoader {
+    LibraryLoader(Path folder) throws IOException {
+      super(new URL[] {folder.toUri().toURL()}, getPlatformClassLoader());
+      try (DirectoryStream<Path> jars = Files.newDirectoryStream(folder, "*.jar")) {
+        for (Path jar : jars) {
+          addURL(jar.toUri().toURL());
+        }
+      }
+      setDefaultAssertionStatus(false); // a seed gives the same run in a test as in the command
+    }
+
+    @Override
+    protected Class<?> findClass(String name) throws ClassNotFoundException {
+      return name.startsWith("minos.") || name.startsWith("org.slf4j.")
+          ? SimSystem.class.getClassLoader().loadClass(name)
+          : super.findClass(name);
+    }
+  }
+}
