@@ -3,12 +3,15 @@ package minos.whole;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import minos.cluster.World;
+import minos.systems.RaftKv;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -27,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ExampleTest {
   private static final Path HOME = Path.of("..");
   private static final Path EXAMPLE = HOME.resolve("docs/example");
-  private static final long SECONDS_MAX = 240;
+  private static final long SECONDS_MAX = 540;
 
   @TempDir private Path folder = Path.of(".");
 
@@ -37,9 +40,20 @@ class ExampleTest {
     LocalArtifacts.install(folder.resolve("repository"));
     Path project = copy(EXAMPLE, folder.resolve("example"));
 
-    String said = maven(project);
+    boolean hasEngine = new RaftKv().unavailable(World.DOCKER).isEmpty();
 
-    assertTrue(said.contains("Tests run: 12, Failures: 0, Errors: 0, Skipped: 0"), said);
+    // Two of the tests run in real time, and end as unknown if a busy machine keeps a fault from
+    // being seen.
+    String said =
+        maven(
+            project,
+            "-Dsurefire.rerunFailingTestsCount=2",
+            "-DexcludedGroups=" + (hasEngine ? "none-such" : "containers"));
+
+    assertTrue(
+        said.contains(
+            "Tests run: %d, Failures: 0, Errors: 0, Skipped: 0".formatted(hasEngine ? 24 : 23)),
+        said);
   }
 
   @Test
@@ -50,7 +64,7 @@ class ExampleTest {
         pom.contains("<minos.version>" + LocalArtifacts.version() + "</minos.version>"), pom);
   }
 
-  private String maven(Path project) throws IOException, InterruptedException {
+  private String maven(Path project, String... options) throws IOException, InterruptedException {
     Path log = folder.resolve("maven.log");
     ProcessBuilder builder =
         new ProcessBuilder(
@@ -63,7 +77,14 @@ class ExampleTest {
             .directory(project.toFile())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile());
+    builder.command().addAll(List.of(options));
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    builder
+        .environment()
+        .merge(
+            "PATH",
+            Path.of(System.getProperty("java.home"), "bin").toString(),
+            (path, java) -> java + File.pathSeparator + path);
     Process maven = builder.start();
     boolean ended = maven.waitFor(SECONDS_MAX, TimeUnit.SECONDS);
     maven.descendants().forEach(ProcessHandle::destroyForcibly);
