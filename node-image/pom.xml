@@ -35,16 +35,18 @@
     <plugins>
       <plugin>
         <!-- The server's jar has to run alone, so it has its own copy of the classes of minos.disk. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.6.1</version>
         <executions>
           <execution>
-            <id>default-compile</id>
+            <goals>
+              <goal>add-source</goal>
+            </goals>
             <configuration>
-              <compileSourceRoots>
-                <root>${project.basedir}/src/main/java</root>
-                <root>${project.basedir}/../harness/src/main/java/minos/disk</root>
-              </compileSourceRoots>
+              <sources>
+                <source>${project.basedir}/../harness/src/main/java/minos/disk</source>
+              </sources>
             </configuration>
           </execution>
         </executions>
