@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -19,6 +20,7 @@ import minos.cli.EmbeddedCommandLine;
 import minos.cli.EmbeddedCommandLine.Result;
 import minos.cli.ExitCode;
 import minos.cli.InstalledExtensions;
+import minos.cluster.Capability;
 import minos.disk.Disk;
 import minos.sim.SimProgram;
 import minos.sim.SimProgramEnvironment;
@@ -172,6 +174,38 @@ class SimulatedStoreTest {
   }
 
   @Test
+  void crashes_at_the_fsync_of_its_log_even_if_it_swallows_the_exception() {
+    SimSystem<Single> careless =
+        host ->
+            new Single(host) {
+              @Override
+              void written(SimRequest request) throws IOException {
+                try {
+                  file.fsync();
+                } catch (RuntimeException e) {
+                  host.log("ignored");
+                }
+                request.ok();
+              }
+            };
+    SimulatedStore store =
+        new SimulatedStore("own", setup -> careless) {
+          @Override
+          protected Set<Capability> tolerates() {
+            return Set.of(Capability.CRASH_POINT);
+          }
+        };
+
+    Result result =
+        minos(
+            store,
+            "run --system own --workload read-write --seed 1 --nodes 1 --faults"
+                + " crash-before-log-force");
+
+    assertEquals(ExitCode.VALID, result.exitCode(), result.text());
+  }
+
+  @Test
   void has_a_real_clock_named() {
     assertCause("a real clock, such as", host -> host.send("n2", "at " + System.nanoTime()));
   }
@@ -247,9 +281,12 @@ class SimulatedStoreTest {
   }
 
   private Result minos(SimSystem<Single> code, String command) {
+    return minos(new SimulatedStore("own", setup -> code), command);
+  }
+
+  private Result minos(SimulatedStore store, String command) {
     List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
     words.addAll(List.of("--results", results.toString()));
-    return EmbeddedCommandLine.execute(
-        words, InstalledExtensions.withOnly(new SimulatedStore("own", setup -> code)));
+    return EmbeddedCommandLine.execute(words, InstalledExtensions.withOnly(store));
   }
 }
