@@ -40,6 +40,10 @@ public final class AdoptedContainers extends HostServers<HostNode> {
   private final ContainerReachability reach;
   private final Map<String, String> ids;
   private final List<String> tools;
+
+  /** Testcontainers does not know the containers with the tools, so it would leave them behind. */
+  private final Thread onExit = new Thread(this::removeTools, "minos-docker-exit");
+
   private final AtomicBoolean closed = new AtomicBoolean();
 
   private AdoptedContainers(
@@ -84,6 +88,7 @@ public final class AdoptedContainers extends HostServers<HostNode> {
       }
       AdoptedContainers servers = new AdoptedContainers(engine, nodes, ids, tools, time);
       servers.start(setup.nodes(), setup.progress());
+      Runtime.getRuntime().addShutdownHook(servers.onExit);
       return servers;
     } catch (ClusterFailed | RuntimeException e) {
       tools.forEach(new DockerObjectRemover(engine)::container);
@@ -161,9 +166,18 @@ public final class AdoptedContainers extends HostServers<HostNode> {
     super.close();
     if (!closed.getAndSet(true)) {
       ParallelTasks.each(nodes, RuntimeException.class, AdoptedContainers::heal);
-      ParallelTasks.each(tools, RuntimeException.class, new DockerObjectRemover(engine)::container);
+      removeTools();
       engine.close();
+      try {
+        Runtime.getRuntime().removeShutdownHook(onExit);
+      } catch (IllegalStateException e) {
+        // The JVM is ending; the hook finds nothing left.
+      }
     }
+  }
+
+  private void removeTools() {
+    ParallelTasks.each(tools, RuntimeException.class, new DockerObjectRemover(engine)::container);
   }
 
   private static boolean heal(HostNode node) {
