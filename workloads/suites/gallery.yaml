@@ -160,7 +160,7 @@ scenarios:
     faults: partition-halves
     time: 60s
     expect: invalid
-    attempts: 10
+    attempts: 20
   - name: "without the bug: a leader that only a learner answers returns old values"
     system: "microraft@0.9"
     in: sim

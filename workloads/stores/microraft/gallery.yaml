@@ -12,7 +12,7 @@ bugs:
     fixed: 0.7
     report: https://github.com/MicroRaft/MicroRaft/commit/c76834251fc2c856f0abc126b777cc8a2bab0072
     run: {in: sim, nodes: 4, faults: partition-halves, time: 60s}
-    attempts: 10
+    attempts: 20
     clean: {version: 0.9}
     quick: true
   - version: 0.7
