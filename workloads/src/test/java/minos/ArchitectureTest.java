@@ -26,6 +26,7 @@ class ArchitectureTest {
     only("time").mayImport().check(code);
     only("local").mayImport().check(code);
     only("json").mayImport().check(code);
+    only("log").mayImport("time").check(code);
   }
 
   @ArchTest
@@ -55,11 +56,15 @@ class ArchitectureTest {
     only("docker").mayImport("host", "cluster", "history", "local", "text", "time").check(code);
     only("ssh").mayImport("host", "cluster", "local", "text", "time").check(code);
     only("kubernetes").mayImport("host", "cluster", "local", "text", "time").check(code);
-    only("sim").mayImport("link", "cluster", "history", "time").check(code);
+    only("disk").mayImport().check(code);
+    only("sim").mayImport("disk", "link", "cluster", "history", "time").check(code);
     only("process")
         .mayImport("host", "local", "link", "cluster", "history", "text", "time")
         .check(code);
     only("link").mayImport("cluster").check(code);
+    only("testcontainers")
+        .mayImport("store", "docker", "host", "cluster", "history", "time")
+        .check(code);
     only("external")
         .mayImport("run", "check", "model", "generate", "cluster", "history", "local", "text")
         .check(code);
@@ -320,7 +325,8 @@ class ArchitectureTest {
 
   private record Wall(String name) {
     ArchRule mayImport(String... others) {
-      List<String> allowed = new ArrayList<>(List.of("minos." + name + "..", "minos.json.."));
+      List<String> allowed =
+          new ArrayList<>(List.of("minos." + name + "..", "minos.json..", "minos.log.."));
       for (String other : others) {
         allowed.add("minos." + other + "..");
       }

@@ -8,6 +8,7 @@ import minos.check.knossos.SecondOpinionChecker;
 import minos.cluster.ServerLogFormat;
 import minos.history.History;
 import minos.history.format.HistoryTooLongException;
+import minos.log.MinosLog;
 import minos.results.FaultsJson;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
@@ -15,17 +16,16 @@ import minos.results.RunInfo;
 import minos.results.RunOutcome;
 import minos.results.RunVerdicts;
 import minos.results.VerdictJson;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Checks the recorded history of a run, and stores the verdict. */
 final class CheckPhase {
-  private static final Logger LOG = LoggerFactory.getLogger(CheckPhase.class);
+  private static final MinosLog LOG = MinosLog.of(CheckPhase.class);
 
   private final RunRequest request;
   private final RunListener listener;
   private final TimedCheck check;
   private volatile boolean checking;
+  private volatile boolean stopAsked;
 
   CheckPhase(RunRequest request, RunListener listener) {
     this.request = request;
@@ -35,6 +35,7 @@ final class CheckPhase {
 
   /** Ends the check if it has begun. Thread-safe. */
   void stop() {
+    stopAsked = true;
     if (checking) {
       check.cancel();
     }
@@ -65,13 +66,22 @@ final class CheckPhase {
         checked.nanos());
   }
 
-  /** The verdict on the run itself, with those on the servers' logs. */
+  /** The verdict on the run itself, with those on the servers' logs and on a repetition. */
   private Verdict ofRun(RunFolder folder, LoadPhase.Result ended, TimedCheck.CheckedHistory checked)
       throws FileAccessException {
     Optional<ServerLogFormat> format = request.system().logFormat();
     Verdict ofRun =
         new LogLineCheck(request.system().logLines(), ended.faults())
             .extend(ended.runVerdict(), folder, ended.info(), checked.history());
+    if (request.runsTwice()
+        && !stopAsked
+        && !checked.history().ops().isEmpty()
+        && !RepeatabilityCheck.isPartOf(ofRun)) {
+      listener.phase("running the seed again");
+      LOG.info("running the seed again");
+      ofRun =
+          RunVerdicts.and(ofRun, new RepeatabilityCheck(request.run()).check(checked.history()));
+    }
     return format.isEmpty()
         ? ofRun
         : ServerLogCheck.extend(

@@ -13,6 +13,8 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.fault.inject.ActiveFaultJournal;
+import minos.log.MinosLog;
+import minos.log.RunLog;
 import minos.results.ActiveFaultJournalFile;
 import minos.results.FileAccessException;
 import minos.results.KilledRuns;
@@ -26,8 +28,6 @@ import minos.run.Test;
 import minos.run.loop.RunAbortedException;
 import minos.time.Time;
 import minos.time.WallClock;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Executes one test: creates its folder, runs it and checks the history. Whatever fails, the
@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RunExecution {
 
-  private static final Logger LOG = LoggerFactory.getLogger(RunExecution.class);
+  private static final MinosLog LOG = MinosLog.of(RunExecution.class);
 
   private final RunRequest request;
   private final RunListener listener;
@@ -75,7 +75,7 @@ public final class RunExecution {
             SoftwareVersions.current(),
             Map.of());
     info.writeTo(folder);
-    try (RunLog log = new RunLog(folder)) {
+    try (RunLog log = openLog(folder)) {
       log.note(info.repeatCommand(folder.path().toString()));
       try (HistorySink sink = new HistorySink(folder)) {
         LoadPhase.Result ended = run(folder, info, sink);
@@ -90,6 +90,14 @@ public final class RunExecution {
       throw new ClusterFailed(e.isLogged() ? why + "; details are in " + folder.log() : why, e);
     } finally {
       secrets.maskLogs(folder.log());
+    }
+  }
+
+  private static RunLog openLog(RunFolder folder) throws FileAccessException {
+    try {
+      return RunLog.open(folder.log());
+    } catch (IOException e) {
+      throw FileAccessException.writing(folder.log(), e);
     }
   }
 
@@ -165,7 +173,9 @@ public final class RunExecution {
       ended.info().writeTo(folder);
       collectLogs(cluster, folder);
       listener.phase(
-          request.keepsCluster() || request.system().isAttached() ? "leaving the cluster running" : "removing the cluster");
+          request.keepsCluster() || request.system().isAttached()
+              ? "leaving the cluster running"
+              : "removing the cluster");
       return ended;
     }
   }
@@ -174,7 +184,13 @@ public final class RunExecution {
     Test test = request.test();
     cleanUpKilledRuns(test.deployment().world());
     int nodes = test.deployment().nodes();
-    String starting = "%s %d %s of %s".formatted(request.system().isAttached() ? "connecting to" : "starting", nodes, nodes == 1 ? "node" : "nodes", request.system().storeName());
+    String starting =
+        "%s %d %s of %s"
+            .formatted(
+                request.system().isAttached() ? "connecting to" : "starting",
+                nodes,
+                nodes == 1 ? "node" : "nodes",
+                request.system().storeName());
     if (test.isSimulated()) {
       listener.phase(starting);
     } else {

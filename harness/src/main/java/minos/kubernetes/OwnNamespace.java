@@ -7,8 +7,7 @@ import java.util.Map;
 import minos.cluster.FaultNotInjected;
 import minos.local.OwnerProcess;
 import minos.local.UniqueNumber;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import minos.log.MinosLog;
 
 /** A namespace that Minos makes for one run, and removes afterwards. */
 public record OwnNamespace(Kubectl kubectl) implements AutoCloseable {
@@ -18,7 +17,7 @@ public record OwnNamespace(Kubectl kubectl) implements AutoCloseable {
   /** In the pods of a job, {@code name/id} of its namespace; those that they make go with it. */
   static final String PARENT_VARIABLE = "MINOS_PARENT_NAMESPACE";
 
-  private static final Logger LOG = LoggerFactory.getLogger(OwnNamespace.class);
+  private static final MinosLog LOG = MinosLog.of(OwnNamespace.class);
   private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
   private static final String OWNER = "minos-owner";
 

@@ -31,6 +31,7 @@ class NamedFaultsTest {
   private static final FaultSupport ALL = new FaultSupport(5, Map.of());
   private static final Set<FaultType> ONLY_BY_NAME =
       Set.of(
+          BuiltInFaultType.DELETE_POD,
           BuiltInFaultType.PACKETS_LATE,
           BuiltInFaultType.MEMBERS_JOIN,
           BuiltInFaultType.WIPE_RESTART,

@@ -21,9 +21,8 @@ import minos.host.ParallelTasks;
 import minos.host.cluster.HostServers;
 import minos.host.cluster.ServerLocation;
 import minos.host.net.HostNetwork;
+import minos.log.MinosLog;
 import minos.time.Time;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Servers on {@link RemoteHost}s that are connected. A world adds how clients reach them, and
@@ -57,7 +56,7 @@ public abstract class RemoteServers extends HostServers<RemoteNode> {
           Capability.LOG_FILES,
           Capability.SNAPSHOT_FILES);
 
-  private static final Logger LOG = LoggerFactory.getLogger(RemoteServers.class);
+  private static final MinosLog LOG = MinosLog.of(RemoteServers.class);
 
   private final Map<Capability, String> lacks = new EnumMap<>(Capability.class);
   private final AtomicBoolean isClosed = new AtomicBoolean();

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * <p>It must never retry: the history would not show the retry, and a correct store would look
  * wrong.
  */
-interface StoreConnection extends AutoCloseable {
+public interface StoreConnection extends AutoCloseable {
   /** Opens a connection to one of the servers. */
   interface Opener {
     StoreConnection open(DriverSettings.Server server) throws Exception;
@@ -29,7 +29,9 @@ interface StoreConnection extends AutoCloseable {
   @Nullable Object perform(Op op) throws Exception;
 
   /** Removes all keys or tables with the prefix of the run, which must not be empty. */
-  void removeAll() throws Exception;
+  default void removeAll() throws Exception {
+    throw new UnsupportedOperationException("this client cannot list its keys");
+  }
 
   @Override
   void close() throws IOException, SQLException;

@@ -1,0 +1,71 @@
+package minos.disk;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** A point at which a test can crash a server, to check that it recovers. */
+public enum DiskCrashPoint {
+  /** Entries are written, but not fsynced yet. */
+  BEFORE_LOG_FORCE,
+  /** Entries are durable, but not acknowledged yet. */
+  AFTER_LOG_FORCE,
+  /** A term or vote is written, but not fsynced yet. */
+  BEFORE_BALLOT_FORCE,
+  /** A term or vote is durable, but no reply was sent yet. */
+  AFTER_BALLOT_FORCE,
+  /** A part of the server's own snapshot was written. */
+  IN_SNAPSHOT,
+  /** A part of a leader's snapshot was written. */
+  IN_INSTALL,
+  /** A snapshot is complete, but not renamed to its final name yet. */
+  BEFORE_SNAPSHOT_NAMED,
+  /** A snapshot has its final name, but the directory was not fsynced. */
+  AFTER_SNAPSHOT_NAMED;
+
+  /** The name of the crash point in commands: {@code before-log-force}. */
+  public String label() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /**
+   * @throws IllegalArgumentException with all valid names
+   */
+  static DiskCrashPoint labelled(String label) {
+    return Arrays.stream(values())
+        .filter(point -> point.label().equals(label))
+        .findAny()
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "unknown crash point '"
+                    + label
+                    + "'; known: "
+                    + Arrays.stream(values())
+                        .map(DiskCrashPoint::label)
+                        .collect(Collectors.joining(", "))));
+  }
+
+  static Optional<DiskCrashPoint> ofForce(FileRole file, boolean before) {
+    if (file == FileRole.LOG) {
+      return Optional.of(before ? BEFORE_LOG_FORCE : AFTER_LOG_FORCE);
+    }
+    return file == FileRole.VOTE
+        ? Optional.of(before ? BEFORE_BALLOT_FORCE : AFTER_BALLOT_FORCE)
+        : Optional.empty();
+  }
+
+  static Optional<DiskCrashPoint> ofWrite(FileRole file) {
+    return switch (file) {
+      case TAKEN_SNAPSHOT -> Optional.of(IN_SNAPSHOT);
+      case RECEIVED_SNAPSHOT -> Optional.of(IN_INSTALL);
+      case LOG, VOTE, SNAPSHOT, OTHER -> Optional.empty();
+    };
+  }
+
+  static Optional<DiskCrashPoint> ofRename(FileRole to, boolean before) {
+    return to == FileRole.SNAPSHOT
+        ? Optional.of(before ? BEFORE_SNAPSHOT_NAMED : AFTER_SNAPSHOT_NAMED)
+        : Optional.empty();
+  }
+}
