@@ -125,7 +125,7 @@ final class AttachedPods implements PodSource {
     return PodStatus.list(kubectl, selector).stream()
         .filter(pod -> pod.isUp() && !taken.contains(pod.uid()))
         .sorted(
-            Comparator.comparing((PodStatus pod) -> pod.name().length())
+            Comparator.comparingInt((PodStatus pod) -> pod.name().length())
                 .thenComparing(PodStatus::name))
         .toList();
   }

@@ -1,6 +1,7 @@
 package minos.kubernetes;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import minos.cluster.FaultNotInjected;
-import minos.host.cluster.ServerLocation;
 import minos.host.remote.ProgramDialogue;
 import minos.host.remote.RemoteHost;
 import minos.local.FreePorts;
@@ -47,7 +47,7 @@ final class PortForward implements AutoCloseable {
   }
 
   InetSocketAddress address(int port) {
-    return new InetSocketAddress(ServerLocation.LOCALHOST, local.get(ports.indexOf(port)));
+    return new InetSocketAddress(InetAddress.getLoopbackAddress(), local.get(ports.indexOf(port)));
   }
 
   /** Starts the other ends in a pod that is new. */

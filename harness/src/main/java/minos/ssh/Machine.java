@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import minos.cluster.FaultNotInjected;
-import minos.host.cluster.ServerLocation;
 import minos.host.remote.RemoteAccess;
 import minos.host.remote.RemoteHost;
 import minos.local.CommandResult;
@@ -80,7 +79,7 @@ final class Machine implements RemoteAccess, AutoCloseable {
       connection.forward(local, addresses().address(), port);
       forwarded.put(port, local);
     }
-    return new InetSocketAddress(ServerLocation.LOCALHOST, forwarded.getOrDefault(port, 0));
+    return new InetSocketAddress(InetAddress.getLoopbackAddress(), forwarded.getOrDefault(port, 0));
   }
 
   /** Sets the lines for a shell that lead to the folder and the programs of the server. */

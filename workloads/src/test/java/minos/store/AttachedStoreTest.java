@@ -39,7 +39,7 @@ class AttachedStoreTest {
   private final Map<String, String> data =
       new ConcurrentHashMap<>(Map.of("/0", "of somebody else"));
   private final HttpServer server =
-      HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
   private volatile boolean forgets;
 
   @TempDir private Path folder = Path.of(".");
@@ -134,14 +134,16 @@ class AttachedStoreTest {
     assertTrue(kill.text().contains("Minos only connects to attached servers"), kill.text());
   }
 
-  @Test void does_not_pass_off_a_run_without_faults_for_one_with_them() throws IOException {
-String file = store("127.0.0.1", "");
+  @Test
+  void does_not_pass_off_a_run_without_faults_for_one_with_them() throws IOException {
+    String file = store("127.0.0.1", "");
 
-assertTrue(run(file).text().contains("· no faults ·"));
-assertEquals(ExitCode.BAD_ARGUMENTS, run(file, "--faults=available").exitCode());
-}
+    assertTrue(run(file).text().contains("· no faults ·"));
+    assertEquals(ExitCode.BAD_ARGUMENTS, run(file, "--faults=available").exitCode());
+  }
 
-@Test void does_not_look_for_a_server_at_another_address() throws IOException {
+  @Test
+  void does_not_look_for_a_server_at_another_address() throws IOException {
     EmbeddedCommandLine.Result result = run(store("127.0.0.2", "start: {within: 200ms}"));
 
     assertEquals(ExitCode.FAILED, result.exitCode(), result.text());

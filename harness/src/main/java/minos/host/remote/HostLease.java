@@ -19,22 +19,6 @@ final class HostLease {
   private static final Duration BEAT = Duration.ofSeconds(1);
   private static final Duration LIMIT = Duration.ofSeconds(40);
 
-  /** The guard gets a session of its own, so that it outlives the shell and keeps the lock. */
-  private static final String TAKE =
-      """
-      mkdir -p %1$s && exec 8>%1$s.lock || exit
-      flock -w 3 8 || { echo "another run of Minos uses it; wait for its end"; exit; }
-      cd %1$s && printf %%s %2$s >node.new && printf %%s %3$s >heal || exit
-      mv node.new node
-      rm -f first attached boot-time lease-*
-      bash ./node restore_clock
-      %4$s
-      bash heal >/dev/null 2>&1
-      : >output && chmod 666 output && cd /
-      setsid bash %1$s/node guard %5$s %6$d <&0 &
-      wait
-      """;
-
   private final String name = "lease-" + UniqueNumber.next();
   private final String folder;
   private final ProgramDialogue guard;
@@ -46,23 +30,37 @@ final class HostLease {
    */
   HostLease(RemoteAccess access, String folder, boolean keepsData) throws FaultNotInjected {
     this.folder = folder;
-    this.guard =
-        new ProgramDialogue(
-            access.asRoot(
-                RemoteHost.ENVIRONMENT
-                    + TAKE.formatted(
-                        folder,
-                        ShellText.word(BundledText.of(HostLease.class, "node.sh")),
-                        ShellText.word(HostNetwork.removal()),
-                        keepsData ? "" : "rm -rf data",
-                        name,
-                        SILENCE_MAX.toSeconds())));
+    this.guard = new ProgramDialogue(access.asRoot(RemoteHost.ENVIRONMENT + script(keepsData)));
     ProgramDialogue.Answer answer = guard.await("minos: leased", LIMIT);
     if (answer.line().isEmpty()) {
       guard.close();
       throw new FaultNotInjected(answer.lastLine());
     }
     Thread.ofPlatform().daemon().name("minos-lease").start(this::beat);
+  }
+
+  /** The guard gets a session of its own, so that it outlives the shell and keeps the lock. */
+  private String script(boolean keepsData) {
+    return """
+    mkdir -p %1$s && exec 8>%1$s.lock || exit
+    flock -w 3 8 || { echo "another run of Minos uses it; wait for its end"; exit; }
+    cd %1$s && printf %%s %2$s >node.new && printf %%s %3$s >heal || exit
+    mv node.new node
+    rm -f first attached boot-time lease-*
+    bash ./node restore_clock
+    %4$s
+    bash heal >/dev/null 2>&1
+    : >output && chmod 666 output && cd /
+    setsid bash %1$s/node guard %5$s %6$d <&0 &
+    wait
+    """
+        .formatted(
+            folder,
+            ShellText.word(BundledText.of(HostLease.class, "node.sh")),
+            ShellText.word(HostNetwork.removal()),
+            keepsData ? "" : "rm -rf data",
+            name,
+            SILENCE_MAX.toSeconds());
   }
 
   private void beat() {

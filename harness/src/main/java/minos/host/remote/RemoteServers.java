@@ -114,7 +114,7 @@ public abstract class RemoteServers extends HostServers<RemoteNode> {
     for (Map.Entry<String, Integer> port : inside.ports().entrySet()) {
       InetSocketAddress reached = address(inside.node(), port.getValue());
       ports.put(port.getKey(), reached.getPort());
-      address = reached.getHostString();
+      address = reached.getAddress().getHostAddress();
     }
     return new ServerLocation(
         inside.node(), inside.number(), address, inside.data(), ports, ports, inside.optional());

@@ -20,15 +20,6 @@ final class RemoteShells implements AutoCloseable {
 
   private static final Duration ANSWER_DELAY_MAX = Duration.ofSeconds(5);
 
-  /** Reads pairs of a time limit and a script, each ended by a zero byte. */
-  private static final String LOOP =
-      """
-      while IFS= read -rd '' limit && IFS= read -rd '' script; do
-        timeout -k 1 "$limit" bash -c "$script" </dev/null 2>&1
-        printf '\\n%s%%d\\n' $?
-      done
-      """;
-
   private final String mark = "minos-" + UniqueNumber.next() + " ";
   private final RemoteAccess access;
   private final Semaphore turns = new Semaphore(SHELLS_MAX, true);
@@ -71,10 +62,20 @@ final class RemoteShells implements AutoCloseable {
       }
       all.remove(shell);
     }
-    ProgramDialogue shell =
-        new ProgramDialogue(access.asRoot(RemoteHost.ENVIRONMENT + LOOP.formatted(mark)));
+    ProgramDialogue shell = new ProgramDialogue(access.asRoot(RemoteHost.ENVIRONMENT + loop()));
     all.add(shell);
     return shell;
+  }
+
+  /** Reads pairs of a time limit and a script, each ended by a zero byte. */
+  private String loop() {
+    return """
+    while IFS= read -rd '' limit && IFS= read -rd '' script; do
+      timeout -k 1 "$limit" bash -c "$script" </dev/null 2>&1
+      printf '\\n%s%%d\\n' $?
+    done
+    """
+        .formatted(mark);
   }
 
   @Override
