@@ -43,9 +43,9 @@ class PacketFaultScriptsTest {
   void queue_what_is_sent_to_those_peers_only(Trouble trouble, String queue) {
     String script = PacketFaultScripts.set(trouble, ONE_PEER);
 
-    assertTrue(script.contains("parent 1:20 handle 20: " + queue + "\n"), script);
+    assertTrue(script.contains("parent 6d69:20 handle 6d6a: " + queue + "\n"), script);
     assertTrue(script.contains("htb default 10\n"), "all others pass");
-    assertTrue(script.contains("match ip dst 10.0.0.2/32 flowid 1:20\n"), script);
+    assertTrue(script.contains("match ip dst 10.0.0.2/32 flowid 6d69:20\n"), script);
   }
 
   @Test
