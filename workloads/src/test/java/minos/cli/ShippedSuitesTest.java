@@ -62,8 +62,8 @@ class ShippedSuitesTest {
         .filter(group -> group != BuiltInFaultType.KILL_FOR_GOOD)
         .filter(group ->
             group != BuiltInFaultType.MEMBERS_JOIN) // the reference store has no spare nodes
-        .map(BuiltInFaultType::label)
-        .forEach(fault -> assertTrue(commands.contains("--faults " + fault + " "), fault));
+        .filter(group -> group != BuiltInFaultType.DELETE_POD) // the suite needs no Kubernetes
+.map(BuiltInFaultType::label).forEach(fault -> assertTrue(commands.contains("--faults " + fault + " "), fault));
   }
 
   @ParameterizedTest(name = "{0}")
