@@ -1,10 +1,10 @@
 package minos.cli;
-import java.util.Set;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -238,8 +238,11 @@ final class ListCommand implements Callable<Integer> {
       Map<String, String> lacks = new TreeMap<>();
       Map<String, String> means = new TreeMap<>();
       // Listing reaches no other machine, and names remote worlds only for a store without another.
-boolean isShown = world.isRemote() ? system.worlds().equals(Set.of(world)) : system.worlds().contains(world) && system.unavailable(world).isEmpty();
-if (isShown) {
+      boolean isShown =
+          world.isRemote()
+              ? system.worlds().equals(Set.of(world))
+              : system.worlds().contains(world) && system.unavailable(world).isEmpty();
+      if (isShown) {
         system.lacks(world).forEach((capability, why) -> lacks.put(capability.label(), why));
         system.means(world).forEach((capability, how) -> means.put(capability.label(), how));
       }

@@ -138,11 +138,20 @@ public record NamedFaults(String name, List<Fault> faults) {
       return families(support, FaultType::isSelectedWithFamily);
     }
     if (names.equals(List.of(AVAILABLE)) && !support.custom().contains(AVAILABLE)) {
-      List<NamedFaults> kinds = families(support, type -> (SURVIVED.contains(type) || type instanceof CustomFaultType) && !support.unpromised().contains(type.family()));
-if (kinds.isEmpty()) { throw new IllegalArgumentException("no fault is available; define some in 'faults', allow some in 'promises', or use --faults none"); }
-return kinds;
-}
-Set<String> seen = new HashSet<>();
+      List<NamedFaults> kinds =
+          families(
+              support,
+              type ->
+                  (SURVIVED.contains(type) || type instanceof CustomFaultType)
+                      && !support.unpromised().contains(type.family()));
+      if (kinds.isEmpty()) {
+        throw new IllegalArgumentException(
+            "no fault is available; define some in 'faults', allow some in 'promises', or use"
+                + " --faults none");
+      }
+      return kinds;
+    }
+    Set<String> seen = new HashSet<>();
     for (String name : names) {
       if (name.equals(NONE)
           || name.equals(ALL)

@@ -3,6 +3,7 @@ package minos.host;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 import minos.cluster.FaultNotInjected;
 import minos.local.CommandResult;
 
@@ -16,6 +17,14 @@ public interface Host {
 
   /** The IPv4 address at which other nodes reach it. */
   String address();
+
+  /**
+   * Its IPv4 addresses in all networks, which a partition cuts, too; may be empty if it has only
+   * one.
+   */
+  default Set<String> allAddresses() {
+    return Set.of();
+  }
 
   /** The address from which it receives the packets of clients. */
   String clientAddress();

@@ -59,7 +59,7 @@ record StoreRun(LinearizabilityTest asked, long seed) implements TestTemplateInv
   void run(Object test) {
     EmbeddedCommandLine.Result result = execute(test);
     if (result.exitCode() != ExitCode.VALID) {
-      throw new AssertionError(result.text() + reportLine(result.text()) + junitLine());
+      throw new AssertionError(withRepetition(result.text()) + reportLine(result.text()));
     }
   }
 
@@ -75,10 +75,11 @@ record StoreRun(LinearizabilityTest asked, long seed) implements TestTemplateInv
   }
 
   /** The command in the report does not know the methods of a test. */
-  private String junitLine() {
+  private String withRepetition(String output) {
     return asked.store().isEmpty()
-        ? ""
-        : "  junit   seed = %d, runs = 1 repeats this run\n".formatted(seed);
+        ? output
+        : output.replaceAll("(?m)^  repeat .*\\n", "")
+            + "  junit   seed = %d, runs = 1 repeats this run\n".formatted(seed);
   }
 
   private EmbeddedCommandLine.Result execute(Object test) {

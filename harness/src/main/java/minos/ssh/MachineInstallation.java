@@ -84,6 +84,10 @@ public record MachineInstallation(String name, String version, Packer packer, St
         archive,
         "rm -rf %1$s && mkdir -p %1$s && tar -xf - --no-same-owner -C %1$s && chmod -R a+rX %1$s"
             .formatted(remoteFolder()));
+    if (!script.isEmpty()) {
+      // It may replace what the script of another store or version has installed.
+      String unused = host.output("rm -f " + Machine.HOME + "/stores/*/.minos-*");
+    }
     // Without the lease, which a daemon that the script starts would keep.
     CommandResult result =
         host.run(

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -194,6 +195,18 @@ public final class Machines extends RemoteServers {
                 launch.data(),
                 launch.logs(),
                 launch.layout()));
+  }
+
+  /** Another server at one of its ports would be tested in its place. */
+  public void requireFreePorts(String node, Collection<Integer> ports) throws FaultNotInjected {
+    RemoteHost host = node(node).host();
+    for (int port : ports) {
+      if (host.reaches(host.address(), port)) {
+        throw new FaultNotInjected(
+            "%s: another program listens on port %d; end it, or give the store other 'ports'"
+                .formatted(destination(node), port));
+      }
+    }
   }
 
   /** Enables power losses of a node. */

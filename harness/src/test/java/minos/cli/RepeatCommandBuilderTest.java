@@ -67,7 +67,8 @@ class RepeatCommandBuilderTest {
   private static final Map<String, List<String>> TYPED =
       Map.ofEntries(
           Map.entry("--in", List.of("--in", "docker")),
-          Map.entry("--hosts", List.of("--in", "ssh", "--hosts", "db1,admin@db2=10.0.0.2,db3")), Map.entry("--system", List.of("--in", "sim", "--system", "other")),
+          Map.entry("--hosts", List.of("--in", "ssh", "--hosts", "db1,admin@db2=10.0.0.2,db3")),
+          Map.entry("--system", List.of("--in", "sim", "--system", "other")),
           Map.entry("--workload", List.of("--in", "sim", "--workload", "set")),
           Map.entry("--program", mine("--program", "./kv --name 'it is' \"it's\"")),
           Map.entry("--latency", mine("--program", "./kv", "--latency", "uniform:100ms")),

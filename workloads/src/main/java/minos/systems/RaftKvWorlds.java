@@ -146,6 +146,7 @@ record RaftKvWorlds(Setup setup, Time time) {
       String events = Machines.DATA + "/events.jsonl";
       String data = Machines.DATA + "/store";
       for (String node : setup.nodes()) {
+        machines.requireFreePorts(node, PORTS);
         machines.use(
             node,
             launch(

@@ -63,7 +63,8 @@ class ShippedSuitesTest {
         .filter(group ->
             group != BuiltInFaultType.MEMBERS_JOIN) // the reference store has no spare nodes
         .filter(group -> group != BuiltInFaultType.DELETE_POD) // the suite needs no Kubernetes
-.map(BuiltInFaultType::label).forEach(fault -> assertTrue(commands.contains("--faults " + fault + " "), fault));
+        .map(BuiltInFaultType::label)
+        .forEach(fault -> assertTrue(commands.contains("--faults " + fault + " "), fault));
   }
 
   @ParameterizedTest(name = "{0}")

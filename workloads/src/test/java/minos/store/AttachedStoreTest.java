@@ -1,6 +1,7 @@
 package minos.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -20,9 +21,15 @@ import java.util.stream.Stream;
 import minos.cli.EmbeddedCommandLine;
 import minos.cli.ExitCode;
 import minos.cluster.Client;
+import minos.cluster.Cluster;
+import minos.cluster.Deployment;
+import minos.cluster.Evidence;
+import minos.cluster.SystemUnderTest;
+import minos.cluster.World;
 import minos.history.Op;
 import minos.store.client.RunKeys;
 import minos.store.parse.StoreDescriptionParser;
+import minos.time.RealTime;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -143,6 +150,27 @@ class AttachedStoreTest {
   }
 
   @Test
+  void is_healed_when_its_cluster_is_closed_during_a_fault() throws Exception {
+    SystemUnderTest system =
+        new DescribedStoreSystem()
+            .bringing(
+                List.of(
+                    store(
+                        "127.0.0.1",
+                        "faults: {freeze: {command: touch frozen, heal: rm frozen}}")));
+    try (Cluster cluster =
+        system.start(
+            new SystemUnderTest.Setup(
+                "run", new Deployment("exec", World.ATTACH, 1, List.of(), ""), 1),
+            new RealTime())) {
+      Evidence unused =
+          cluster.customFaults().orElseThrow().inject("freeze", cluster.nodes().getFirst());
+      assertTrue(Files.exists(folder.resolve("frozen")));
+    }
+    assertFalse(Files.exists(folder.resolve("frozen")));
+  }
+
+  @Test
   void does_not_look_for_a_server_at_another_address() throws IOException {
     EmbeddedCommandLine.Result result = run(store("127.0.0.2", "start: {within: 200ms}"));
 
@@ -178,6 +206,10 @@ class AttachedStoreTest {
 
     assertEquals(List.of(List.of("w", first + 1, 5L)), keys.sent(transaction).value());
     assertEquals(Map.of(String.valueOf(first + 2), 7L), keys.sent(poll).value());
+    assertEquals(
+        first,
+        keys.sent(new Op(0, 0, 0, Op.Type.INVOKE, "read", null, null, Map.of("object", "bank")))
+            .key());
     for (Op op : List.of(transaction, poll)) {
       assertEquals(
           op.value(),

@@ -112,6 +112,54 @@ class MachinesRunTest {
   }
 
   @Test
+  void kills_a_daemon_too() throws Exception {
+    String command = separateServers("") + " --hosts m1 --time 4s --faults kill-one";
+    Files.writeString(
+        folder.resolve("store.yaml"),
+        STORE.replace(
+            "perl store.pl {client} {data} {others}",
+            "sh -c 'setsid -f perl store.pl {client} $(mktemp -d); sleep 99'"));
+    MinosProcess.Ended run = run(command);
+
+    assertEquals(ExitCode.INVALID, run.exit(), run.said());
+  }
+
+  @Test
+  void refuses_a_machine_on_which_the_port_is_taken() throws Exception {
+    String command = separateServers("") + " --hosts m1 --faults none";
+    Files.writeString(folder.resolve("store.yaml"), STORE.replace("[client]", "[{client: 22}]"));
+
+    assertTrue(run(command).said().contains("minos: m1: another program listens on port 22"));
+  }
+
+  @Test
+  @Tag("nightly")
+  void cuts_all_networks_of_a_machine() throws Exception {
+    machines.asRoot("m2", "ip address add 192.0.2.2/32 dev eth0");
+    try (MinosProcess run = partitioned()) {
+      run.await(
+          "a rule for the other address",
+          () -> machines.asRoot("m1", "iptables -S").contains("-s 192.0.2.2/32 -j DROP"));
+    } finally {
+      machines.asRoot("m2", "ip address del 192.0.2.2/32 dev eth0");
+    }
+  }
+
+  @Test
+  @Tag("nightly")
+  void installs_again_after_another_store() throws Exception {
+    String command = separateServers("") + " --hosts m1 --time 1s --faults none";
+    for (String version : List.of("one", "two", "one")) {
+      Files.writeString(
+          folder.resolve("store.yaml"),
+          STORE + "name: %s\ninstall: echo %1$s >/tmp/version".formatted(version));
+
+      assertEquals(ExitCode.VALID, run(command).exit());
+      assertEquals(version, machines.asRoot("m1", "cat /tmp/version"));
+    }
+  }
+
+  @Test
   void heals_when_minos_is_killed_during_a_partition() throws Exception {
     try (MinosProcess run = partitioned()) {
       run.kill();

@@ -17,8 +17,10 @@ public interface WorldSupport {
 
   Set<World> worlds();
 
-/** Whether its servers run before and after a run, which only connects to them. */
-default boolean isAttached() { return false; }
+  /** Whether its servers run before and after a run, which only connects to them. */
+  default boolean isAttached() {
+    return false;
+  }
 
   /**
    * Why the system cannot currently run in a world, and what to do about it, in one line; empty if

@@ -7,7 +7,10 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import minos.cluster.FaultNotInjected;
 import minos.docker.Engine;
 import minos.docker.network.Subnet;
@@ -45,6 +48,25 @@ record ContainerHost(
             it -> new ContainerProcesses(engine, it, "the network of " + name, Optional.empty()));
     ContainerProcesses server = new ContainerProcesses(engine, id, name, network);
     return new ContainerHost(engine, shell, name, address, server, network.orElse(server));
+  }
+
+  /** Only containers of others have several networks; those have tools that join theirs. */
+  @Override
+  public Set<String> allAddresses() {
+    if (tools.equals(server) || server.joinsNetwork()) {
+      return Set.of();
+    }
+    return engine
+        .client()
+        .inspectContainerCmd(server.id())
+        .exec()
+        .getNetworkSettings()
+        .getNetworks()
+        .values()
+        .stream()
+        .map(network -> Objects.requireNonNullElse(network.getIpAddress(), ""))
+        .filter(it -> !it.isEmpty())
+        .collect(Collectors.toSet());
   }
 
   @Override

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import minos.cluster.Disturbance;
 import minos.cluster.Evidence;
 import minos.cluster.FaultNotInjected;
@@ -241,15 +242,21 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   }
 
   private String rules(Host node) {
+    Set<String> cutOff = inForce.drops().getOrDefault(node.name(), Set.of());
+    Set<String> further = cluster.furtherAddresses(cutOff);
     Set<String> dropped =
-        inForce.drops().getOrDefault(node.name(), Set.of()).stream()
-            .map(this::address)
+        Stream.concat(cutOff.stream().map(this::address), further.stream())
             .collect(Collectors.toSet());
     Set<String> muted =
         inForce.cuts(node.name(), Grudge.CLIENTS)
             ? Set.of(nodes.getFirst().clientAddress())
             : Set.of();
-    return PartitionScripts.set(peers(node), dropped, inForce.manner(), muted, node.controlPort());
+    return PartitionScripts.set(
+        Stream.concat(peers(node).stream(), further.stream()).toList(),
+        dropped,
+        inForce.manner(),
+        muted,
+        node.controlPort());
   }
 
   /**

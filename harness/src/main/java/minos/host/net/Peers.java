@@ -1,9 +1,15 @@
 package minos.host.net;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.host.Host;
@@ -27,6 +33,24 @@ record Peers(List<HostNode> nodes) {
         .stream()
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  /**
+   * The addresses that some nodes have in other networks. One that several have, as that of
+   * Docker's bridge, leads to none of them.
+   */
+  Set<String> furtherAddresses(Set<String> names) {
+    Map<String, Set<String>> byNode =
+        all().stream().collect(Collectors.toMap(Host::name, Host::allAddresses));
+    List<String> taken =
+        Stream.concat(
+                byNode.values().stream().flatMap(Set::stream),
+                all().stream().flatMap(host -> Stream.of(host.address(), host.clientAddress())))
+            .toList();
+    return names.stream()
+        .flatMap(name -> byNode.getOrDefault(name, Set.of()).stream())
+        .filter(address -> Collections.frequency(taken, address) == 1)
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   String name(String address) {

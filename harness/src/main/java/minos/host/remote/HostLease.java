@@ -46,7 +46,8 @@ final class HostLease {
     flock -w 3 8 || { echo "another run of Minos uses it; wait for its end"; exit; }
     cd %1$s && printf %%s %2$s >node.new && printf %%s %3$s >heal || exit
     mv node.new node
-    rm -f first attached boot-time lease-*
+    rm -f first exit attached boot-time lease-*
+    echo %7$d >mark
     bash ./node restore_clock
     %4$s
     bash heal >/dev/null 2>&1
@@ -60,7 +61,8 @@ final class HostLease {
             ShellText.word(HostNetwork.removal()),
             keepsData ? "" : "rm -rf data",
             name,
-            SILENCE_MAX.toSeconds());
+            SILENCE_MAX.toSeconds(),
+            UniqueNumber.next());
   }
 
   private void beat() {

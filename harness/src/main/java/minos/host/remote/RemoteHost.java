@@ -5,6 +5,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import minos.cluster.FaultNotInjected;
 import minos.host.Host;
 import minos.local.CommandResult;
@@ -29,6 +32,7 @@ public final class RemoteHost implements Host {
   private final RemoteAccess access;
   private volatile Optional<Connection> connection = Optional.empty();
   private volatile Optional<Addresses> addresses = Optional.empty();
+  private volatile Set<String> allAddresses = Set.of();
 
   /** See the methods of {@link Host} with these names. */
   public record Addresses(String address, String clientAddress, OptionalInt controlPort) {}
@@ -51,6 +55,12 @@ public final class RemoteHost implements Host {
             new Connection(
                 new HostLease(access, folder, addresses.isPresent()), new RemoteShells(access)));
     addresses = Optional.of(found);
+    allAddresses =
+        Pattern.compile(" inet ([0-9.]+)")
+            .matcher(run("ip -4 -o address show scope global").output())
+            .results()
+            .map(it -> it.group(1))
+            .collect(Collectors.toSet());
   }
 
   public boolean isConnected() {
@@ -94,6 +104,11 @@ public final class RemoteHost implements Host {
   @Override
   public String address() {
     return addresses.orElseThrow().address;
+  }
+
+  @Override
+  public Set<String> allAddresses() {
+    return allAddresses;
   }
 
   @Override

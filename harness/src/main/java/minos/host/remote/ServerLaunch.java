@@ -34,23 +34,21 @@ public record ServerLaunch(
     byte[] read() throws IOException;
   }
 
-  /**
-   * The script {@code launch} of {@code node.sh}. Like a container, it takes the rest of its
-   * process group along when the server ends.
-   */
+  /** The script {@code launch} of {@code node.sh}. */
   String script(String folder) {
     String variables =
         environment.entrySet().stream()
             .map(each -> "export " + ShellText.word(each.getKey() + "=" + each.getValue()) + "\n")
             .collect(Collectors.joining());
     return """
+    read -r mark <%1$s/mark
+    ulimit -w "$mark" || ulimit -x "$mark" # the option for file locks in dash, and in bash
     echo $$ >%1$s/first
     (
     %2$s%3$s
     exec %4$s
     ) </dev/null >>%1$s/output 2>&1
     echo $? >%1$s/exit
-    kill -9 0
     """
         .formatted(folder, variables, prelude, ShellText.words(command));
   }

@@ -57,6 +57,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   private final RequestSender sender;
   private final ServerProbe probe;
   private final ServerShell shell;
+  private final FaultCommandInjector ownFaults;
   private final RunningVersions versions;
   private final Optional<Members> members;
   private final ServerOutputWatch output;
@@ -91,6 +92,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     this.shell =
         new HostShell(
             servers::host, cluster.inside(), new LocalServerShell(sender, cluster.fromHere()));
+    this.ownFaults = new FaultCommandInjector(store, shell);
     this.versions = new RunningVersions(store, probe::serves, prepared.upgrade());
     this.members =
         store.hitRoles().stream()
@@ -191,7 +193,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   @Override
   public Optional<CustomFaults> customFaults() {
-    return Optional.of(new FaultCommandInjector(store, shell));
+    return Optional.of(ownFaults);
   }
 
   @Override
@@ -294,6 +296,9 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   @Override
   public void close() {
+    if (store.attached().isPresent()) {
+      ownFaults.healRest();
+    }
     leaders.values().forEach(LeaderWatch::close);
     clients.ifPresent(ClientProgramPool::close);
     driver.ifPresent(StoreDriver::close);

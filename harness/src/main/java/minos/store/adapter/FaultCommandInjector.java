@@ -4,10 +4,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import minos.cluster.CustomFaults;
 import minos.cluster.Evidence;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
+import minos.log.MinosLog;
 import minos.store.description.FaultCommand;
 import minos.store.description.StoreDescription;
 import minos.store.request.TextTemplate;
@@ -17,16 +20,38 @@ import minos.time.Polling;
  * Injects faults with the commands of a store description, and keeps the output of the commands as
  * evidence.
  */
-record FaultCommandInjector(StoreDescription store, ServerShell shell) implements CustomFaults {
+final class FaultCommandInjector implements CustomFaults {
   /**
    * The time limit for the proof of a fault, since many stores confirm a request at once and carry
    * it out later.
    */
   private static final Duration PROOF_LIMIT = Duration.ofSeconds(10);
 
+  private final StoreDescription store;
+  private final ServerShell shell;
+  private final Set<Unhealed> unhealed = ConcurrentHashMap.newKeySet();
+
+  private record Unhealed(TextTemplate heal, String node) {}
+
+  FaultCommandInjector(StoreDescription store, ServerShell shell) {
+    this.store = store;
+    this.shell = shell;
+  }
+
+  /** Heals what an aborted run has left, for servers that outlive it. */
+  void healRest() {
+    for (Unhealed each : unhealed) {
+      if (unhealed.remove(each)) {
+        MinosLog.of(FaultCommandInjector.class)
+            .warn("{}: {}", each.node, shell.run(each.heal, each.node));
+      }
+    }
+  }
+
   @Override
   public Evidence inject(String fault, Node node) throws FaultNotInjected {
     FaultCommand described = described(fault, node);
+    described.heal().ifPresent(heal -> unhealed.add(new Unhealed(heal, node.name())));
     if (described.crashes()) {
       node.mayEnd(true);
     }
@@ -52,6 +77,7 @@ record FaultCommandInjector(StoreDescription store, ServerShell shell) implement
         heal.isPresent()
             ? evidence(shell.run(heal.get(), node.name()), node)
             : node.name() + ": " + fault + " has ended");
+    heal.ifPresent(command -> unhealed.remove(new Unhealed(command, node.name())));
     return new Evidence(seen);
   }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class RunKeys {
   /** Keeps keys below 2^53, so that JavaScript reads them exactly. */
   private static final long KEYS_PER_RUN = 10_000_000;
+
+  private static final Set<String> HAVE_KEYS_IN_VALUE = Set.of("txn", "send", "poll");
 
   private final String prefix;
   private final long offset;
@@ -78,7 +81,7 @@ public final class RunKeys {
         };
   }
 
-  /** The operation as the store gets it. */
+  /** The operation as the store gets it; one without a key, as those of a bank, gets the first. */
   public Op sent(Op op) {
     if (offset == 0) {
       return op;
@@ -90,7 +93,9 @@ public final class RunKeys {
             op.process(),
             op.type(),
             op.f(),
-            shifted(op.key(), offset),
+            op.key() == null && !HAVE_KEYS_IN_VALUE.contains(op.f())
+                ? (Object) offset
+                : shifted(op.key(), offset),
             shiftedIn(op, op.value(), offset),
             op.extra());
     if (StoreOperations.changes(op.f())) {

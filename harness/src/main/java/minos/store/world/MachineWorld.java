@@ -135,6 +135,7 @@ public final class MachineWorld implements StoreWorld {
                 launch(version.server(), cluster, node),
                 version.server().program().refusesRoot());
     for (String node : setup.nodes()) {
+      machines.requireFreePorts(node, cluster.inside(node).ports().values());
       use.prepare(node, store.roleOf(node).initial(node));
       power(cluster, node, machines.destination(node))
           .ifPresent(power -> machines.use(node, power));

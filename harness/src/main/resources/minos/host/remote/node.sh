@@ -1,20 +1,25 @@
 # Controls one node on its host; runs as root, in a folder that holds all that the run has there.
-# The server is the session of the script "launch", with all descendants. An attached one is the process at a port, with its descendants.
 dir=${0%/*}
 
-# Prints the id and the state of each process of the server, but for those that have ended.
+# Prints the id, the state and the parent of each process of the server, but for those that have ended. They are those with the mark, and
+# their descendants. The mark is a limit that the kernel ignores and all children inherit, even daemons. An attached server has none.
 processes() {
   local first line pid at
-  local -A state parent session
+  local -A state parent is_root
   read -r first 2>/dev/null <"$dir/first" || return 0
+  if [[ -e $dir/attached ]]; then
+    is_root[$first]=1
+  else
+    for at in $(grep -ls "^Max file locks  *$(<"$dir/mark") " /proc/[0-9]*/limits); do is_root[${at//[^0-9]/}]=1; done
+  fi
   for at in /proc/[0-9]*/stat; do
     read -r line 2>/dev/null <"$at" || continue
     pid=${line%% *}
     set -- ${line##*) }
-    [[ $1 == [ZX] ]] || state[$pid]=$1 parent[$pid]=$2 session[$pid]=$4
+    [[ $1 == [ZX] ]] || state[$pid]=$1 parent[$pid]=$2
   done
   for pid in "${!state[@]}"; do
-    for ((at = pid; at > 0 && at != first && ${session[$at]:-0} != first; at = ${parent[$at]:-0})); do :; done
+    for ((at = pid; at > 0 && !${is_root[$at]:-0}; at = ${parent[$at]:-0})); do :; done
     ((at == 0)) || echo "$pid ${state[$pid]} ${parent[$pid]}"
   done
 }
@@ -25,9 +30,10 @@ is_launcher() { [[ ! -e $dir/attached && $1 == "$(<"$dir/first")" ]]; }
 # Prints a letter of proc(5) for each process; nothing if the server is down.
 state() {
   local all pid letter letters=
+  # As in a container, nothing outlives the first process.
+  [[ ! -e $dir/exit ]] || send KILL
   all=$(processes)
-  # The id may soon be that of another process.
-  [[ $all ]] || { rm -f "$dir/first"; return 0; }
+  [[ $all ]] || return 0
   while read -r pid letter _; do is_launcher "$pid" || letters+=$letter; done <<<"$all"
   echo "${letters:-R}"
 }
@@ -42,7 +48,7 @@ send() {
 
 signal() {
   case $1 in
-    # A process may have forked before the first signal came. The children of a dead one can no longer be told from others.
+    # A process may have forked before the first signal came.
     STOP) send STOP && send STOP ;;
     KILL) signal STOP && send KILL ;;
     *) send "$1" ;;

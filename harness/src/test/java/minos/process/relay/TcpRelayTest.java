@@ -68,7 +68,8 @@ class TcpRelayTest {
     link = FreePorts.find();
     int port = server.getLocalPort();
     ServerLocation site =
-        new ServerLocation("n2", 2, "127.0.1.2", Path.of("."), Map.of("peer", 1), Map.of("peer", 2), Set.of());
+        new ServerLocation(
+            "n2", 2, "127.0.1.2", Path.of("."), Map.of("peer", 1), Map.of("peer", 2), Set.of());
     relay.open(link, site, port);
   }
 
