@@ -79,7 +79,7 @@ class ContainerPacketFaultsTest {
     Evidence healed = cluster.network().calm();
 
     assertEquals(3, matching(evidence, "n\\d: tbf handled [1-9]\\d* packets, delayed [1-9].*"));
-    assertTrue(queues.contains("parent 1:20 rate 256Kbit"), queues);
+    assertTrue(queues.contains("parent 6d69:20 rate 256Kbit"), queues);
     assertEquals(3, matching(healed, "n\\d: all rules and queues of Minos removed"));
     assertFalse(cluster.run("n2", "tc qdisc show").contains("htb"));
   }
