@@ -17,6 +17,7 @@ if [ $$ != 1 ]; then
   ln -sf /proc/$!/root/run/containerd/containerd.sock containerd.sock
   wait || true
   rmdir /tmp/hostpath_pv 2>/dev/null || true
+  rm -rf containerd volumes
   # Control groups are the one thing that it shares with this machine; only empty ones can be removed.
   find /sys/fs/cgroup -depth -type d -path '*/k8s.io*' -exec rmdir {} + 2>/dev/null || true
   exit
