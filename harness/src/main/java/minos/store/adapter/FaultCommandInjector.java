@@ -40,7 +40,7 @@ final class FaultCommandInjector implements CustomFaults {
 
   /** Heals what an aborted run has left, for servers that outlive it. */
   void healRest() {
-    for (Unhealed each : unhealed) {
+    for (Unhealed each : List.copyOf(unhealed)) {
       if (unhealed.remove(each)) {
         MinosLog.of(FaultCommandInjector.class)
             .warn("{}: {}", each.node, shell.run(each.heal, each.node));
