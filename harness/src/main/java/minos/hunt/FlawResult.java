@@ -11,7 +11,7 @@ import minos.run.Test;
  * How often, how fast and by which detectors one flaw was caught in a hunt.
  *
  * @param flaw id; {@link Hunt#NONE} for the store without a flaw
- * @param unknown trials with verdict unknown
+ * @param doubts trials with verdict unknown, by their reason; the most frequent first
  * @param reached trials in which the flaw took effect, so that it could be caught; empty if unknown
  * @param byDetector catches by each detector; several may catch the same trial
  * @param firstBy how often each detector was the first
@@ -23,13 +23,21 @@ public record FlawResult(
     String flaw,
     long caught,
     long trials,
-    long unknown,
+    List<Doubt> doubts,
     OptionalLong reached,
     Map<BugDetector, Long> byDetector,
     Map<BugDetector, Long> firstBy,
     Optional<Effort> median,
     List<ConditionsResult> conditions,
     List<Example> examples) {
+
+  /** The number of trials with verdict unknown. */
+  public long unknown() {
+    return doubts.stream().mapToLong(Doubt::trials).sum();
+  }
+
+  /** Trials that are unknown for a similar reason, and the first of them. */
+  public record Doubt(long trials, Test first, String reason) {}
 
   /** The first trial that caught the flaw. */
   public Optional<Example> example() {

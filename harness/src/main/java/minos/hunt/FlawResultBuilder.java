@@ -2,6 +2,7 @@ package minos.hunt;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,12 +10,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
 import minos.hunt.FlawResult.Effort;
 import minos.run.Test;
 
 /** Collects the results of all trials of one flaw. */
 final class FlawResultBuilder {
   private static final int EXAMPLES_MAX = 100;
+
+  /**
+   * Words in which reasons of one kind differ, such as {@code kill-leader}, {@code n2} or {@code
+   * 4.5}.
+   */
+  private static final Pattern PARTICULARS = Pattern.compile("\\S*[\\d-]\\S* ?");
 
   private final String flaw;
   private final Map<TrialConditions, long[]> byConditions = new LinkedHashMap<>();
@@ -23,7 +31,7 @@ final class FlawResultBuilder {
   private final List<Effort> efforts = new ArrayList<>();
   private Effort sinceCatch = Effort.NONE;
   private long trials;
-  private long unknown;
+  private final Map<String, FlawResult.Doubt> doubts = new LinkedHashMap<>();
   private OptionalLong reached = OptionalLong.empty();
   private final List<FlawResult.Example> examples = new ArrayList<>();
 
@@ -36,9 +44,14 @@ final class FlawResultBuilder {
     sinceCatch = sinceCatch.and(outcome);
     long[] counts = byConditions.computeIfAbsent(conditions, unused -> new long[2]);
     counts[1]++;
-    if (outcome.unknown()) {
-      unknown++;
-    }
+    outcome
+        .doubt()
+        .ifPresent(reason ->
+            doubts.merge(
+                PARTICULARS.matcher(reason).replaceAll(""),
+                new FlawResult.Doubt(1, test, reason),
+                (known, next) ->
+                    new FlawResult.Doubt(known.trials() + 1, known.first(), known.reason())));
     outcome
         .flawDeviations()
         .ifPresent(count -> reached = OptionalLong.of(reached.orElse(0) + (count > 0 ? 1 : 0)));
@@ -75,7 +88,9 @@ final class FlawResultBuilder {
         flaw,
         caught(),
         trials,
-        unknown,
+        doubts.values().stream()
+            .sorted(Comparator.comparingLong(FlawResult.Doubt::trials).reversed())
+            .toList(),
         reached,
         Collections.unmodifiableMap(new EnumMap<>(byDetector)),
         Collections.unmodifiableMap(new EnumMap<>(firstBy)),

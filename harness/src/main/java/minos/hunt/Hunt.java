@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
@@ -22,12 +24,16 @@ import minos.time.RealTime;
 
 /**
  * Measures how reliably flaws are caught: repeats runs with each flaw under changing conditions and
- * seeds, until it was caught often enough or the time is up. Several flaws are hunted at a time,
- * which does not change their trials. Flaws that are caught early leave their time to the others.
+ * seeds, until it was caught often enough or the time is up. Several flaws, or trials of one flaw,
+ * run at a time, which does not change the trials. Flaws that are caught early leave their time to
+ * the others.
  */
 public final class Hunt {
   /** The name for the store without a flaw, in which no detector may find anything. */
   public static final String NONE = "none";
+
+  /** Trials run in batches, at whose end threads wait for the slowest. */
+  private static final int BATCH_PER_THREAD = 8;
 
   private final SystemUnderTest system;
   private final Map<String, Workload> workloads;
@@ -69,7 +75,7 @@ public final class Hunt {
   }
 
   /**
-   * @param threads number of flaws to hunt at a time
+   * @param threads number of trials at a time
    * @param listener receives the result of each flaw when its hunt is over, on the calling thread
    * @return in the order of the settings
    */
@@ -99,10 +105,11 @@ public final class Hunt {
       List<FlawResultBuilder> open, long share, int threads, Consumer<FlawResult> listener)
       throws ClusterFailed {
     List<FlawResultBuilder> left = new ArrayList<>();
+    int threadsOfEach = Math.max(1, threads / open.size());
     ParallelRuns.inOrder(
         open,
         threads,
-        hunt -> isOver(hunt, isWithoutFlaw(hunt) ? share : share / 2),
+        hunt -> isOver(hunt, isWithoutFlaw(hunt) ? share : share / 2, threadsOfEach),
         (hunt, isOver) -> {
           if (isOver instanceof Attempt.Failed<Boolean>) {
             stop();
@@ -126,10 +133,10 @@ public final class Hunt {
   }
 
   /** Continues a hunt for some time, and returns whether it is over. */
-  private boolean isOver(FlawResultBuilder hunt, long nanos) throws ClusterFailed {
+  private boolean isOver(FlawResultBuilder hunt, long nanos, int threads) throws ClusterFailed {
     long until = Math.min(end, clock.nanos() + nanos);
     while (!stopped && !isDone(hunt) && clock.nanos() < until) {
-      runNextTrial(hunt);
+      runNextTrials(hunt, threads);
     }
     return isWithoutFlaw(hunt) || isDone(hunt);
   }
@@ -150,17 +157,33 @@ public final class Hunt {
         && (!byHistory || hunt.caughtBy(BugDetector.HISTORY) > 0);
   }
 
-  /** Runs a trial with the next conditions and seed; it does not count if time runs out. */
-  private void runNextTrial(FlawResultBuilder hunt) throws ClusterFailed {
-    TrialConditions conditions =
-        settings.conditions.get((int) (hunt.trials() % settings.conditions.size()));
-    Test test = trial(hunt.flaw(), conditions, pattern.seed() + hunt.trials());
-    new Trial(test, workload(conditions.workload()), system)
-        .run(settings.detectors, () -> clock.nanos() >= end)
-        .ifPresent(outcome -> hunt.add(conditions, test, outcome));
+  /** Runs trials with the next conditions and seeds, and counts them as if they ran in turn. */
+  private void runNextTrials(FlawResultBuilder hunt, int threads) throws ClusterFailed {
+    long batch = threads == 1 ? 1 : (long) threads * BATCH_PER_THREAD;
+    ParallelRuns.inOrder(
+        LongStream.range(hunt.trials(), Math.min(hunt.trials() + batch, settings.runs))
+            .boxed()
+            .toList(),
+        threads,
+        number ->
+            stopped
+                ? Optional.<Trial.Outcome>empty()
+                : trial(hunt.flaw(), number).run(settings.detectors, () -> clock.nanos() >= end),
+        (number, attempt) -> {
+          Optional<Trial.Outcome> outcome = attempt.orThrow(ClusterFailed.class);
+          if (outcome.isPresent() && number == hunt.trials() && !isDone(hunt)) {
+            hunt.add(conditions(number), trial(hunt.flaw(), number).test(), outcome.get());
+          }
+        });
   }
 
-  private Test trial(String flaw, TrialConditions conditions, long seed) {
+  private TrialConditions conditions(long trial) {
+    return settings.conditions.get((int) (trial % settings.conditions.size()));
+  }
+
+  private Trial trial(String flaw, long number) {
+    TrialConditions conditions = conditions(number);
+    Workload workload = workload(conditions.workload());
     Map<Capability, String> lacks = system.lacks(World.SIM);
     boolean swarm = conditions.faults().equals(TrialConditions.SWARM);
     Test test =
@@ -169,9 +192,9 @@ public final class Hunt {
             pattern.clients().of(conditions.workload()),
             pattern.faults().of(swarm ? List.of() : kinds(conditions, lacks)),
             pattern.time(),
-            seed);
-    return (swarm ? drawn(test, workload(conditions.workload()), lacks) : test)
-        .with(pattern.partSeeds());
+            pattern.seed() + number);
+    return new Trial(
+        (swarm ? drawn(test, workload, lacks) : test).with(pattern.partSeeds()), workload, system);
   }
 
   private Workload workload(String name) {

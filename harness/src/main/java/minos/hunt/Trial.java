@@ -15,6 +15,7 @@ import minos.check.Checker;
 import minos.check.ComposedChecker;
 import minos.check.Limits;
 import minos.check.Validity;
+import minos.check.Verdict;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
@@ -41,7 +42,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
    * The result of a trial.
    *
    * @param detections what each detector found; empty if nothing is wrong
-   * @param unknown whether nothing was found, but the run is not valid either
+   * @param doubt why the run is not valid, although nothing was found
    * @param flawDeviations how often the nodes' flaw took effect; empty if there is none, or if that
    *     is unknown
    * @param virtualNanos from the start of the load to the end of the final reads
@@ -49,7 +50,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
    */
   public record Outcome(
       Map<BugDetector, Detection> detections,
-      boolean unknown,
+      Optional<String> doubt,
       OptionalLong flawDeviations,
       long virtualNanos,
       long processorNanos) {
@@ -120,9 +121,9 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
       RunResult result = runner.run();
       long ended = time.nanos();
 
-      Validity ofHistory = check(run.checker(), history);
+      Verdict ofHistory = check(run.checker(), history);
       Map<BugDetector, Detection> seen = new EnumMap<>(BugDetector.class);
-      if (ofHistory == Validity.INVALID) {
+      if (ofHistory.validity() == Validity.INVALID) {
         seen.put(BugDetector.HISTORY, new Detection(ended, "the history violates its model"));
       }
       if (!result.servers().deaths().isEmpty()) {
@@ -144,29 +145,38 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
                   BugDetector.INVARIANT,
                   new Detection(sighting.nanos(), sighting.property() + ": " + sighting.what())));
       seen.keySet().retainAll(detectors);
-      boolean unknown =
-          seen.isEmpty() && ofHistory.and(RunTrustCheck.of(result).validity()) == Validity.UNKNOWN;
+      Optional<String> doubt =
+          seen.isEmpty() ? doubt(ofHistory, RunTrustCheck.of(result)) : Optional.empty();
       return new Outcome(
-          seen, unknown, cluster.flawDeviations(), time.nanos(), CpuTime.nanos() - begun);
+          seen, doubt, cluster.flawDeviations(), time.nanos(), CpuTime.nanos() - begun);
     } catch (UnexpectedReplyException e) {
       Detection detection = new Detection(time.nanos(), String.valueOf(e.getMessage()));
       return new Outcome(
           detectors.contains(BugDetector.HISTORY)
               ? Map.of(BugDetector.HISTORY, detection)
               : Map.of(),
-          !detectors.contains(BugDetector.HISTORY),
+          detectors.contains(BugDetector.HISTORY)
+              ? Optional.empty()
+              : Optional.of(detection.what()),
           test.deployment().flaws().isEmpty() ? OptionalLong.empty() : OptionalLong.of(1),
           time.nanos(),
           CpuTime.nanos() - begun);
     }
   }
 
-  private static Validity check(Checker checker, List<Op> history) {
+  private static Optional<String> doubt(Verdict ofHistory, Verdict ofRun) {
+    Verdict unknown = ofRun.validity() == Validity.UNKNOWN ? ofRun : ofHistory;
+    return ofHistory.validity().and(ofRun.validity()) == Validity.UNKNOWN
+        ? Optional.of(
+            unknown.reasons().stream().findFirst().orElse("The history could not be checked."))
+        : Optional.empty();
+  }
+
+  private static Verdict check(Checker checker, List<Op> history) {
     RealTime clock = new RealTime();
 
     Budget budget = new Budget(Limits.DEFAULT, clock::nanos);
     return ComposedChecker.guarded(
-            checker.name(), () -> checker.check(new History(history), budget))
-        .validity();
+        checker.name(), () -> checker.check(new History(history), budget));
   }
 }

@@ -61,12 +61,19 @@ class FlawResultBuilderTest {
 
   @Test
   void keeps_what_proves_nothing_apart_from_what_was_not_caught() {
-    tally.add(QUEUE, seeded(1), new Trial.Outcome(Map.of(), true, OptionalLong.empty(), 10, 1));
-    add(QUEUE, 2, Set.of());
+    addUnknown(1, "No read succeeded.");
+    addUnknown(2, "Fault kill-n1 at 4.5 s was not proven.");
+    addUnknown(3, "Fault partition-leader at 12.0 s was not proven.");
+    add(QUEUE, 4, Set.of());
 
     FlawResult row = tally.result();
 
-    assertEquals(1, row.unknown());
+    assertEquals(3, row.unknown());
+    assertEquals(
+        List.of(
+            new FlawResult.Doubt(2, seeded(2), "Fault kill-n1 at 4.5 s was not proven."),
+            new FlawResult.Doubt(1, seeded(1), "No read succeeded.")),
+        row.doubts());
     assertEquals(0, row.caught());
     assertEquals(Optional.empty(), row.median());
   }
@@ -80,7 +87,7 @@ class FlawResultBuilderTest {
       tally.add(
           SET,
           seeded(deviations),
-          new Trial.Outcome(Map.of(), false, OptionalLong.of(deviations), 10, 1));
+          new Trial.Outcome(Map.of(), Optional.empty(), OptionalLong.of(deviations), 10, 1));
     }
 
     assertEquals(OptionalLong.of(2), tally.result().reached());
@@ -98,10 +105,20 @@ class FlawResultBuilderTest {
         Map.of("XX01", new HuntResultJson.Earlier(1, 2)), HuntResultJson.read("hunt.json", json));
   }
 
+  private void addUnknown(long seed, String reason) {
+    tally.add(
+        QUEUE,
+        seeded(seed),
+        new Trial.Outcome(Map.of(), Optional.of(reason), OptionalLong.empty(), 10, 1));
+  }
+
   private void add(TrialConditions ground, long seed, Set<BugDetector> caughtBy) {
     Map<BugDetector, Trial.Detection> seen = new EnumMap<>(BugDetector.class);
     caughtBy.forEach(judge -> seen.put(judge, new Trial.Detection(7, "as it should not be")));
-    tally.add(ground, seeded(seed), new Trial.Outcome(seen, false, OptionalLong.empty(), 10, 1));
+    tally.add(
+        ground,
+        seeded(seed),
+        new Trial.Outcome(seen, Optional.empty(), OptionalLong.empty(), 10, 1));
   }
 
   private static minos.run.Test seeded(long seed) {

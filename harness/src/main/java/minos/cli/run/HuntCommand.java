@@ -44,13 +44,14 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "hunt",
-    header = "Plant known bugs and count how often they are caught.",
+    header = "Run many short simulated tests: find new bugs, or count planted ones.",
     description = {
       "",
       "Plants one known bug after another in simulated nodes and counts how often it is caught: by"
           + " the checker from what clients saw, by a node that stops itself, or because the store"
           + " does not recover. Nodes without a bug are tested, too: a violation there is a false"
-          + " alarm, or a new bug.",
+          + " alarm, or a new bug. A store without flaws, such as your own, is tested for the whole"
+          + " budget.",
       ""
     },
     mixinStandardHelpOptions = true,
@@ -64,6 +65,7 @@ import picocli.CommandLine.Option;
     footer = {
       "  minos hunt                                       every flaw, 10 minutes in all",
       "  minos hunt --flaw CL01 --workload queue          one flaw with one workload",
+      "  minos hunt --system microraft@0.9                another store, for new bugs",
       "  minos hunt --json matrix.json --compare old.json"
     })
 public final class HuntCommand implements Callable<Integer> {
@@ -78,7 +80,7 @@ public final class HuntCommand implements Callable<Integer> {
   @Option(
       names = "--threads",
       paramLabel = "N",
-      description = "Number of flaws to hunt in parallel (default: number of cores).")
+      description = "Number of simulated runs at a time (default: number of cores).")
   private @Nullable Integer threads;
 
   @Option(
@@ -111,7 +113,7 @@ public final class HuntCommand implements Callable<Integer> {
       paramLabel = "NAME",
       completionCandidates = CompletionCandidates.Systems.class,
       defaultValue = RunOptionDefaults.SYSTEM,
-      description = "System to plant the flaws in (default: ${DEFAULT-VALUE}).")
+      description = "System to test (default: ${DEFAULT-VALUE}).")
   private String system = "";
 
   @Option(

@@ -198,16 +198,7 @@ final class HuntPrinter {
     for (String flaw : leftOut) {
       console.say("only shown by a unit test: " + flaw + " " + tested.flaws().get(flaw));
     }
-    rows.stream()
-        .filter(FlawResult::isWithoutFlaw)
-        .forEach(none ->
-            console.say(
-                "without a flaw: %d %s in %s, %d unknown"
-                    .formatted(
-                        none.caught(),
-                        tested.simulatesForeignCode() ? "violations" : "false alarms",
-                        runs(none.trials()),
-                        none.unknown())));
+    rows.stream().filter(FlawResult::isWithoutFlaw).forEach(this::printWithoutFlaw);
     List<FlawResult> caught = rows.stream().filter(row -> row.example().isPresent()).toList();
     caught.stream()
         .filter(FlawResult::isWithoutFlaw)
@@ -215,6 +206,20 @@ final class HuntPrinter {
         .or(() -> caught.stream().findFirst())
         .ifPresent(
             row -> examplesToPrint(row).forEach(example -> printExample(row.flaw(), example)));
+  }
+
+  private void printWithoutFlaw(FlawResult none) {
+    console.say(
+        "without a flaw: %d %s in %s, %d unknown"
+            .formatted(
+                none.caught(),
+                tested.simulatesForeignCode() ? "violations" : "false alarms",
+                runs(none.trials()),
+                none.unknown()));
+    for (FlawResult.Doubt doubt : none.doubts()) {
+      console.say("  %s unknown, such as: %s".formatted(runs(doubt.trials()), doubt.reason()));
+      console.say("    " + RepeatCommandBuilder.of(doubt.first(), false, Limits.DEFAULT));
+    }
   }
 
   /** A flaw that never took effect was not tested, so it is not the detectors that missed it. */

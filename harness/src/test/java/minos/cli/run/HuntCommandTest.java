@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import minos.cli.ExitCode;
 import minos.cli.TestCommandLine;
 import org.junit.jupiter.api.DisplayName;
@@ -58,6 +59,19 @@ class HuntCommandTest {
     TestCommandLine.Result result = hunt("--runs", "3", "--budget", "10m");
 
     assertTrue(result.out().contains("0 of 1 flaws caught; 3 runs in "), result.out());
+  }
+
+  @Test
+  void counts_the_same_runs_on_any_number_of_threads() {
+    List<String> counts =
+        Stream.of("1", "3")
+            .map(threads ->
+                hunt("--flaw", "ODD", "--catches", "2", "--budget", "10m", "--threads", threads)
+                    .out())
+            .map(out -> out.replaceAll("(?s).*\nODD +(\\d+/\\d+).*", "$1"))
+            .toList();
+
+    assertEquals(List.of("2/2", "2/2"), counts);
   }
 
   @Test
