@@ -156,15 +156,21 @@ final class NemesisProcess {
     return stopped && !isBusy();
   }
 
-  /** How much longer than planned the load must last for the faults to have their turns. */
-  long extraNanos(long plannedNanos) {
-    if (stopped || !schedule.hasFaultsToCome(plannedNanos)) {
-      return schedule.delayNanos();
-    }
-    return schedule.delayNanos()
-        + plannedNanos / 2
-        + callNanos
-        + underWay.keySet().stream().mapToLong(Call::nanos).sum();
+  /**
+   * Whether the load must go on for the faults to have their turns. Asked after each task, so the
+   * cheap test comes first.
+   *
+   * @param beyondNanos how much longer than planned the load has lasted
+   */
+  boolean needsMoreLoad(long plannedNanos, long beyondNanos) {
+    long overdue = beyondNanos - schedule.delayNanos();
+    return overdue < 0
+        || (!stopped
+            && schedule.hasFaultsToCome(plannedNanos)
+            && overdue
+                < plannedNanos / 2
+                    + callNanos
+                    + underWay.keySet().stream().mapToLong(Call::nanos).sum());
   }
 
   boolean isBusy() {

@@ -237,7 +237,8 @@ public final class Runner {
     boolean faultsToCome = scripted && !faults.isOver();
     long planned = plan.time().toNanos();
     long beyond = recorder.nanos() - planned;
-    return (beyond >= 0 && beyond >= Math.min(faults.extraNanos(planned), EXTRA_NANOS_MAX))
+    return beyond >= EXTRA_NANOS_MAX
+        || (beyond >= 0 && !faults.needsMoreLoad(planned, beyond))
         || (load.isEmpty() && processes.open() == 0 && !faultsToCome);
   }
 
