@@ -57,6 +57,11 @@ final class BreakingProxy implements AutoCloseable {
     try {
       while (!listener.isClosed()) {
         Socket client = listener.accept();
+        if (listener.isClosed()) {
+          // Closing does not stop a thread that is accepting, and a killed server answers nobody.
+          client.close();
+          return;
+        }
         Socket server = new Socket(InetAddress.getLoopbackAddress(), target);
         clients.add(client);
         Thread.ofVirtual().start(() -> pump(client, server, client));
