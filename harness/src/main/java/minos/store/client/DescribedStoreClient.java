@@ -1,7 +1,6 @@
 package minos.store.client;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -82,7 +81,7 @@ public final class DescribedStoreClient implements Client {
           Completion completion =
               call.completion(op, said.orThrow(RuntimeException.class), site.node());
 
-          end(op, call.request().isRepeatable(), attempt, completion, done);
+          end(op, call.request(), attempt, completion, done);
         });
   }
 
@@ -92,9 +91,13 @@ public final class DescribedStoreClient implements Client {
    * may still take effect after the second one was refused.
    */
   private void end(
-      Op op, boolean isRepeatable, int attempt, Completion completion, Consumer<Completion> done) {
+      Op op,
+      RequestTemplate request,
+      int attempt,
+      Completion completion,
+      Consumer<Completion> done) {
     boolean isInDoubt = attempt > 1 || completion.type() == Op.Type.INFO;
-    if (completion.type() == Op.Type.OK || !isRepeatable || !isInDoubt) {
+    if (completion.type() == Op.Type.OK || !isInDoubt || !request.isRepeatable()) {
       done.accept(completion);
     } else if (attempt < ATTEMPTS_MAX) {
       current = (current + 1) % sites.size();
@@ -106,8 +109,7 @@ public final class DescribedStoreClient implements Client {
 
   /** The values of the placeholders in a request. */
   public static Map<String, String> values(ServerLocation server, RequestTemplate request, Op op) {
-    Map<String, String> values =
-        new HashMap<>(Placeholders.ofClient(server, request.destination()));
+    Map<String, String> values = Placeholders.ofClient(server, request.destination());
     values.put("key", String.valueOf(op.key()));
     values.put(Placeholders.REQUEST_ID, String.valueOf(op.index()));
     values.put(

@@ -112,6 +112,9 @@ public record Placeholders(List<String> ports, List<String> ofRoles) {
   public static Map<String, String> ofClient(
       ServerLocation server, Collection<TextTemplate> texts) {
     Map<String, String> values = values(server);
+    if (server.localPorts().isEmpty()) {
+      return values;
+    }
     Set<String> named = new HashSet<>(server.ports().keySet());
     named.retainAll(texts.stream().flatMap(text -> text.placeholders().stream()).toList());
     values.put("address", server.reachedAt(named.isEmpty() ? server.ports().keySet() : named));

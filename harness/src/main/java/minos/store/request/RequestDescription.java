@@ -62,7 +62,12 @@ public record RequestDescription(
   }
 
   private static boolean anyFits(List<AnswerPattern> conditions, RequestResult.Answer answer) {
-    return conditions.stream().anyMatch(condition -> condition.fits(answer));
+    for (AnswerPattern condition : conditions) {
+      if (condition.fits(answer)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

@@ -70,7 +70,7 @@ public final class RequestSender implements AutoCloseable {
   public RequestResult askWhole(
       RequestDescription call, Map<String, String> places, Duration patience) {
     RequestResult result = ask(call.request(), places, patience);
-    if (!(result instanceof RequestResult.Answer answer) || !call.needsText(answer)) {
+    if (!(result instanceof RequestResult.Answer answer)) {
       return result;
     }
     // Programs such as curl take a response that ends within its header for an empty one.
@@ -78,7 +78,7 @@ public final class RequestSender implements AutoCloseable {
         call.request() instanceof RequestTemplate.Command
             && !call.changes()
             && answer.text().isBlank();
-    if (answer.unframedFrom().isEmpty() && !isSilentRead) {
+    if ((answer.unframedFrom().isEmpty() && !isSilentRead) || !call.needsText(answer)) {
       return result;
     }
     boolean isWhole =

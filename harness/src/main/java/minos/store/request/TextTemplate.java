@@ -2,15 +2,14 @@ package minos.store.request;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.Collections;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,8 +41,8 @@ public record TextTemplate(String text, boolean isScript) {
   private static final Pattern LIST =
       Pattern.compile("member|first|(.*\\.)?(members|others|all)(\\.\\.\\.)?");
 
-  /** By text; kept, since each request asks for them, and a description has few texts. */
-  private static final Map<String, Set<String>> PLACEHOLDERS = new ConcurrentHashMap<>();
+  /** By text; kept, since each request fills them in, and a description has few texts. */
+  private static final Map<String, List<MatchResult>> PLACES = new ConcurrentHashMap<>();
 
   public TextTemplate(String text) {
     this(text, false);
@@ -58,13 +57,9 @@ public record TextTemplate(String text, boolean isScript) {
    * The names of the placeholders for which {@link #fill} needs values, in the order of the text.
    */
   public Set<String> placeholders() {
-    return PLACEHOLDERS.computeIfAbsent(
-        text,
-        any ->
-            Collections.unmodifiableSet(
-                names()
-                    .filter(name -> !isVariable(name))
-                    .collect(Collectors.<String, Set<String>>toCollection(LinkedHashSet::new))));
+    return names()
+        .filter(name -> !isVariable(name))
+        .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
   /** The variables of the environment that the text names and that are set, with their values. */
@@ -87,7 +82,11 @@ public record TextTemplate(String text, boolean isScript) {
   }
 
   private Stream<String> names() {
-    return PLACE.matcher(text).results().map(place -> place.group(1));
+    return places().stream().map(place -> place.group(1));
+  }
+
+  private List<MatchResult> places() {
+    return PLACES.computeIfAbsent(text, any -> PLACE.matcher(text).results().toList());
   }
 
   private static boolean isVariable(String name) {
@@ -98,9 +97,7 @@ public record TextTemplate(String text, boolean isScript) {
    * @throws IllegalArgumentException if a value is missing, which the parser of the text rules out
    */
   public String fill(Map<String, String> values) {
-    return PLACE
-        .matcher(text)
-        .replaceAll(place -> Matcher.quoteReplacement(filling(place, values)));
+    return fillOnly(any -> true, values);
   }
 
   /**
@@ -116,11 +113,15 @@ public record TextTemplate(String text, boolean isScript) {
   }
 
   private String fillOnly(Predicate<String> wanted, Map<String, String> values) {
-    return PLACE
-        .matcher(text)
-        .replaceAll(place ->
-            Matcher.quoteReplacement(
-                wanted.test(place.group(1)) ? filling(place, values) : place.group()));
+    StringBuilder filled = new StringBuilder();
+    int end = 0;
+    for (MatchResult place : places()) {
+      if (wanted.test(place.group(1))) {
+        filled.append(text, end, place.start()).append(filling(place, values));
+        end = place.end();
+      }
+    }
+    return filled.append(text, end, text.length()).toString();
   }
 
   private String filling(MatchResult place, Map<String, String> values) {
