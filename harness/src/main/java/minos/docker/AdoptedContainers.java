@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,7 +42,7 @@ public final class AdoptedContainers extends HostServers<HostNode> {
   private final Map<String, String> ids;
   private final List<String> tools;
 
-  /** Testcontainers does not know the containers with the tools, so it would leave them behind. */
+  /** The owner does not know the containers with the tools, and may have no reaper. */
   private final Thread onExit = new Thread(this::removeTools, "minos-docker-exit");
 
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -60,8 +61,10 @@ public final class AdoptedContainers extends HostServers<HostNode> {
    * Prepares containers for faults.
    *
    * @param containers their ids, in the order of the nodes
+   * @param ownersLabels by which their owner removes what is left if this process is killed
    */
-  public static AdoptedContainers adopt(List<String> containers, Setup setup, Time time)
+  public static AdoptedContainers adopt(
+      List<String> containers, Map<String, String> ownersLabels, Setup setup, Time time)
       throws ClusterFailed {
     Engine engine = Engine.connect();
     List<String> tools = new ArrayList<>();
@@ -73,7 +76,8 @@ public final class AdoptedContainers extends HostServers<HostNode> {
             setup.progress().at("building image " + ToolsImage.NAME, "");
             LOG.info("{}", line);
           });
-      Map<String, String> labels = DockerLabels.of(setup.run());
+      Map<String, String> labels = new HashMap<>(DockerLabels.of(setup.run()));
+      labels.putAll(ownersLabels);
       AddressKeeper addresses = new AddressKeeper(engine, containers, labels);
       Map<String, String> ids = new TreeMap<>();
       List<HostNode> nodes = new ArrayList<>();

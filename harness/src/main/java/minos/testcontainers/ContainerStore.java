@@ -1,5 +1,6 @@
 package minos.testcontainers;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +25,7 @@ import minos.host.cluster.ServerCluster;
 import minos.store.driver.DefiniteFailureException;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
+import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.ComposeContainer;
 import org.testcontainers.containers.GenericContainer;
 
@@ -229,7 +231,8 @@ public final class ContainerStore<D> implements SystemUnderTest {
     }
     List<Runnable> cleanUps = new CopyOnWriteArrayList<>();
     try {
-      AdoptedContainers servers = AdoptedContainers.adopt(containers.start(cleanUps), setup, time);
+      AdoptedContainers servers =
+          AdoptedContainers.adopt(containers.start(cleanUps), sessionLabels(), setup, time);
       return new ServerCluster(
           servers, () -> new DriverAdapter(servers, calls, setup, time), time, setup.progress()) {
         @Override
@@ -247,6 +250,13 @@ public final class ContainerStore<D> implements SystemUnderTest {
           ? failed
           : new ClusterFailed("Testcontainers did not start the nodes: " + Engine.reason(e), e);
     }
+  }
+
+  /** Ryuk, the reaper of Testcontainers, removes the containers with these labels. */
+  private static Map<String, String> sessionLabels() {
+    Map<String, String> labels = new HashMap<>(DockerClientFactory.DEFAULT_LABELS);
+    labels.put(DockerClientFactory.TESTCONTAINERS_SESSION_ID_LABEL, DockerClientFactory.SESSION_ID);
+    return labels;
   }
 
   private static void runOnce(List<Runnable> cleanUps) {

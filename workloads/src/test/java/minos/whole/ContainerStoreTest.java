@@ -2,16 +2,21 @@ package minos.whole;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import minos.cli.EmbeddedCommandLine;
@@ -19,6 +24,7 @@ import minos.cli.ExitCode;
 import minos.cli.InstalledExtensions;
 import minos.cluster.Client;
 import minos.cluster.Cluster;
+import minos.cluster.ClusterFailed;
 import minos.cluster.Deployment;
 import minos.cluster.Evidence;
 import minos.cluster.Grudge;
@@ -26,10 +32,11 @@ import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.docker.Images;
 import minos.history.Op;
+import minos.local.LocalProgram;
 import minos.testcontainers.ContainerStore;
+import minos.testcontainers.NodeAddress;
 import minos.time.Polling;
 import minos.time.RealTime;
-import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -37,6 +44,8 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.testcontainers.DockerClientFactory;
+import org.testcontainers.containers.ComposeContainer;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
 
@@ -48,6 +57,7 @@ class ContainerStoreTest {
   private static final String SERVER =
       """
       use IO::Socket::INET;
+      $SIG{PIPE} = 'IGNORE';
       $s = IO::Socket::INET->new(LocalPort => 7000, Listen => 50, ReuseAddr => 1);
       while ($c = $s->accept) {
         ($key, $value) = split " ", <$c>;
@@ -57,8 +67,11 @@ class ContainerStoreTest {
       }
       """;
 
+  private static final String RUN = "adopted-" + ProcessHandle.current().pid();
+
   @TempDir private Path results = Path.of(".");
 
+  private final RealTime time = new RealTime();
   private final Network network = Network.newNetwork();
   private final List<GenericContainer<?>> nodes =
       Stream.<GenericContainer<?>>generate(this::node).limit(2).toList();
@@ -66,7 +79,7 @@ class ContainerStoreTest {
   private GenericContainer<?> node() {
     GenericContainer<?> node = new GenericContainer<>(Images.BASE);
     node.setNetwork(network);
-    node.setCommand("perl", "-e", "$SIG{PIPE} = 'IGNORE';" + SERVER);
+    node.setCommand("perl", "-e", SERVER);
     return node;
   }
 
@@ -90,13 +103,11 @@ class ContainerStoreTest {
   void keeps_addresses_and_partitions_over_restarts_and_is_left_running_without_faults()
       throws Exception {
     nodes.forEach(GenericContainer::start);
-    String run = "adopted-" + ProcessHandle.current().pid();
-    RealTime time = new RealTime();
-    Deployment deployment = new Deployment("testcontainers", World.DOCKER, 2, List.of(), "");
+
     List<String> addresses = addresses();
 
-    try (Cluster cluster = store().start(new SystemUnderTest.Setup(run, deployment, 1), time)) {
-      assertEquals(Op.Type.OK, perform(cluster, time, "write", 7L).type());
+    try (Cluster cluster = start(store())) {
+      assertEquals(Op.Type.OK, perform(cluster, "write", 7L).type());
       cluster.nodes().getFirst().kill();
       cluster.nodes().getLast().kill();
       cluster.nodes().getLast().start(); // Docker would give it the address of the first
@@ -106,7 +117,7 @@ class ContainerStoreTest {
       assertTrue(
           Polling.until(
               Duration.ofSeconds(60),
-              () -> Long.valueOf(7).equals(perform(cluster, time, "read", null).value())));
+              () -> Long.valueOf(7).equals(perform(cluster, "read", null).value())));
       Evidence cut = cluster.network().drop(new Grudge(Map.of("n1", Set.of("n2"))));
       assertTrue(
           cut.observations().stream()
@@ -116,11 +127,101 @@ class ContainerStoreTest {
       assertEquals(List.of(), cluster.deaths());
     }
 
-    String ask =
-        "exec 3<>/dev/tcp/%s/7000; echo x >&3; head -1 <&3".formatted(addresses.getFirst());
+    assertEquals("none\n", askFromLastNode(addresses.getFirst(), 30));
+    assertEquals(List.of(), InEngine.of(RUN));
+  }
+
+  @Test
+  void is_partitioned_in_a_second_network_too() throws Exception {
+    nodes.forEach(GenericContainer::start);
+    try (Network second = Network.newNetwork()) {
+      nodes.forEach(node ->
+          DockerClientFactory.lazyClient()
+              .connectToNetworkCmd()
+              .withNetworkId(second.getId())
+              .withContainerId(node.getContainerId())
+              .exec());
+      List<String> ofFirstNode = addresses().subList(0, 2);
+
+      try (Cluster cluster = start(store())) {
+        for (String address : ofFirstNode) {
+          assertEquals("none\n", askFromLastNode(address, 30));
+        }
+        cluster.network().drop(new Grudge(Map.of("n1", Set.of("n2"))));
+
+        for (String address : ofFirstNode) {
+          assertEquals("", askFromLastNode(address, 1));
+        }
+      } finally {
+        nodes.forEach(GenericContainer::stop);
+      }
+    }
+  }
+
+  @Test
+  void has_tools_that_the_reaper_of_Testcontainers_would_remove() throws Exception {
+    List<String> labels =
+        List.of(
+            "minos.run=" + RUN,
+            DockerClientFactory.TESTCONTAINERS_SESSION_ID_LABEL
+                + "="
+                + DockerClientFactory.SESSION_ID);
+
+    try (Cluster cluster = start(store())) {
+      assertEquals(
+          cluster.nodes().size(),
+          DockerClientFactory.lazyClient()
+              .listContainersCmd()
+              .withLabelFilter(labels)
+              .exec()
+              .size());
+    }
+  }
+
+  @Test
+  void may_be_services_of_a_compose_file_that_survive_a_kill() throws Exception {
+    Path plugins = Files.createDirectories(results.resolve("cli-plugins"));
+    Optional<Path> program = LocalProgram.find("docker-compose");
+    assumeTrue(
+        program.isPresent() && LocalProgram.find("docker").isPresent(),
+        "it needs docker and docker-compose");
+    Files.createSymbolicLink(plugins.resolve("docker-compose"), program.get());
+    Map<String, Object> service =
+        Map.of(
+            "image",
+            Images.BASE,
+            "init",
+            true,
+            "command",
+            List.of("perl", "-e", SERVER.replace("$", "$$")));
+    File file = results.resolve("compose.yaml").toFile();
+    new ObjectMapper().writeValue(file, Map.of("services", Map.of("a", service, "b", service)));
+    ComposeContainer compose =
+        new ComposeContainer(file).withPull(false).withEnv("DOCKER_CONFIG", results.toString());
+
+    String first;
+    try (Cluster cluster =
+        start(
+            withRegisters(
+                ContainerStore.of(compose, List.of("a", "b"), ContainerStoreTest::connect)))) {
+      first = compose.getContainerByServiceName("a-1").orElseThrow().getContainerId();
+      assertEquals(Op.Type.OK, perform(cluster, "write", 7L).type());
+      cluster.nodes().getFirst().kill();
+      cluster.nodes().getFirst().start();
+
+      assertTrue(
+          Polling.until(
+              Duration.ofSeconds(60),
+              () -> Long.valueOf(7).equals(perform(cluster, "read", null).value())));
+    }
+
     assertEquals(
-        "none\n", nodes.getLast().execInContainer("timeout", "30", "bash", "-c", ask).getStdout());
-    assertEquals(List.of(), InEngine.of(run));
+        List.of(),
+        DockerClientFactory.lazyClient()
+            .listContainersCmd()
+            .withShowAll(true)
+            .withIdFilter(List.of(first))
+            .exec());
   }
 
   @Test
@@ -140,7 +241,30 @@ class ContainerStoreTest {
   }
 
   private ContainerStore<InetSocketAddress> store() {
-    return ContainerStore.of(nodes, node -> new InetSocketAddress(node.host(), node.port(7000)))
+    return withRegisters(ContainerStore.of(nodes, ContainerStoreTest::connect));
+  }
+
+  private Cluster start(SystemUnderTest store) throws ClusterFailed {
+    Deployment deployment = new Deployment("testcontainers", World.DOCKER, 2, List.of(), "");
+    return store.start(new SystemUnderTest.Setup(RUN, deployment, 1), time);
+  }
+
+  private String askFromLastNode(String address, int seconds)
+      throws IOException, InterruptedException {
+    String ask = "exec 3<>/dev/tcp/%s/7000; echo x >&3; head -1 <&3".formatted(address);
+    return nodes
+        .getLast()
+        .execInContainer("timeout", String.valueOf(seconds), "bash", "-c", ask)
+        .getStdout();
+  }
+
+  private static InetSocketAddress connect(NodeAddress node) {
+    return new InetSocketAddress(node.host(), node.port(7000));
+  }
+
+  private static ContainerStore<InetSocketAddress> withRegisters(
+      ContainerStore<InetSocketAddress> store) {
+    return store
         .read(ContainerStoreTest::send)
         .write((server, key, value) -> send(server, key + " " + value));
   }
@@ -156,8 +280,7 @@ class ContainerStoreTest {
     }
   }
 
-  private static Client.Completion perform(
-      Cluster cluster, Time time, String f, @Nullable Object value) {
+  private Client.Completion perform(Cluster cluster, String f, @Nullable Object value) {
     List<Client.Completion> done = new ArrayList<>();
     try (Client client = cluster.open(0)) {
       client.invoke(new Op(0, 0, 0, Op.Type.INVOKE, f, 1, value, Map.of()), done::add);
