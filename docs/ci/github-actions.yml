@@ -1,5 +1,5 @@
 # .github/workflows/minos.yml: tests your store before each merge, and through the night in four shards.
-# store.yaml says how your store is started and asked: docs/your-store.md.
+# minos.yaml says how your store is started and asked: docs/your-store.md.
 name: minos
 on:
   pull_request:
@@ -20,7 +20,7 @@ jobs:
           mkdir -p .minos
           curl -fsSL "$MINOS_URL/minos-$MINOS_VERSION-linux-x64.tar.gz" | tar xz -C .minos --strip-components=1
           echo "$PWD/.minos/bin" >> "$GITHUB_PATH"
-      - run: minos suite store-gate --system exec --program store.yaml --report minos-report
+      - run: minos suite store-gate --system exec --program minos.yaml --report minos-report
       - uses: actions/upload-artifact@v4
         if: always()
         with: { name: minos-report, path: minos-report }
@@ -38,7 +38,7 @@ jobs:
           mkdir -p .minos
           curl -fsSL "$MINOS_URL/minos-$MINOS_VERSION-linux-x64.tar.gz" | tar xz -C .minos --strip-components=1
           echo "$PWD/.minos/bin" >> "$GITHUB_PATH"
-      - run: minos suite store-night --system exec --program store.yaml --budget 5h --shard ${{ matrix.shard }}/4 --night ${{ github.run_number }} --report minos-report
+      - run: minos suite store-night --system exec --program minos.yaml --budget 5h --shard ${{ matrix.shard }}/4 --night ${{ github.run_number }} --report minos-report
       - uses: actions/upload-artifact@v4
         if: always()
         with: { name: "shard-${{ matrix.shard }}", path: minos-report }

@@ -1,5 +1,5 @@
 # .gitlab-ci.yml: tests your store for each merge request, and through the night in four shards.
-# store.yaml says how your store is started and asked: docs/your-store.md. A violation exits with 1, an
+# minos.yaml says how your store is started and asked: docs/your-store.md. A violation exits with 1, an
 # engine that failed with 255: only the latter is tried again.
 image: python:3 # whatever your store needs, with curl
 
@@ -18,7 +18,7 @@ gate:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
   timeout: 20 minutes
   script:
-    - minos suite store-gate --system exec --program store.yaml --report minos-report
+    - minos suite store-gate --system exec --program minos.yaml --report minos-report
   artifacts:
     when: always
     paths: [minos-report]
@@ -31,7 +31,7 @@ night:
   timeout: 3 hours # the limit of the hosted runners of GitLab.com
   retry: { max: 1, exit_codes: [255] }
   script:
-    - minos suite store-night --system exec --program store.yaml --budget 150m --night $CI_PIPELINE_IID --shard auto --report shard-$CI_NODE_INDEX
+    - minos suite store-night --system exec --program minos.yaml --budget 150m --night $CI_PIPELINE_IID --shard auto --report shard-$CI_NODE_INDEX
   artifacts:
     when: always
     paths: [shard-*]

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
     header = "List workloads, systems, faults, flaws and models.",
     description = "",
     mixinStandardHelpOptions = true,
-    footer = {"  minos list", "  minos list faults", "  minos list --program store.yaml"})
+    footer = {"  minos list", "  minos list faults", "  minos list --program minos.yaml"})
 final class ListCommand implements Callable<Integer> {
   /** The name of the system that runs the store of a description file. */
   private static final String DESCRIBED = "exec";

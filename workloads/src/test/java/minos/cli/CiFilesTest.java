@@ -177,7 +177,7 @@ class CiFilesTest {
         .path("inputs")
         .properties()
         .forEach(input -> inputs.put(input.getKey(), input.getValue().path("default").asText()));
-    inputs.put("program", "store.yaml");
+    inputs.put("program", "minos.yaml");
     inputs.put("report", "build/minos-report");
     inputs.put("options", "--nodes 0 --budget 1m");
     inputs.put("url", machine.release().toUri() + "minos-0.3.0-linux-x64.tar.gz");

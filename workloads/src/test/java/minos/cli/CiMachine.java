@@ -28,9 +28,8 @@ record CiMachine(Path checkout, Path release) {
             Files.createDirectories(folder.resolve("checkout")),
             Files.createDirectories(folder.resolve("release")));
     Path programs = Path.of("..", "docs", "programs");
-    for (String file : List.of("store.py", "store.yaml")) {
-      Files.copy(programs.resolve(file), machine.checkout.resolve(file));
-    }
+    Files.copy(programs.resolve("store.py"), machine.checkout.resolve("store.py"));
+    Files.copy(programs.resolve("store.yaml"), machine.checkout.resolve("minos.yaml"));
     Files.writeString(machine.checkout.resolve("quick.yaml"), SUITE);
     Path bin = Files.createDirectories(machine.release.resolve(ARCHIVE).resolve("bin"));
     Path program = bin.resolve("minos");
