@@ -2,6 +2,7 @@ package minos.host.cluster;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -16,6 +17,9 @@ import minos.time.Time;
 
 /** Waits until servers that are running serve clients. */
 public final class ClusterReadiness {
+  /** A user who expects a start within a second does not want to wait for minutes. */
+  private static final int SLOWDOWN_MAX = 5;
+
   private final Servers servers;
   private final Time time;
   private final StartProgress progress;
@@ -43,7 +47,10 @@ public final class ClusterReadiness {
       return Optional.empty();
     }
     Optional<MachineLoad> heavy = load.get().filter(MachineLoad::isHeavy);
-    Duration more = heavy.map(MachineLoad::delay).orElse(Duration.ZERO);
+    Duration more =
+        heavy
+            .map(it -> Collections.min(List.of(it.delay(), limit.multipliedBy(SLOWDOWN_MAX))))
+            .orElse(Duration.ZERO);
     return wait.atMost(more)
         ? Optional.empty()
         : Optional.of(
