@@ -368,7 +368,7 @@
                   <goal>test</goal>
                 </goals>
                 <configuration>
-                  <excludedGroups>alone</excludedGroups>
+                  <excludedGroups>alone,${test.skipped}</excludedGroups>
                   <groups>long | random</groups>
                   <!-- They compute for minutes: here the second compiler pays. -->
                   <argLine>${test.exports}</argLine>

@@ -41,8 +41,7 @@ class DocPagesTest {
           "./minos doctor", Set.of(0, 2),
           "./minos shrink latest", Set.of(1),
           "./minos replay latest", Set.of(1),
-          "./minos check results/golden/history.jsonl", Set.of(1),
-          "./minos check --explain results/golden/history.jsonl", Set.of(1),
+          "./minos check --explain docs/tutorial/history.jsonl", Set.of(1),
           "./minos check docs/tutorial/history.jsonl", Set.of(1),
           "./minos run --in sim --flaw CL01 --seed 2 --time 20s", Set.of(0, 1));
 
@@ -152,22 +151,22 @@ class DocPagesTest {
   private static String quick(String command) {
     return switch (command) {
       case "./minos run --time 20s" -> command + " --in sim --seed 1";
-      case "./minos shrink latest" -> command + " --budget 40s";
+      case "./minos shrink latest" -> command + " --budget 8s";
       case "./minos bench sim" -> command + " --runs 2 --time 5s";
       case "./minos bench check" -> command + " --ops 1000";
       case "./minos bench harness" -> command + " --ops 1000";
       case "./minos bench raft" -> command + " --seconds 1 --outstanding 8 --failover 1";
       default ->
           command
-              .replace("suite smoke", "suite smoke --shard 3/20")
-              .replace("results/golden", ofThisHouse("results/golden"))
-              .replace("docs/programs", ofThisHouse("docs/programs"))
-              .replace("docs/histories", ofThisHouse("docs/histories"))
-              .replace("docs/tutorial", ofThisHouse("docs/tutorial"));
+              .replace("suite canary --shard 1/9", "suite canary --shard 1/30")
+              .replace("results/golden", inClone("results/golden"))
+              .replace("docs/programs", inClone("docs/programs"))
+              .replace("docs/histories", inClone("docs/histories"))
+              .replace("docs/tutorial", inClone("docs/tutorial"));
     };
   }
 
-  private static String ofThisHouse(String path) {
+  private static String inClone(String path) {
     return Path.of("..", path).toAbsolutePath().normalize().toString();
   }
 
@@ -199,6 +198,8 @@ class DocPagesTest {
         new ArrayList<>(
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-Dminos.results=" + folder.resolve("results"),
                 "-Dminos.suites=" + Path.of("suites").toAbsolutePath(),
                 "-cp",

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 class BenchShrinkTest {
 
   @Test
+  @Tag("nightly")
   void looks_for_a_flaw_that_clients_do_not_notice_in_all_workloads_that_the_store_serves() {
     StringWriter out = new StringWriter();
     PrintWriter writer = new PrintWriter(out, true);

@@ -56,6 +56,7 @@ class FlawedReplicaTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("flawsAndWhatExposesThem")
+  @Tag("nightly")
   void is_found_out(String flaw, FaultPlan faults) throws Exception {
     Validity found = Validity.UNKNOWN;
     for (long seed = 1; seed <= TRIES && found != Validity.INVALID; seed++) {

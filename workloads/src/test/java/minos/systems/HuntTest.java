@@ -155,6 +155,7 @@ class HuntTest {
   /** Who asks the next server after 0.2 s never hears from a leader that gives up after 0.6 s. */
   @Test
   @Tag("long")
+  @Tag("nightly")
   void has_clients_that_wait_until_a_leader_gives_up_its_office() throws Exception {
     FlawResult flawed = swarm("CL07", EnumSet.of(BugDetector.HISTORY)).run(1, row -> {}).getFirst();
 

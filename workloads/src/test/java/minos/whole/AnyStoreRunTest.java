@@ -43,6 +43,7 @@ class AnyStoreRunTest {
   }
 
   @Test
+  @Tag("nightly")
   void loses_them_in_its_second_volume_too(@TempDir Path results, @TempDir Path project)
       throws Exception {
     try (MinosProcess run =
@@ -84,6 +85,7 @@ class AnyStoreRunTest {
   }
 
   @Test
+  @Tag("nightly")
   void keeps_its_values_when_it_is_upgraded(@TempDir Path results) throws Exception {
     Path versions = STORE.resolveSibling("versions.yaml");
     try (MinosProcess run = start(results, versions, "upgrade")) {

@@ -97,6 +97,7 @@ class KilledRunTest {
   }
 
   @Test
+  @Tag("nightly")
   void and_was_to_be_kept_is_healed_and_kept(@TempDir Path results) throws Exception {
     try (MinosProcess killed = killedUnderFaults(results, "--keep")) {
       List<String> before = inside(killed.run());

@@ -54,6 +54,8 @@ record MinosProcess(Process process, Path results, Path transcript) implements A
     command.addAll(
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:TieredStopAtLevel=1", // as the launcher does for runs of servers
+            "-XX:+UseSerialGC",
             "-Dminos.results=" + results,
             "-jar",
             JAR.toString()));

@@ -63,6 +63,7 @@ class CourseCommandTest {
 
   @Tag("long")
   @Test
+  @Tag("nightly")
   void says_of_a_program_that_tells_nobody_that_it_replicates_nothing() throws IOException {
     int code = run(Cs3700Programs.toy("first"));
 

@@ -158,6 +158,7 @@ class MaelstromTest {
   /** It has to go on for 3 s, which a busy machine may interrupt. */
   @Tag("long")
   @Test
+  @Tag("nightly")
   void that_never_stops_talking_is_ended() throws Exception {
     List<String> flood = script("yes '{\"src\":\"n0\",\"dest\":\"n0\",\"body\":{}}'");
 
