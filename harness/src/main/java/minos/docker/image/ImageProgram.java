@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import minos.cluster.ClusterFailed;
 import minos.docker.Engine;
 import minos.docker.Images;
@@ -50,14 +51,25 @@ public record ImageProgram(Engine engine, String container, List<String> path) {
       }
       ImageDefaults defaults = ImageDefaults.of(engine, image);
       List<String> words = defaults.startsServer() ? defaults.command() : command;
-      return words.isEmpty()
-          ? Optional.empty()
-          : KNOWN.computeIfAbsent(
-              id.get() + " " + words.getFirst(),
-              unused -> read(engine, image, words.getFirst()).flatMap(ImageProgram::obstacle));
+      List<String> first = words.stream().limit(2).toList();
+      return KNOWN.computeIfAbsent(
+          id.get() + " " + first,
+          unused ->
+              server(first, name -> read(engine, image, name)).flatMap(ImageProgram::obstacle));
     } catch (ClusterFailed | DockerException e) {
       return Optional.empty(); // the start of the cluster reports it
     }
+  }
+
+  /**
+   * The file of the server; a script may end by starting its argument, as in {@code
+   * docker-entrypoint.sh mongod}.
+   */
+  static Optional<String> server(List<String> command, Function<String, Optional<String>> files) {
+    Optional<String> first = command.stream().findFirst().flatMap(files);
+    return first
+        .filter(file -> file.startsWith(ELF) || command.size() == 1)
+        .or(() -> first.flatMap(script -> files.apply(command.get(1))));
   }
 
   /** Finds out from the program file whether libfaketime can change its clock. */
@@ -72,6 +84,10 @@ public record ImageProgram(Engine engine, String container, List<String> path) {
     if (program.contains("/ld-musl-")) {
       return Optional.of(
           "its server uses the C library musl, with which libfaketime does not work");
+    }
+    if (program.contains("tcmalloc_internal") || program.contains("tcmalloc/internal/")) {
+      // Its first allocation calls poll, in which libfaketime allocates.
+      return Optional.of("its server has TCMalloc, which libfaketime deadlocks");
     }
     return program.contains("/ld-linux")
         ? Optional.empty()

@@ -129,12 +129,11 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
             described.logs(server).stream().map(FileGlob::text).toList(),
             described.files().layout(server)::test,
             hasOwnDisk ? DISK_MEGABYTES : 0);
+    boolean loadsFaketime =
+        needs(node, Capability.CLOCK_WALL, Capability.CLOCK_RATE)
+            && clockObstacle(images.image(node, version).name(), described).isEmpty();
     return new ContainerLayout.Container(
-        container.with(
-            needs(node, Capability.CLOCK_WALL, Capability.CLOCK_RATE)
-                ? settings.withClocks()
-                : settings),
-        files);
+        container.with(loadsFaketime ? settings.withClocks() : settings), files);
   }
 
   private boolean needs(String node, Capability... some) {
@@ -189,14 +188,14 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
         .flatMap(role ->
             role
                 .image("", role.versions().initial(1), store.name())
-                .flatMap(image ->
-                    Containers.clockObstacle(
-                        image.name(),
-                        role.server().program().command().stream()
-                            .map(TextTemplate::text)
-                            .toList()))
+                .flatMap(image -> clockObstacle(image.name(), role.server()))
                 .stream())
         .findFirst();
+  }
+
+  private static Optional<String> clockObstacle(String image, ServerDescription server) {
+    return Containers.clockObstacle(
+        image, server.program().command().stream().map(TextTemplate::text).toList());
   }
 
   /**
