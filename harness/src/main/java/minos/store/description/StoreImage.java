@@ -9,6 +9,7 @@ import minos.cluster.StartProgress;
 import minos.docker.Engine;
 import minos.docker.ImageBuild;
 import minos.docker.Images;
+import minos.docker.image.BuiltImages;
 import minos.docker.image.ImageDefaults;
 import minos.docker.image.ImagePuller;
 import minos.log.MinosLog;
@@ -59,14 +60,17 @@ public record StoreImage(String name, Optional<ImageBuild> build, String place) 
   public ImageDefaults ensure(Engine engine, StartProgress progress) throws ClusterFailed {
     try {
       if (build.isPresent()) {
-        // The engine keeps every step that has not changed.
-        String unused =
-            Images.build(
-                engine,
-                name,
-                build.get(),
-                Map.of(),
-                Images.steps(name, progress, line -> LOG.info("{}", line)));
+        BuiltImages.ensure(
+            name,
+            build.get().context(),
+            () -> Images.id(engine, name),
+            () ->
+                Images.build(
+                    engine,
+                    name,
+                    build.get(),
+                    Map.of(),
+                    Images.steps(name, progress, line -> LOG.info("{}", line))));
       } else {
         ImagePuller.ensure(engine, name, progress);
       }
