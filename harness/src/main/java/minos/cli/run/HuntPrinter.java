@@ -33,6 +33,8 @@ import minos.time.Durations;
 final class HuntPrinter {
   private static final TextTable TABLE = new TextTable(4, 7, 18, 9, 31, 30, 0);
 
+  private static final int DOUBTS_SHOWN = 3;
+
   private static final String ONCE = MinosCommandName.get() + " hunt --catches 1 --budget 1m";
 
   /** The defaults of options, which can be left out. */
@@ -210,13 +212,14 @@ final class HuntPrinter {
 
   private void printWithoutFlaw(FlawResult none) {
     console.say(
-        "without a flaw: %d %s in %s, %d unknown"
+        "without a flaw: %d %s%s in %s, %d unknown"
             .formatted(
                 none.caught(),
-                tested.simulatesForeignCode() ? "violations" : "false alarms",
+                tested.simulatesForeignCode() ? "violation" : "false alarm",
+                none.caught() == 1 ? "" : "s",
                 runs(none.trials()),
                 none.unknown()));
-    for (FlawResult.Doubt doubt : none.doubts()) {
+    for (FlawResult.Doubt doubt : none.doubts().stream().limit(DOUBTS_SHOWN).toList()) {
       console.say("  %s unknown, such as: %s".formatted(runs(doubt.trials()), doubt.reason()));
       console.say("    " + RepeatCommandBuilder.of(doubt.first(), false, Limits.DEFAULT));
     }
@@ -284,9 +287,15 @@ final class HuntPrinter {
    * {@code hunt}, which has the other detectors.
    */
   private void printExample(String flaw, FlawResult.Example example) {
+    String subject =
+        flaw.equals(Hunt.NONE) ? "a violation without a flaw was" : flaw + " was first";
     console.say(
-        "%s was first caught by %s: %s"
-            .formatted(flaw, example.firstDetector().label(), example.what()));
+        "%s caught by %s: %s".formatted(subject, example.firstDetector().label(), example.what()));
+    if (flaw.equals(Hunt.NONE) && !example.detectors().contains(BugDetector.HISTORY)) {
+      console.say(
+          "its faults and history: "
+              + RepeatCommandBuilder.of(example.test(), false, Limits.DEFAULT));
+    }
     console.say(
         "reproduce it with: "
             + (example.detectors().contains(BugDetector.HISTORY)
