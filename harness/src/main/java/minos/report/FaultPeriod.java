@@ -24,12 +24,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind what it really was: {@code partition-halves}
  * @param label kind and target in a few words: {@code partition-halves n1 | n2 n3}
+ * @param requested when Minos began to inject it
  * @param from when it was proven or else requested, in nanoseconds since the run began
  * @param to when it was healed; the end of the run if it never was
  * @param exposure what kept it from testing the store
  */
 public record FaultPeriod(
-    String kind, String label, long from, long to, Proof proof, FaultExposure exposure) {
+    String kind,
+    String label,
+    long requested,
+    long from,
+    long to,
+    Proof proof,
+    FaultExposure exposure) {
 
   /**
    * What shows that a fault happened.
@@ -54,6 +61,7 @@ public record FaultPeriod(
     return new FaultPeriod(
         fault.label(),
         (fault.label() + " " + target(fault)).strip(),
+        fault.askedNanos(),
         Objects.requireNonNullElse(fault.appliedNanos(), fault.askedNanos()),
         Objects.requireNonNullElse(fault.healedNanos(), Math.max(end, fault.askedNanos())),
         new Proof(fault.proven(), fault.healed(), evidence),
@@ -150,7 +158,8 @@ public record FaultPeriod(
     return value instanceof Collection<?> ? " drops " : " ";
   }
 
+  /** Counts from the request on: a killed process is gone before its end is proven. */
   public boolean overlaps(long begin, long end) {
-    return from <= end && to >= begin;
+    return requested <= end && to >= begin;
   }
 }

@@ -60,7 +60,7 @@ class FaultPeriodTest {
 
   private static String family(String kind) {
     return new FaultPeriod(
-            kind, kind, 0, 1, new FaultPeriod.Proof(true, true, List.of()), FaultExposure.FULL)
+            kind, kind, 0, 0, 1, new FaultPeriod.Proof(true, true, List.of()), FaultExposure.FULL)
         .family();
   }
 

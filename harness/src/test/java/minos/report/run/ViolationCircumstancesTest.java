@@ -43,7 +43,13 @@ class ViolationCircumstancesTest {
 
   private static FaultPeriod fault(String kind, long from, long to) {
     return new FaultPeriod(
-        kind, kind, from, to, new FaultPeriod.Proof(true, true, List.of()), FaultExposure.FULL);
+        kind,
+        kind,
+        from,
+        from,
+        to,
+        new FaultPeriod.Proof(true, true, List.of()),
+        FaultExposure.FULL);
   }
 
   private static NodeStates leads(String node, long from, long to) {

@@ -104,6 +104,7 @@ class AvailabilityTest {
         "kill",
         "kill n1",
         from * MILLI,
+        from * MILLI,
         to * MILLI,
         new FaultPeriod.Proof(true, true, List.of()),
         FaultExposure.FULL);

@@ -31,6 +31,7 @@ class ChartFrameTest {
                   kind,
                   kind + " n1",
                   from,
+                  from,
                   from + 22_000_000_000L,
                   new FaultPeriod.Proof(true, true, List.of()),
                   FaultExposure.FULL);
