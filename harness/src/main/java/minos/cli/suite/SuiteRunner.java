@@ -255,7 +255,7 @@ final class SuiteRunner {
     }
     String why = stopReason;
     if (why == null) {
-      why = progress.stopsAfterFailure() ? FAILED_FAST : "the budget was used up";
+      why = progress.stopsAfterFailure() ? FAILED_FAST : "too little of the budget was left";
     }
     return CaseReport.notRun(rules.cases().get(index), why);
   }

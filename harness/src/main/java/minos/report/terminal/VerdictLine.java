@@ -91,7 +91,7 @@ public final class VerdictLine {
                 .map(name -> realName(name, run))
                 .distinct()
                 .collect(Collectors.joining(","));
-    return " · %s%s · %s x%s%s · %s · seed %s · %s"
+    return " · %s%s · %s x%s%s · %s · seed %s%s"
         .formatted(
             test.clients().workload(),
             key,
@@ -100,7 +100,14 @@ public final class VerdictLine {
             flaws,
             faults,
             test.seed(),
-            counts(run.statistics()));
+            isNotLoaded(run) ? "" : " · " + counts(run.statistics()));
+  }
+
+  /**
+   * Whether the history was too long for the heap, so that its verdict comes from the live check.
+   */
+  private static boolean isNotLoaded(RunReport run) {
+    return run.statistics().ops() == 0 && run.verdict().validity() != Validity.UNKNOWN;
   }
 
   /** The name of a selected fault; {@code kill-one} if {@code kill-leader} never found a leader. */

@@ -57,7 +57,10 @@ record FileTemplateParser(DescriptionContext context, List<String> known) {
       return checked(file.toString(), 1, Files.readString(file).replaceFirst("^\\x{FEFF}", ""));
     } catch (IOException e) {
       throw part.error(
-          target, "is made from '" + source + "', which cannot be read as text in UTF-8");
+          target,
+          "is made from '"
+              + source
+              + "', which cannot be read as text in UTF-8; a single word always names a file");
     }
   }
 

@@ -25,7 +25,7 @@ class SuiteBudgetTest extends SuiteTestFolder {
 
     assertEquals(2, result.code(), result::toString);
     assertEquals(4, report().count(CaseStatus.NOT_RUN));
-    assertTrue(result.out().contains("skipped 4: the budget was used up"), result.out());
+    assertTrue(result.out().contains("skipped 4: too little of the budget was left"), result.out());
   }
 
   /** Each of the first four takes its time, and the fifth would take an hour. */
