@@ -3,6 +3,7 @@ package minos.report;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import minos.check.proof.ViolationExplainer;
 import minos.history.History;
 import minos.history.Op;
@@ -101,7 +102,8 @@ public record OperationSpan(Op invoked, @Nullable Op ended) {
   }
 
   private boolean isInformative(@Nullable Object result) {
-    return !Objects.equals(result, invoked.value()) || invoked.f().equals("read");
+    return !Objects.equals(result, invoked.value())
+        || Set.of("read", "dequeue").contains(invoked.f());
   }
 
   private static String resultText(Op op) {

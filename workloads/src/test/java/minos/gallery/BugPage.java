@@ -51,7 +51,7 @@ final class BugPage {
                     bug.known().report(),
                     bug.fixed().isEmpty() ? "" : bug.fixed()));
         sections.add(section(store, bug));
-        run.filter(FoundBug::isFromQuietMachine).ifPresent(it -> sections.add(time(it)));
+
         if (pictures.contains(picture(id))) {
           sections.add("\n![operations in real time](bugs/%s)\n".formatted(picture(id)));
         }
@@ -104,9 +104,5 @@ final class BugPage {
 
   private static String capital(String text) {
     return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
-  }
-
-  private static String time(FoundBug run) {
-    return "\nA run took " + run.seconds() + " s from its first operation to the verdict.\n";
   }
 }

@@ -5,8 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -18,21 +16,13 @@ import minos.json.JsonTrees;
 /**
  * The last run that found a known bug.
  *
- * @param seconds from the first operation to the verdict
- * @param load of the machine when the run began, as {@link minos.local.MachineLoad} prints it
  * @param contradiction its smallest contradiction, as a table of operations
  */
-record FoundBug(long seconds, String load, String contradiction) {
+record FoundBug(String contradiction) {
   private static final String KNOWN_BUG = "knownBug";
-  private static final String SECONDS = "seconds";
-  private static final String LOAD = "load";
+
   private static final String EXPLANATION = "counterexample.txt";
   private static final String CONTRADICTION = "contradiction";
-
-  /** Whether the load was at most 3; otherwise the time says more about the machine. */
-  boolean isFromQuietMachine() {
-    return load.matches("load [0-3] on .*");
-  }
 
   /** Identifies a bug: its store and version, and what clients see. */
   static String id(String system, String violation) {
@@ -43,12 +33,7 @@ record FoundBug(long seconds, String load, String contradiction) {
   static Map<String, FoundBug> read(String text) throws IOException {
     Map<String, FoundBug> found = new TreeMap<>();
     for (Map.Entry<String, JsonNode> bug : JsonTrees.parse(text).properties()) {
-      found.put(
-          bug.getKey(),
-          new FoundBug(
-              bug.getValue().path(SECONDS).asLong(),
-              bug.getValue().path(LOAD).asText(),
-              lines(bug.getValue().path(CONTRADICTION))));
+      found.put(bug.getKey(), new FoundBug(lines(bug.getValue().path(CONTRADICTION))));
     }
     return found;
   }
@@ -61,11 +46,8 @@ record FoundBug(long seconds, String load, String contradiction) {
     ObjectNode root = JsonTrees.object();
     new TreeMap<>(found)
         .forEach((id, bug) -> {
-          var lines =
-              root.putObject(id)
-                  .put(SECONDS, bug.seconds())
-                  .put(LOAD, bug.load())
-                  .putArray(CONTRADICTION);
+          var lines = root.putObject(id).putArray(CONTRADICTION);
+
           bug.contradiction().lines().forEach(lines::add);
         });
     return JsonTrees.text(root);
@@ -90,12 +72,8 @@ record FoundBug(long seconds, String load, String contradiction) {
 
   /** Reads what a run found from its folder. */
   static FoundBug in(Path folder) throws IOException {
-    JsonNode cluster =
-        JsonTrees.parse(Files.readString(folder.resolve("run.json"))).path("cluster");
-    return new FoundBug(
-        seconds(cluster.path("began").asText(), folder.resolve("verdict.json")),
-        cluster.path("machine").asText(),
-        table(Files.readAllLines(folder.resolve(EXPLANATION))));
+
+    return new FoundBug(table(Files.readAllLines(folder.resolve(EXPLANATION))));
   }
 
   private static boolean isRun(Path file) {
@@ -104,11 +82,6 @@ record FoundBug(long seconds, String load, String contradiction) {
 
   private static String time(Path file) {
     return file.getName(file.getNameCount() - 2).toString();
-  }
-
-  private static long seconds(String began, Path verdict) throws IOException {
-    return Duration.between(Instant.parse(began), Files.getLastModifiedTime(verdict).toInstant())
-        .toSeconds();
   }
 
   /** The part of {@code counterexample.txt} that shows the operations. */
