@@ -77,7 +77,7 @@ final class HuntPrinter {
       subjects.add(flaws == 1 ? "1 flaw" : flaws + " flaws");
     }
     if (flaws < hunted.size()) {
-      subjects.add("the store without a flaw");
+      subjects.add(hasOnlyOwnBugs() ? tested.name() : "the store without a flaw");
     }
     console.say(
         "testing %s, with %s, for at most %s"
@@ -85,19 +85,28 @@ final class HuntPrinter {
                 String.join(" and ", subjects),
                 grounds == 1 ? "one workload" : grounds + " workloads and faults",
                 Durations.label(budget)));
-    console.say(
-        TABLE.line(
-            "flaw",
-            "caught",
-            "of runs (95 %)",
-            "reached",
-            "caught by, earliest first",
-            "median to detection",
-            "shown by"));
+    if (!hasOnlyOwnBugs()) {
+      console.say(
+          TABLE.line(
+              "flaw",
+              "caught",
+              "of runs (95 %)",
+              "reached",
+              "caught by, earliest first",
+              "median to detection",
+              "shown by"));
+    }
+  }
+
+  /** Without flaws to plant, there is nothing to compare in a table. */
+  private boolean hasOnlyOwnBugs() {
+    return tested.flaws().isEmpty();
   }
 
   void print(FlawResult row) {
-    console.say(line(row));
+    if (!hasOnlyOwnBugs()) {
+      console.say(line(row));
+    }
     HuntResultJson.Earlier before = earlier.get(row.flaw());
     if (before != null) {
       comparison(row, before).ifPresent(console::say);
@@ -212,8 +221,9 @@ final class HuntPrinter {
 
   private void printWithoutFlaw(FlawResult none) {
     console.say(
-        "without a flaw: %d %s%s in %s, %d unknown"
+        "%s: %d %s%s in %s, %d unknown"
             .formatted(
+                hasOnlyOwnBugs() ? tested.name() : "without a flaw",
                 none.caught(),
                 tested.simulatesForeignCode() ? "violation" : "false alarm",
                 none.caught() == 1 ? "" : "s",
@@ -287,8 +297,7 @@ final class HuntPrinter {
    * {@code hunt}, which has the other detectors.
    */
   private void printExample(String flaw, FlawResult.Example example) {
-    String subject =
-        flaw.equals(Hunt.NONE) ? "a violation without a flaw was" : flaw + " was first";
+    String subject = flaw.equals(Hunt.NONE) ? "a violation was" : flaw + " was first";
     console.say(
         "%s caught by %s: %s".formatted(subject, example.firstDetector().label(), example.what()));
     if (flaw.equals(Hunt.NONE) && !example.detectors().contains(BugDetector.HISTORY)) {
