@@ -291,13 +291,17 @@ final class LoadPhase {
     Optional<String> why =
         live.flatMap(LiveChecker::violation)
             .filter(found -> request.failFast())
-            .map(
-                found -> "The run was stopped at %s. %s".formatted(found.seen(), found.sentence()));
+            .map(found ->
+                "%s at %s. %s".formatted(RunTrustCheck.STOPPED, found.seen(), found.sentence()));
     return why.map(reason ->
             new Verdict(
                 runVerdict.validity().and(Validity.UNKNOWN),
                 RunVerdicts.RUN,
-                Stream.concat(Stream.of(reason), runVerdict.reasons().stream()).toList(),
+                Stream.concat(
+                        Stream.of(reason),
+                        runVerdict.reasons().stream()
+                            .filter(other -> !other.startsWith(RunTrustCheck.STOPPED)))
+                    .toList(),
                 runVerdict.parts()))
         .orElse(runVerdict);
   }

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cluster.Grudge;
+import minos.fault.target.ExplicitTargetNodes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +71,10 @@ public record FaultRecord(
 
   /** The name of what really happened: {@code kill-one} if {@code kill-leader} found no leader. */
   public String label() {
+    // Only one minority may lose data in a run, so a node of it takes the place of another.
+    if (fault.losesData() && fault.scope() instanceof ExplicitTargetNodes && !nodes().isEmpty()) {
+      return Fault.on(fault.type(), nodes().stream().sorted().toList()).label();
+    }
     return (exposure.missedLeader() ? fault.withoutLeader() : fault).label();
   }
 

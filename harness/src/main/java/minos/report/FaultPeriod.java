@@ -2,6 +2,7 @@ package minos.report;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,6 +67,28 @@ public record FaultPeriod(
         Objects.requireNonNullElse(fault.healedNanos(), Math.max(end, fault.askedNanos())),
         new Proof(fault.proven(), fault.healed(), evidence),
         fault.exposure());
+  }
+
+  /**
+   * Joins periods that overlap, so that no time counts twice; each has the name of its first fault.
+   */
+  public static List<FaultPeriod> merged(List<FaultPeriod> faults) {
+    List<FaultPeriod> merged = new ArrayList<>();
+    for (FaultPeriod next :
+        faults.stream().sorted(Comparator.comparingLong(FaultPeriod::from)).toList()) {
+      FaultPeriod first =
+          !merged.isEmpty() && merged.getLast().to > next.from ? merged.removeLast() : next;
+      merged.add(
+          new FaultPeriod(
+              first.kind,
+              first.label,
+              first.requested,
+              first.from,
+              Math.max(first.to, next.to),
+              first.proof,
+              first.exposure));
+    }
+    return merged;
   }
 
   /** Whether it hit what it was aimed at. */

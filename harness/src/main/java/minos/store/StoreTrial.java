@@ -221,7 +221,10 @@ public record StoreTrial(StoreDescription store) {
     listener.started(
         store.hasRoles() ? node + " (" + role.name() + ")" : node,
         (role.hasImage() && !role.hasCommand() ? "started by its image " : "")
-            + masked(String.join(" ", role.initial(node).server().words(places.ofServer(node)))),
+            + masked(
+                role.initial(node).server().words(places.ofServer(node)).stream()
+                    .map(word -> word.isEmpty() ? "''" : word)
+                    .collect(Collectors.joining(" "))),
         addresses(places.fromHere(node)));
   }
 

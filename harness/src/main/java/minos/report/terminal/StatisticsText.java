@@ -59,7 +59,8 @@ public final class StatisticsText {
   private static String family(String family, List<FaultPeriod> faults, Availability progress) {
     long proven = faults.stream().filter(fault -> fault.proof().proven()).count();
     long healed = faults.stream().filter(fault -> fault.proof().healed()).count();
-    long nanos = faults.stream().mapToLong(fault -> fault.to() - fault.from()).sum();
+    List<FaultPeriod> apart = FaultPeriod.merged(faults);
+    long nanos = apart.stream().mapToLong(fault -> fault.to() - fault.from()).sum();
     return String.format(
         Locale.ROOT,
         "%s: %d requested, %d proven, %d healed, active for %s; %s",
@@ -68,7 +69,7 @@ public final class StatisticsText {
         proven,
         healed,
         Durations.readable(nanos),
-        recovery(faults, progress));
+        recovery(apart, progress));
   }
 
   private static String recovery(List<FaultPeriod> faults, Availability progress) {

@@ -16,6 +16,9 @@ import minos.run.RunResult;
  * nodes did not serve clients, its result is unknown instead of valid.
  */
 public final class RunTrustCheck {
+  /** How the reason begins that a run is incomplete. */
+  public static final String STOPPED = "The run was stopped";
+
   private static final double NANOS_PER_SECOND = 1e9;
   private static final String FAULTS = "faults";
   private static final String NODES = "nodes";
@@ -119,8 +122,8 @@ public final class RunTrustCheck {
       return reasons;
     }
     String stopped =
-        "The run was stopped after %s, before it was complete."
-            .formatted(seconds(result.phases().getFirst().endNanos()));
+        "%s after %s, before it was complete."
+            .formatted(STOPPED, seconds(result.phases().getFirst().endNanos()));
     return Stream.concat(reasons.stream(), Stream.of(stopped)).toList();
   }
 
