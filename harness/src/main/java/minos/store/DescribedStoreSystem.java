@@ -10,8 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cluster.BrokenOff;
@@ -29,15 +27,10 @@ import minos.cluster.World;
 import minos.fault.Fault;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.SchedulePattern;
-import minos.host.cluster.ServerCluster;
-import minos.host.cluster.StoreAdapter;
-import minos.process.ClientPrograms;
 import minos.run.Workload;
 import minos.run.WorkloadSource;
-import minos.store.adapter.DescribedStoreAdapter;
 import minos.store.client.RunKeys;
 import minos.store.description.Attachment;
-import minos.store.description.ClusterPlaceholders;
 import minos.store.description.StoreDescription;
 import minos.store.description.StoreWorkloads;
 import minos.store.parse.StoreDescriptionParser;
@@ -341,48 +334,12 @@ public class DescribedStoreSystem implements SystemUnderTest, WorkloadSource {
     StoreDescription described =
         store.orElseThrow(
             () -> new ClusterFailed("--system exec needs a store description; add --program FILE"));
-    return start(
+    return DescribedClusterStarter.start(
         described,
         described.clients().program().isPresent(),
         new RunKeys(described),
         setup,
         time,
         servers -> {});
-  }
-
-  /**
-   * @param runsClientPrograms whether the cluster starts the client program of the store
-   * @param reached receives the addresses of the servers
-   */
-  static Cluster start(
-      StoreDescription described,
-      boolean runsClientPrograms,
-      RunKeys keys,
-      Setup setup,
-      Time time,
-      Consumer<ClusterPlaceholders> reached)
-      throws ClusterFailed {
-    StoreDescription store = described.withNodes(setup.nodes());
-    if (store.clients().driver().isPresent()) {
-      store.clients().driver().get().requireAvailable();
-    }
-    StoreWorld world = StoreWorld.of(setup.deployment().world());
-    Optional<ClientPrograms> programs =
-        runsClientPrograms ? Optional.of(new ClientPrograms()) : Optional.empty();
-    try {
-      StoreWorld.Prepared prepared = world.prepare(store, setup, time);
-      reached.accept(prepared.cluster());
-      Supplier<StoreAdapter> adapter =
-          () -> new DescribedStoreAdapter(setup, prepared, programs, keys, time);
-      return store.attached().isPresent()
-          ? new AttachedCluster(prepared, adapter, keys, time, setup.progress())
-          : new ServerCluster(prepared.servers(), adapter, time, setup.progress());
-    } catch (ClusterFailed e) {
-      programs.ifPresent(ClientPrograms::close);
-      throw world.explain(e, store, setup);
-    } catch (RuntimeException e) {
-      programs.ifPresent(ClientPrograms::close);
-      throw e;
-    }
   }
 }

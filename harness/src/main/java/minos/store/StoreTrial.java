@@ -180,7 +180,7 @@ public record StoreTrial(StoreDescription store) {
     AtomicReference<ClusterPlaceholders> reached = new AtomicReference<>();
     RunKeys keys = new RunKeys(store);
     try (Cluster cluster =
-        DescribedStoreSystem.start(store, false, keys, setup, new RealTime(), reached::set)) {
+        DescribedClusterStarter.start(store, false, keys, setup, new RealTime(), reached::set)) {
       ClusterPlaceholders places = reached.get();
       cluster
           .roles()

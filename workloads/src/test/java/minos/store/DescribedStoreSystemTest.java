@@ -133,7 +133,7 @@ class DescribedStoreSystemTest {
     assertThrows(
         ClusterFailed.class,
         () ->
-            DescribedStoreSystem.start(
+            DescribedClusterStarter.start(
                 store, true, new RunKeys(store), setup, new RealTime(), servers -> {}));
 
     assertEquals(

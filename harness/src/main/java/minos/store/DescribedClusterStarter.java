@@ -1,0 +1,58 @@
+package minos.store;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import minos.cluster.Cluster;
+import minos.cluster.ClusterFailed;
+import minos.cluster.SystemUnderTest.Setup;
+import minos.host.cluster.ServerCluster;
+import minos.host.cluster.StoreAdapter;
+import minos.process.ClientPrograms;
+import minos.store.adapter.DescribedStoreAdapter;
+import minos.store.client.RunKeys;
+import minos.store.description.ClusterPlaceholders;
+import minos.store.description.StoreDescription;
+import minos.store.world.StoreWorld;
+import minos.time.Time;
+
+/** Starts the servers and the client programs of a described store, in any {@link StoreWorld}. */
+final class DescribedClusterStarter {
+  private DescribedClusterStarter() {}
+
+  /**
+   * @param runsClientPrograms whether the cluster starts the client program of the store
+   * @param reached receives the addresses of the servers
+   */
+  static Cluster start(
+      StoreDescription described,
+      boolean runsClientPrograms,
+      RunKeys keys,
+      Setup setup,
+      Time time,
+      Consumer<ClusterPlaceholders> reached)
+      throws ClusterFailed {
+    StoreDescription store = described.withNodes(setup.nodes());
+    if (store.clients().driver().isPresent()) {
+      store.clients().driver().get().requireAvailable();
+    }
+    StoreWorld world = StoreWorld.of(setup.deployment().world());
+    Optional<ClientPrograms> programs =
+        runsClientPrograms ? Optional.of(new ClientPrograms()) : Optional.empty();
+    try {
+      StoreWorld.Prepared prepared = world.prepare(store, setup, time);
+      reached.accept(prepared.cluster());
+      Supplier<StoreAdapter> adapter =
+          () -> new DescribedStoreAdapter(setup, prepared, programs, keys, time);
+      return store.attached().isPresent()
+          ? new AttachedCluster(prepared, adapter, keys, time, setup.progress())
+          : new ServerCluster(prepared.servers(), adapter, time, setup.progress());
+    } catch (ClusterFailed e) {
+      programs.ifPresent(ClientPrograms::close);
+      throw world.explain(e, store, setup);
+    } catch (RuntimeException e) {
+      programs.ifPresent(ClientPrograms::close);
+      throw e;
+    }
+  }
+}
