@@ -44,7 +44,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "hunt",
-    header = "Run many short simulated tests: find new bugs, or count planted ones.",
+    header = "Run many short simulations, for new or planted bugs.",
     description = {
       "",
       "Plants one known bug after another in simulated nodes and counts how often it is caught: by"
