@@ -39,7 +39,7 @@ class KilledRunTest {
             assertTrue(check.said().contains("was aborted before its verdict"), check.said());
             assertEquals(0, exit, next.said());
             assertTrue(
-                next.complaints().contains(killed.run() + ": 3 containers, 3 volumes, 1 network"),
+                next.said().contains(killed.run() + ": 3 containers, 3 volumes, 1 network"),
                 next.said());
             assertEquals(List.of(), InEngine.of(killed.run()));
           }

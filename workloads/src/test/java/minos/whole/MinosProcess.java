@@ -109,9 +109,14 @@ record MinosProcess(Process process, Path results, Path transcript) implements A
     return read(transcript);
   }
 
-  /** The lines that tell of something wrong. */
+  /**
+   * The lines that tell of something wrong; leftovers may be those of a test in another process.
+   */
   String complaints() {
-    return said().lines().filter(line -> line.startsWith("minos: ")).collect(joining("\n"));
+    return said()
+        .lines()
+        .filter(line -> line.startsWith("minos: ") && !line.contains("removed leftovers of"))
+        .collect(joining("\n"));
   }
 
   void awaitSaid(String text) {
