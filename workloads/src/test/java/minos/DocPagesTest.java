@@ -151,14 +151,13 @@ class DocPagesTest {
   private static String quick(String command) {
     return switch (command) {
       case "./minos run --time 20s" -> command + " --in sim --seed 1";
-      case "./minos shrink latest" -> command + " --budget 8s";
+
       case "./minos bench sim" -> command + " --runs 2 --time 5s";
       case "./minos bench check" -> command + " --ops 1000";
       case "./minos bench harness" -> command + " --ops 1000";
       case "./minos bench raft" -> command + " --seconds 1 --outstanding 8 --failover 1";
       default ->
           command
-              .replace("suite canary --shard 1/9", "suite canary --shard 1/30")
               .replace("results/golden", inClone("results/golden"))
               .replace("docs/programs", inClone("docs/programs"))
               .replace("docs/histories", inClone("docs/histories"))

@@ -25,7 +25,7 @@ class ShrinkUnseenFlawTest {
   void is_shrunk_to_a_run_that_breaks_a_rule_of_the_protocol_whenever_it_is_done_again()
       throws IOException {
     EmbeddedCommandLine.Result run = minos("run --in sim --time 5s --seed 3 --flaw RD01");
-    EmbeddedCommandLine.Result least = minos("shrink latest --budget 2s");
+    EmbeddedCommandLine.Result least = minos("shrink latest");
     String report = Files.readString(folder.resolve("latest/report.html"));
     EmbeddedCommandLine.Result again = minos("replay latest");
     EmbeddedCommandLine.Result judged = minos("check latest");

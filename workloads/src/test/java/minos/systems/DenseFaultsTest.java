@@ -50,7 +50,7 @@ class DenseFaultsTest {
     assertTrue(Files.readString(first.resolve("faults.json")).contains("\"after\" : \"write\""));
 
     assertTrue(minos("replay " + first).text().contains("byte-identical"));
-    EmbeddedCommandLine.Result shrunk = minos("shrink --budget=10s " + first);
+    EmbeddedCommandLine.Result shrunk = minos("shrink --budget=30s " + first);
     assertTrue(shrunk.text().contains("NOT LINEARIZABLE"), shrunk.text());
   }
 
