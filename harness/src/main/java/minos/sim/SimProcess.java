@@ -14,7 +14,6 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import minos.cluster.Node;
 import minos.disk.Disk;
-import minos.disk.SimulatedDisk;
 import minos.history.Op;
 import minos.link.PartitionPacketFilter;
 import minos.time.Time;
@@ -40,6 +39,7 @@ final class SimProcess implements SimProgramEnvironment {
 
   private long blockedUntil;
   private @Nullable Disk disk;
+  private @Nullable SimDiskThread diskThread;
   private @Nullable RuntimeException crashed;
 
   /** Tasks that became due while the process was paused or blocked, in order. */
@@ -217,19 +217,22 @@ final class SimProcess implements SimProgramEnvironment {
   @Override
   public Disk disk() {
     if (disk == null) {
-      disk = new BlockingFsyncDisk(backgroundDisk(), this::beginFsync);
+      disk = new BlockingFsyncDisk(identity.machine.disk(), this::beginFsync);
     }
     return disk;
   }
 
   @Override
-  public SimulatedDisk backgroundDisk() {
-    return identity.machine.disk();
+  public SimDiskThread diskThread() {
+    if (diskThread == null) {
+      diskThread = new SimDiskThread(this, identity.machine.disk(), this::drawFsyncNanos);
+    }
+    return diskThread;
   }
 
   private void beginFsync() {
     long now = world.time().nanos();
-    blockedUntil = Math.max(now, blockedUntil) + drawForceNanos();
+    blockedUntil = Math.max(now, blockedUntil) + drawFsyncNanos();
     fsyncs.add(new ArrayList<>());
     world.time().after(blockedUntil - now, this::endFsync);
   }
@@ -239,7 +242,7 @@ final class SimProcess implements SimProgramEnvironment {
       return;
     }
     try {
-      backgroundDisk().finishFsyncs();
+      identity.machine.disk().finishFsyncs();
     } catch (IOException | RuntimeException e) {
       failed.accept(e);
       return;
@@ -279,9 +282,8 @@ final class SimProcess implements SimProgramEnvironment {
     }
   }
 
-  @Override
-  public long drawForceNanos() {
-    return world.settings().force().draw(random) + backgroundDisk().slowNanos();
+  private long drawFsyncNanos() {
+    return world.settings().force().draw(random) + identity.machine.disk().slowNanos();
   }
 
   @Override

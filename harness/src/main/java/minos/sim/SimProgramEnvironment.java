@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import minos.disk.Disk;
-import minos.disk.SimulatedDisk;
 import minos.time.Time;
 
 /** The environment of a simulated program: clock, timers, network, disk and log of one process. */
@@ -45,13 +44,9 @@ public interface SimProgramEnvironment {
   Disk disk();
 
   /**
-   * The same disk, for programs that fsync on another thread: they decide when an fsync is over, by
-   * {@link #drawForceNanos}. A program uses only one of the two.
+   * The same disk, for programs that fsync on another thread. A program uses only one of the two.
    */
-  SimulatedDisk backgroundDisk();
-
-  /** Draws the duration of an fsync. */
-  long drawForceNanos();
+  SimDiskThread diskThread();
 
   /**
    * Ends the process after this step, as an exception of the step does; it sends nothing more. For

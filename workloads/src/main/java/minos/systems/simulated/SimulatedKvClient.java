@@ -14,19 +14,17 @@ import minos.client.ClientResponse;
 import minos.history.Op;
 import minos.raft.NodeId;
 import minos.raft.RaftRules;
+import minos.sim.SimAlarm;
 import minos.sim.SimClient;
 import minos.sim.SimProgramEnvironment;
 import minos.systems.kv.KvOperationTranslator;
-import minos.time.Time;
-import org.jspecify.annotations.Nullable;
 
 /** The client of the reference store in the simulation. */
 final class SimulatedKvClient implements SimClient {
   private final SimProgramEnvironment host;
   private final ClientCore core;
   private final boolean readsAnywhere;
-  private Time.@Nullable Timer wake;
-  private long wakeAt;
+  private final SimAlarm alarm;
   private final Map<Long, Open> open = new HashMap<>();
   private long lastCall;
   private Optional<String> answeredBy = Optional.empty();
@@ -49,6 +47,7 @@ final class SimulatedKvClient implements SimClient {
     Collections.shuffle(shuffled, new Random(host.random().nextLong()));
     this.core =
         new ClientCore(shuffled, limit, patience, rules, host.random().nextLong(), host.nanos());
+    this.alarm = new SimAlarm(host, core::nextDeadlineNanos, this::onAlarm);
   }
 
   @Override
@@ -85,37 +84,25 @@ final class SimulatedKvClient implements SimClient {
     step(new ClientCore.Event.Unreachable(new NodeId(node), "connection refused"));
   }
 
-  /**
-   * Passes an event to the core after a tick, since the core only knows the time of its last tick.
-   */
-  private void step(ClientCore.Event event) {
-    List<ClientCore.Effect> effects = new ArrayList<>();
-    core.step(new ClientCore.Event.Tick(host.nanos()), effects::add);
-    core.step(event, effects::add);
-    settle(effects);
-  }
-
-  private void onWake() {
-    wake = null;
+  private void onAlarm() {
     if (open.size() > 1) {
       answeredBy = Optional.empty(); // It may have answered another operation.
     }
-    List<ClientCore.Effect> effects = new ArrayList<>();
-    core.step(new ClientCore.Event.Tick(host.nanos()), effects::add);
-    settle(effects);
+    step();
   }
 
-  /** Performs the effects after the step, since a completion may start the next operation. */
-  private void settle(List<ClientCore.Effect> effects) {
-    effects.forEach(this::perform);
-    long deadline = core.nextDeadlineNanos();
-    if (deadline != Long.MAX_VALUE && (wake == null || deadline < wakeAt)) {
-      if (wake != null) {
-        wake.cancel();
-      }
-      wakeAt = deadline;
-      wake = host.after(deadline - host.nanos(), this::onWake);
+  /**
+   * Ticks first, since the core only knows the time of its last tick. Performs the effects last,
+   * since a completion may start the next operation.
+   */
+  private void step(ClientCore.Event... events) {
+    List<ClientCore.Effect> effects = new ArrayList<>();
+    core.step(new ClientCore.Event.Tick(host.nanos()), effects::add);
+    for (ClientCore.Event event : events) {
+      core.step(event, effects::add);
     }
+    effects.forEach(this::perform);
+    alarm.update();
   }
 
   private void perform(ClientCore.Effect effect) {

@@ -1,14 +1,12 @@
 package minos.systems.simulated;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import minos.client.ClientRequest;
-import minos.disk.SimulatedDisk;
 import minos.kv.StateMachine;
 import minos.node.EventRecorder;
 import minos.node.events.NodeEvent;
@@ -29,10 +27,10 @@ import minos.raft.RaftConfig;
 import minos.raft.RaftCore;
 import minos.raft.RaftRules;
 import minos.raft.Role;
+import minos.sim.SimAlarm;
+import minos.sim.SimDiskThread;
 import minos.sim.SimProgram;
 import minos.sim.SimProgramEnvironment;
-import minos.time.Time;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a {@link Replica} of the reference store in the simulation.
@@ -51,7 +49,8 @@ public final class SimulatedKvServer implements SimProgram {
   private static final String EVENTS = "events.jsonl";
 
   private final SimProgramEnvironment host;
-  private final SimulatedDisk disk;
+  private final SimDiskThread disk;
+  private final SimAlarm alarm;
   private final RaftRules rules;
   private final DurableLog log;
   private final QueuedSnapshotOperations snapshots;
@@ -59,20 +58,13 @@ public final class SimulatedKvServer implements SimProgram {
   private final EventRecorder observer;
   private final long incarnation;
   private final int pace;
+  private final Optional<MonitoredServer> watched;
 
   private long staged;
-  private long forced;
-  private boolean forcing;
+  private long committed;
   private boolean retryScheduled;
   private boolean busy;
   private long ticked;
-  private Time.@Nullable Timer wake;
-  private long wakeAt;
-
-  /** When the timer for {@link #wakeAt} should fire, by the clock of the host. */
-  private long wakeDue;
-
-  private final Optional<MonitoredServer> watched;
 
   SimulatedKvServer(
       SimProgramEnvironment host,
@@ -83,29 +75,31 @@ public final class SimulatedKvServer implements SimProgram {
       throws IOException {
     this.watched = watched;
     this.host = host;
-    this.disk = host.backgroundDisk();
+    this.disk = host.diskThread();
     this.rules = rules;
     this.pace = tuning.pace();
     NodeId self = new NodeId(host.name());
 
-    this.incarnation = IdentityFile.of(disk, host.random().nextLong());
+    this.incarnation = IdentityFile.of(disk.files(), host.random().nextLong());
     DurableLog.Settings settings =
         new DurableLog.Settings(
             self, host.random().nextLong(), tuning.segmentBytes(), servers.size() > 1, rules);
-    ServerStorage memory = ServerStorage.open(disk, settings, host::log);
+    ServerStorage memory = ServerStorage.open(disk.files(), settings, host::log);
     this.log = memory.log();
     StateMachine machine = QueuedSnapshotOperations.machineOf(memory.snapshots(), rules);
-    disk.beginSlowFsyncs();
+
     this.ticked = rules.timeNanos(host.nanos(), host.wallNanos());
     this.observer = new EventRecorder(self, host::nanos, event -> write(self, event), host::log);
     observer.started();
-    SnapshotStepRunner steps = new SnapshotStepRunner(host);
+
     this.snapshots =
-        new QueuedSnapshotOperations(memory.snapshots(), rules, steps::add, this::send, this::tell);
+        new QueuedSnapshotOperations(
+            memory.snapshots(), rules, step -> disk.queue(step::run), this::send, this::tell);
     RaftConfig config = tuning.config(self, servers, incarnation, host.random().nextLong());
     this.replica =
         new Replica(
             new RaftCore(config, memory.durable(), rules, ticked), machine, new SimulatedIo());
+    this.alarm = new SimAlarm(host, () -> host.nanos() + nanosToDeadline(), this::onAlarm);
     watched.ifPresent(seen -> seen.onStart(incarnation, memory.durable(), replica, host::nanos));
     settle();
     if (tuning.slowToApply()) {
@@ -117,9 +111,7 @@ public final class SimulatedKvServer implements SimProgram {
   private void toggleBusy() {
     busy = !busy;
     if (!busy) {
-      passTime();
-      replica.catchUp();
-      settle();
+      tell(Replica::catchUp);
     }
     host.after(host.random().nextLong(APPLY_PAUSE_NANOS), this::toggleBusy);
   }
@@ -177,84 +169,55 @@ public final class SimulatedKvServer implements SimProgram {
     long now = nanos();
     if (now > ticked) {
       ticked = now;
-      long late = wake == null ? 0 : host.nanos() - wakeDue;
+
       watched.ifPresentOrElse(
-          seen -> seen.onTick(late, () -> replica.tick(now)), () -> replica.tick(now));
+          seen -> seen.onTick(alarm.lateNanos(), () -> replica.tick(now)), () -> replica.tick(now));
     }
   }
 
-  /** Starts an fsync and sets the timer if needed. */
-  private void settle() {
-    if (!forcing && staged > forced) {
-      beginForce(staged);
-    }
-    long deadline = replica.nextDeadlineNanos();
-    if (wake == null || deadline < wakeAt) {
-      if (wake != null) {
-        wake.cancel();
-      }
-      wakeAt = deadline;
-      long wait = deadline - nanos();
-      wakeDue = host.nanos() + wait;
-      wake = host.after(wait, this::onWake);
-    }
+  private long nanosToDeadline() {
+    return replica.nextDeadlineNanos() - nanos();
   }
 
-  /** Sets the timer again only after it has fired, since most deadlines are postponed. */
-  private void onWake() {
-    if (replica.nextDeadlineNanos() <= nanos()) {
+  private void onAlarm() {
+    if (nanosToDeadline() <= 0) {
       passTime();
     }
-    wake = null;
     settle();
   }
 
-  private void beginForce(long upTo) {
-    forcing = true;
-    crashIfFails(log::commit);
-    host.after(host.drawForceNanos(), () -> endForce(upTo));
+  /** Ends each step: starts an fsync and sets the alarm if needed. */
+  private void settle() {
+    if (!disk.isCommitting() && staged > committed) {
+      committed = staged;
+      disk.commit(log::commit, this::onDurable);
+    }
+    alarm.update();
+  }
+
+  private void onDurable() {
+    passTime();
+    disk.run(this::allocateSegment);
+    watched.ifPresent(seen -> seen.onForced(committed));
+    replica.persisted(committed);
+    settle();
   }
 
   /** Allocates the next segment, as the disk thread of a real server does. */
-  private void prepare() {
-    try {
-      if (log.prepare(() -> {}).isPresent() && !retryScheduled) {
-        retryScheduled = true;
-        host.after(RETRY_NANOS, this::retryAllocation);
-      }
-      replica.diskSpaceChanged(log.space());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  private void allocateSegment() throws IOException {
+    if (log.prepare(() -> {}).isPresent() && !retryScheduled) {
+      retryScheduled = true;
+      host.after(
+          RETRY_NANOS,
+          () -> {
+            retryScheduled = false;
+            tell(any -> disk.run(this::allocateSegment));
+          });
     }
+    replica.diskSpaceChanged(log.space());
   }
 
-  private void retryAllocation() {
-    retryScheduled = false;
-    passTime();
-    prepare();
-    settle();
-  }
-
-  private void endForce(long upTo) {
-    crashIfFails(disk::finishFsyncs);
-    forcing = false;
-    forced = upTo;
-    passTime();
-    prepare();
-    watched.ifPresent(seen -> seen.onForced(upTo));
-    replica.persisted(upTo);
-    settle();
-  }
-
-  /** Performs an operation on the disk; if it fails, the server crashes, as a real one does. */
-  static void crashIfFails(SimulatedDisk.Work work) {
-    try {
-      work.run();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
+  /** One step of the replica. */
   private void tell(Consumer<Replica> input) {
     passTime();
     input.accept(replica);
@@ -281,12 +244,12 @@ public final class SimulatedKvServer implements SimProgram {
 
     @Override
     public void compact(EntryId upTo) {
-      crashIfFails(() -> log.compact(upTo));
+      disk.run(() -> log.compact(upTo));
     }
 
     @Override
     public void resetLog(EntryId at) {
-      crashIfFails(() -> log.reset(at));
+      disk.run(() -> log.reset(at));
     }
 
     @Override

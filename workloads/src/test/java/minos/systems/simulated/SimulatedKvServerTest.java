@@ -214,7 +214,7 @@ class SimulatedKvServerTest {
 
     @Override
     public SimulatedKvServer boot(SimProgramEnvironment host) throws IOException {
-      disks.add(host.backgroundDisk());
+      disks.add((SimulatedDisk) host.diskThread().files());
       return store.boot(host);
     }
 

@@ -1,0 +1,51 @@
+package minos.sim;
+
+import java.util.function.LongSupplier;
+import minos.time.Time;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Wakes a program whose protocol has no timers, but names its next deadline and wants a tick then.
+ */
+public final class SimAlarm {
+  private final SimProgramEnvironment host;
+  private final LongSupplier deadline;
+  private final Runnable wake;
+  private Time.@Nullable Timer timer;
+  private long dueNanos;
+
+  /**
+   * @param deadline by {@link SimProgramEnvironment#nanos}; {@link Long#MAX_VALUE} if there is none
+   * @param wake also called at a deadline that has been postponed since
+   */
+  public SimAlarm(SimProgramEnvironment host, LongSupplier deadline, Runnable wake) {
+    this.host = host;
+    this.deadline = deadline;
+    this.wake = wake;
+  }
+
+  /** To be called after each step of the program. */
+  public void update() {
+    long next = deadline.getAsLong();
+    // Nearly every message postpones a deadline; a new timer for each would slow the simulation.
+    if (next == Long.MAX_VALUE || (timer != null && next >= dueNanos)) {
+      return;
+    }
+    if (timer != null) {
+      timer.cancel();
+    }
+    dueNanos = next;
+    timer = host.after(next - host.nanos(), this::ring);
+  }
+
+  /** How long ago the program should have been woken, as after a pause; 0 if it is in time. */
+  public long lateNanos() {
+    return timer == null ? 0 : Math.max(0, host.nanos() - dueNanos);
+  }
+
+  private void ring() {
+    wake.run();
+    timer = null;
+    update();
+  }
+}

@@ -1,0 +1,87 @@
+package minos.sim;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.LongSupplier;
+import minos.disk.Disk;
+import minos.disk.SimulatedDisk;
+import minos.disk.SimulatedDisk.Work;
+
+/**
+ * Stands for the threads on which a program writes, so that it handles messages during an fsync.
+ * Work that fails ends the process.
+ */
+public final class SimDiskThread {
+  private final SimProgramEnvironment host;
+  private final SimulatedDisk disk;
+  private final LongSupplier fsyncNanos;
+  private final Deque<Work> queued = new ArrayDeque<>();
+  private boolean isCommitting;
+
+  SimDiskThread(SimProgramEnvironment host, SimulatedDisk disk, LongSupplier fsyncNanos) {
+    this.host = host;
+    this.disk = disk;
+    this.fsyncNanos = fsyncNanos;
+  }
+
+  /** The files of the node. While the program recovers from them, fsyncs take no time. */
+  public Disk files() {
+    return disk;
+  }
+
+  /** Runs work now. Its last fsync takes effect when the next one begins, or a commit ends. */
+  public void run(Work work) {
+    disk.beginSlowFsyncs();
+    try {
+      work.run();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Runs work now, such as an append to a log, and {@code durable} when its fsyncs have taken
+   * effect. A power loss in between may take what it wrote.
+   *
+   * @throws IllegalStateException if the commit before has not ended
+   */
+  public void commit(Work work, Runnable durable) {
+    if (isCommitting) {
+      throw new IllegalStateException(host.name() + " began a commit during another one");
+    }
+    isCommitting = true;
+    run(work);
+    host.after(
+        fsyncNanos.getAsLong(),
+        () -> {
+          run(disk::finishFsyncs);
+          isCommitting = false;
+          durable.run();
+        });
+  }
+
+  public boolean isCommitting() {
+    return isCommitting;
+  }
+
+  /**
+   * Runs work beside the commits, such as a step of a snapshot: after all work that was queued
+   * before, and the time of one fsync.
+   */
+  public void queue(Work work) {
+    queued.addLast(work);
+    if (queued.size() == 1) {
+      host.after(fsyncNanos.getAsLong(), this::runQueued);
+    }
+  }
+
+  private void runQueued() {
+    run(() -> disk.withInstantFsyncs(queued.getFirst()));
+    queued.removeFirst();
+    if (!queued.isEmpty()) {
+      host.after(fsyncNanos.getAsLong(), this::runQueued);
+    }
+  }
+}
