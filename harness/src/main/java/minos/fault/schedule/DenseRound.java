@@ -120,7 +120,9 @@ final class DenseRound {
     await(Kind.WRITE, Purpose.TRIGGER);
     int moves = MOVES_MIN + draw().below(style.movesMax() - MOVES_MIN + 1);
     for (int move = 0; move < moves; move++) {
-      if (!move(side())) {
+      if (canFreeze() && chance(style.freezes())) {
+        freeze();
+      } else if (!move(side())) {
         break;
       }
     }
@@ -178,6 +180,29 @@ final class DenseRound {
       awaitNextMove(losesLeader);
     }
     return !damages;
+  }
+
+  private boolean canFreeze() {
+    return faults.has(FaultType::isBetweenNodes) && faults.has(DenseRound::isPause);
+  }
+
+  /**
+   * Pauses the leader, and lets it go on only when it is cut off and replaced. After a plain pause
+   * it finds the messages of its successor, and steps down before it can answer a client as if no
+   * time had passed.
+   */
+  private void freeze() {
+    DenseStep resume = inject(faults.draw(DenseRound::isPause).orElseThrow(), DenseTargets::leader);
+    DenseStep heal =
+        inject(faults.draw(FaultType::isBetweenNodes).orElseThrow(), DenseTargets::paused);
+    steps.addAll(ofMove);
+    ofMove.clear();
+    ofMove.add(heal);
+    awaitElection();
+    await(Kind.WRITE, Purpose.TRIGGER);
+    steps.add(new DenseStep.Pause(0.1, 0)); // for the reads that clients send to the former leader
+    steps.add(resume);
+    steps.add(new DenseStep.Pause(0.25, 0));
   }
 
   /** Returns whether the others have to elect a leader. */
@@ -280,6 +305,10 @@ final class DenseRound {
 
   private static Predicate<FaultType> is(Use use) {
     return type -> Use.of(type) == use;
+  }
+
+  private static boolean isPause(FaultType type) {
+    return type.family() == Family.PAUSE;
   }
 
   private boolean chance(int percent) {

@@ -103,6 +103,16 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
     return separated(type, NamedPartitionShape.LEADER, side);
   }
 
+  /** Cuts off the nodes that were paused last; the leader if no pause has taken effect. */
+  Fault paused(FaultType type) {
+    return view.active().reversed().stream()
+        .filter(fault -> fault.fault().family() == Fault.Family.PAUSE)
+        .findFirst()
+        .map(pause -> pause.nodes().stream().sorted().toList())
+        .map(side -> separated(type, new ExplicitTargetNodes(side), side))
+        .orElseGet(() -> leader(type));
+  }
+
   /** Takes as many followers away as the leader can do without. */
   Fault followers(FaultType type) {
     List<String> side = followers().stream().limit(minority()).toList();

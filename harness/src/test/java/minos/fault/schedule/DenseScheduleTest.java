@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import minos.cluster.Capability;
 import minos.cluster.Deployment;
 import minos.cluster.Roles;
@@ -45,27 +46,28 @@ class DenseScheduleTest {
    * A store that elects a leader, and acknowledges a write, some time after the schedule has begun
    * to wait for it.
    */
-  private static List<FaultAction> actions(
-      String faults, int nodes, long electionNanos, long seed) {
+  private static List<Next> steps(String faults, int nodes, long electionNanos, long seed) {
     List<NamedFaults> kinds = NamedFaults.parse(faults, new FaultSupport(nodes, Map.of()));
     List<NamedFaults> untested = new ArrayList<>(kinds);
     FaultSchedule schedule =
         DenseSchedule.of(
             kinds, Roles.alike(Deployment.nodeNames(nodes)), Optional.empty(), new Seed(seed));
     Map<Kind, StoreView.Seen> events = new EnumMap<>(Kind.class);
-    List<FaultAction> actions = new ArrayList<>();
+    List<Next> steps = new ArrayList<>();
     for (long now = 0; now < MINUTE; ) {
-      switch (schedule
-          .seeing(
-              new StoreView(
-                  Optional.of("n2"),
-                  Map.copyOf(events),
-                  List.of(),
-                  List.copyOf(untested),
-                  6 * electionNanos))
-          .next(now)) {
+      Next next =
+          schedule
+              .seeing(
+                  new StoreView(
+                      Optional.of("n2"),
+                      Map.copyOf(events),
+                      List.of(),
+                      List.copyOf(untested),
+                      6 * electionNanos))
+              .next(now);
+      steps.add(next);
+      switch (next) {
         case Next.Begin begin -> {
-          actions.add(begin.action());
           untested.removeIf(kind ->
               begin.action() instanceof FaultAction.Inject inject && kind.covers(inject.fault()));
           schedule = begin.rest();
@@ -83,7 +85,15 @@ class DenseScheduleTest {
         case Next.Done done -> throw new AssertionError("it has ended");
       }
     }
-    return actions;
+    return steps;
+  }
+
+  private static List<FaultAction> actions(
+      String faults, int nodes, long electionNanos, long seed) {
+    return steps(faults, nodes, electionNanos, seed).stream()
+        .filter(Next.Begin.class::isInstance)
+        .map(step -> ((Next.Begin) step).action())
+        .toList();
   }
 
   private static List<FaultAction.Inject> injections(List<FaultAction> actions) {
@@ -135,7 +145,11 @@ class DenseScheduleTest {
 
   @Test
   void injects_all_selected_types_and_no_others_and_names_the_events_that_they_follow() {
-    List<FaultAction.Inject> injected = injections(actions(FAULTS, 3, 250 * MILLISECOND, 1));
+    List<FaultAction.Inject> injected =
+        LongStream.rangeClosed(1, 5)
+            .mapToObj(seed -> injections(actions(FAULTS, 3, 250 * MILLISECOND, seed)))
+            .flatMap(List::stream)
+            .toList();
 
     assertEquals(
         Set.of(FAULTS.split(",", -1)),
@@ -186,5 +200,21 @@ class DenseScheduleTest {
                 "kill-for-good",
                 "wipe")),
         types::toString);
+  }
+
+  @Test
+  void cuts_off_a_paused_leader_before_it_has_a_successor() {
+    List<String> steps =
+        steps("partition,pause", 3, 250 * MILLISECOND, 1).stream()
+            .map(step ->
+                step instanceof Next.Begin begin
+                        && begin.action() instanceof FaultAction.Inject inject
+                    ? inject.fault().label()
+                    : "other")
+            .toList();
+
+    assertTrue(
+        Collections.indexOfSubList(steps, List.of("pause-leader", "partition-leader")) >= 0,
+        steps::toString);
   }
 }
