@@ -38,7 +38,7 @@ public record LinearizabilityViolation(Operation refused, List<String> possible,
     return "No order explains this result: at %s %s%s%s."
         .formatted(
             seconds(nanos()),
-            ViolationExplainer.phrase(refused),
+            ViolationExplainer.action(refused),
             refused.key() == null ? "" : " on key " + refused.key(),
             possible.isEmpty() ? "" : "; the state could be " + String.join(", ", possible));
   }

@@ -160,6 +160,16 @@ public final class ShrinkBenchCommand implements Callable<Integer> {
         }
       }
     }
+    console.say(
+        TABLE.line(
+            flaw,
+            "none of " + FAULTS.size() * served.size() * seeds + " runs failed",
+            "",
+            "",
+            "",
+            "",
+            "",
+            ""));
   }
 
   private void shrink(String flaw, String on, FailureReproducer.Reproduction found) {

@@ -55,12 +55,18 @@ final class SuitePrinter {
             .formatted("again", Paint.harmless(name(one)), Paint.harmless(failed.reason())));
   }
 
-  void progress(int done, int cases, Duration elapsed) {
+  void progress(List<CaseReport> done, int cases, Duration elapsed) {
     if (elapsed.minus(printedAt).compareTo(EVERY) >= 0) {
       printedAt = elapsed;
+      long skipped = done.stream().filter(each -> each.status().isLeftOut()).count();
       console.say(
           String.format(
-              Locale.ROOT, "%,d of %,d cases, %s", done, cases, SuiteReport.readable(elapsed)));
+              Locale.ROOT,
+              "%,d of %,d cases%s, %s",
+              done.size(),
+              cases,
+              skipped == 0 ? "" : " (" + skipped + " skipped)",
+              SuiteReport.readable(elapsed)));
     }
   }
 

@@ -124,7 +124,7 @@ final class SuiteRunner {
         Thread.currentThread().interrupt();
         interrupt();
       }
-      printer.progress(progress.reports().size(), rules.cases().size(), elapsed());
+      printer.progress(progress.reports(), rules.cases().size(), elapsed());
       enforceBudget();
     }
     for (int index : pending) {

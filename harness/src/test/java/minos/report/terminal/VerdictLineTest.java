@@ -28,6 +28,11 @@ class VerdictLineTest {
     assertTrue(line("minos").contains(" · exec minos.yaml x3 · "), "named after its file");
   }
 
+  @Test
+  void counts_no_operations_if_the_verdict_comes_from_the_live_check_alone() {
+    assertTrue(line("db").endsWith(" · seed " + SampleReports.TEST.seed()), line("db"));
+  }
+
   private static String line(String store) {
     minos.run.Test same = SampleReports.TEST;
     minos.run.Test test =
