@@ -42,7 +42,7 @@ class LongRunTest {
     String said = run(LONG, "3");
 
     assertTrue(said.contains("INVALID, 0 ops held, ["), said);
-    assertTrue(said.contains("No order explains this result: at"), said);
+    assertTrue(said.contains("No order explains this result: process "), said);
     assertTrue(said.contains(CHECKED_ONCE), said);
   }
 

@@ -26,19 +26,14 @@ public record LinearizabilityViolation(Operation refused, List<String> possible,
 
   /** The time at which the violation was found, such as {@code 3.016 s}. */
   public String seen() {
-    return seconds(seenNanos);
-  }
-
-  private static String seconds(long nanos) {
-    return String.format(Locale.ROOT, "%.3f s", nanos / NANOS_PER_SECOND);
+    return String.format(Locale.ROOT, "%.3f s", seenNanos / NANOS_PER_SECOND);
   }
 
   /** Describes the violation in one sentence. */
   public String sentence() {
-    return "No order explains this result: at %s %s%s%s."
+    return "No order explains this result: %s%s%s."
         .formatted(
-            seconds(nanos()),
-            ViolationExplainer.action(refused),
+            ViolationExplainer.phrase(refused),
             refused.key() == null ? "" : " on key " + refused.key(),
             possible.isEmpty() ? "" : "; the state could be " + String.join(", ", possible));
   }

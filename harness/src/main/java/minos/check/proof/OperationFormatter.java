@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import minos.history.Op;
 import minos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
@@ -23,13 +24,12 @@ final class OperationFormatter {
   private OperationFormatter() {}
 
   static String phrase(Operation operation) {
-    return "%s (%s)".formatted(action(operation), where(operation, operation.invocation().index()));
-  }
-
-  static String action(Operation operation) {
-    return "process %d %s%s"
+    Op invocation = operation.invocation();
+    return "process %d %s (%s)"
         .formatted(
-            operation.process(), deed(operation), operation.isFailed() ? ", which failed" : "");
+            operation.process(),
+            deed(operation) + (operation.isFailed() ? ", which failed" : ""),
+            where(operation, invocation.index()));
   }
 
   /** Formats the process and position of an operation: {@code process 3, ops 1801-1807}. */

@@ -25,9 +25,9 @@ public final class ViolationExplainer {
     return OperationFormatter.value(value);
   }
 
-  /** Who did what, without its place in the history: {@code process 3 read 5}. */
-  public static String action(Operation operation) {
-    return OperationFormatter.action(operation);
+  /** Formats an operation, such as {@code process 3 read 2 (ops 1801-1807)}. */
+  public static String phrase(Operation operation) {
+    return OperationFormatter.phrase(operation);
   }
 
   /**
