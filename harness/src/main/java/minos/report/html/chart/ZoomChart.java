@@ -46,6 +46,9 @@ public final class ZoomChart {
   private final double lanesTop;
   private final double bottom;
 
+  /** Faults overlap, so the label of each begins where the one before ends. */
+  private double faultLabelsEnd;
+
   private ZoomChart(Timeline timeline, MarkupWriter markup) {
     this.timeline = timeline;
     this.markup = markup;
@@ -145,9 +148,11 @@ public final class ZoomChart {
         fault.proof().proven() ? "band" : "band unproven", fault.from(), fault.to(), fault.label());
     markup.leaf("title", fault.label());
     bar(fault.from(), fault.to(), 0, bottom);
-    String label = BarLabel.ofFault(fault.label(), room(fault.from(), fault.to()));
+    double left = Math.max(axis.x(fault.from()), faultLabelsEnd);
+    String label = BarLabel.ofFault(fault.label(), room(left, fault.to()));
     if (shows(fault.from(), fault.to()) && !label.isEmpty()) {
-      markup.leaf("text", label, "x", axis.x(fault.from()) + 4, "y", 10);
+      markup.leaf("text", label, "x", left + 4, "y", 10);
+      faultLabelsEnd = left + 4 + label.length() * CHARACTER_WIDTH;
     }
     markup.close();
   }
@@ -261,7 +266,7 @@ public final class ZoomChart {
       return;
     }
     String label = ContradictionChart.label(span);
-    String inside = BarLabel.ofOperation(label, room(span.from(), span.waitedUntil()));
+    String inside = BarLabel.ofOperation(label, room(axis.x(span.from()), span.waitedUntil()));
     double left = axis.x(span.from());
     if (!inside.isEmpty()) {
       markup.leaf("text", inside, "x", left + 4, "y", y);
@@ -277,8 +282,8 @@ public final class ZoomChart {
   }
 
   /** How many characters fit into the visible part of a bar. */
-  private int room(long from, long to) {
-    return (int) ((axis.x(to) - axis.x(from) - 8) / CHARACTER_WIDTH);
+  private int room(double left, long to) {
+    return (int) ((axis.x(to) - left - 8) / CHARACTER_WIDTH);
   }
 
   private void names() {

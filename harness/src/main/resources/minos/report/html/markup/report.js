@@ -104,6 +104,9 @@
     block(item.rect.getAttribute('y'), Math.max(left, x(item.from)), Math.min(right, x(item.to)));
   };
 
+  // Faults overlap, so the label of each begins where the one before ends.
+  let faultLabelsEnd = 0;
+
   const place = item => {
     const shown = item.to >= view[0] && item.from <= view[1];
     item.group.style.display = shown ? 'inline' : 'none';
@@ -112,10 +115,12 @@
     const width = Math.max(item.op ? 2 : 1, Math.min(right + 4, x(item.to)) - begin);
     item.rect.setAttribute('x', begin.toFixed(1));
     item.rect.setAttribute('width', width.toFixed(1));
-    const from = Math.max(left, begin);
+    const isFault = item.group.classList.contains('band');
+    const from = Math.max(left, begin, isFault ? faultLabelsEnd : 0);
     const to = Math.min(right, begin + width);
     let text = fitting(item, Math.floor((to - from - 8) / 6.2));
     let at = from + 4;
+    if (isFault && text !== '') faultLabelsEnd = at + text.length * 6.2;
     const beside = text === '' && item.core;
     if (beside) {
       text = fitting(item, 24);
@@ -159,6 +164,7 @@
   const draw = () => {
     asked = false;
     taken.clear();
+    faultLabelsEnd = 0;
     items.filter(item => item.core).forEach(keepClear);
     items.forEach(place);
     ticks();
