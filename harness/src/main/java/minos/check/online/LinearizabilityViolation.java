@@ -15,11 +15,6 @@ import minos.history.Operation;
 public record LinearizabilityViolation(Operation refused, List<String> possible, long seenNanos) {
   private static final double NANOS_PER_SECOND = 1e9;
 
-  /** The time at which the operation returned, in nanoseconds since the run began. */
-  long nanos() {
-    return refused.completion().orElse(refused.invocation()).time();
-  }
-
   LinearizabilityViolation seenAt(long now) {
     return new LinearizabilityViolation(refused, possible, now);
   }

@@ -147,7 +147,6 @@ class LinearizabilityMonitorTest {
     pass();
     LinearizabilityViolation found = monitor.violation().orElseThrow();
     assertEquals(5L, found.refused().completion().orElseThrow().value());
-    assertEquals(250_000_000, found.nanos());
     assertTrue(
         found.sentence().startsWith("No order explains this result: process "), found::sentence);
     assertEquals("0.500 s", found.seen());
