@@ -33,12 +33,11 @@ public final class HtmlReport {
     if (ZoomWindow.isAtFailure(timeline)) {
       ZoomSection.write(markup, timeline);
       OverviewSection.write(markup, timeline);
-      FaultSection.write(markup, run);
     } else {
       OverviewSection.write(markup, timeline);
-      FaultSection.write(markup, run);
       ZoomSection.write(markup, timeline);
     }
+    FaultSection.write(markup, run);
     clocks(markup, run);
     LogSection.write(markup, run);
     figures(markup, run);

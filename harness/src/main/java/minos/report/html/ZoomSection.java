@@ -2,6 +2,7 @@ package minos.report.html;
 
 import java.util.List;
 import minos.report.html.chart.ZoomChart;
+import minos.report.html.chart.ZoomWindow;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.run.Timeline;
 
@@ -24,7 +25,8 @@ final class ZoomSection {
   private ZoomSection() {}
 
   static void write(MarkupWriter markup, Timeline timeline) {
-    markup.leaf("h2", "Operations in real time" + HtmlReport.ofKey(timeline.shownKey()));
+    markup.leaf(
+        "h2", "Operations in real time" + HtmlReport.ofKey(ZoomWindow.of(timeline).key(timeline)));
     if (timeline.spans().isEmpty()) {
       markup.leaf("p", "No operations to draw.");
       return;

@@ -46,17 +46,6 @@ public record Timeline(
   }
 
   /**
-   * The key of the object to show: that of the contradiction, else that of the first operation;
-   * null if there is only one object.
-   */
-  public @Nullable Object shownKey() {
-    if (contradiction.isPresent()) {
-      return contradiction.get().key();
-    }
-    return spans.isEmpty() ? null : spans.getFirst().invoked().key();
-  }
-
-  /**
    * Names the faults that were active when the operation that fits no order ran, and apart from
    * them those that had come and gone since the contradiction began.
    */

@@ -76,9 +76,9 @@ class HtmlReportTest {
   }
 
   @Test
-  void begins_with_the_whole_run_and_its_faults_unless_one_moment_shows_what_was_wrong() {
+  void begins_with_the_whole_run_unless_one_moment_shows_what_was_wrong() {
     assertEquals(
-        List.of("The whole run", "Faults", "Operations in real time · key 2"),
+        List.of("The whole run", "Operations in real time · key 3", "Faults"),
         headings(HtmlReport.of(SampleReports.busy(2_000))).subList(0, 3));
     assertEquals(
         List.of("Operations in real time · key 3", "The whole run", "Faults"),

@@ -43,6 +43,7 @@ public final class SampleReports {
   private static final long MILLI = 1_000_000;
 
   private final List<Op> ops = new ArrayList<>();
+  private long key = 3;
 
   private static Test test(int concurrency) {
     return new Test(
@@ -160,6 +161,20 @@ public final class SampleReports {
         List.of());
   }
 
+  /**
+   * A valid run that uses key 0 in its first second, key 1 in the next, and so on; a partition
+   * heals at 16.3 s.
+   */
+  public static RunReport keysInTurn() {
+    SampleReports story = new SampleReports();
+    for (long millis = 0; millis < 30_000; millis += 250) {
+      story.key = millis / 1_000;
+      story.add(millis, 1, Op.Type.INVOKE, "write", millis, Map.of());
+      story.add(millis + 4, 1, Op.Type.OK, "write", millis, Map.of());
+    }
+    return report(new History(story.ops), Verdict.valid("linearizable"), List.of(partition()));
+  }
+
   /** A valid run of many random operations with all outcomes. */
   public static RunReport busy(int operations) {
     Random random = new Random(7);
@@ -270,6 +285,6 @@ public final class SampleReports {
       String f,
       @Nullable Object value,
       Map<String, Object> extra) {
-    ops.add(new Op(ops.size(), millis * MILLI, process, type, f, 3L, value, extra));
+    ops.add(new Op(ops.size(), millis * MILLI, process, type, f, key, value, extra));
   }
 }

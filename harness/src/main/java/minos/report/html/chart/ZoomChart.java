@@ -54,7 +54,7 @@ public final class ZoomChart {
     this.markup = markup;
     ZoomWindow window = ZoomWindow.of(timeline);
     axis = TimeAxis.whole(window.from(), window.to(), ChartFrame.LEFT, ChartFrame.RIGHT);
-    List<OperationSpan> spans = timeline.spansOf(timeline.shownKey());
+    List<OperationSpan> spans = timeline.spansOf(window.key(timeline));
     ofKey = spans.size();
     List<OperationSpan> near = nearest(spans, window);
     TreeSet<Integer> clients =

@@ -1,7 +1,9 @@
 package minos.report.html.chart;
 
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
@@ -10,6 +12,7 @@ import minos.report.FaultPeriod;
 import minos.report.OperationSpan;
 import minos.report.run.Timeline;
 import minos.report.statistics.Availability;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The part of the run that {@link ZoomChart} shows first.
@@ -60,8 +63,8 @@ public record ZoomWindow(long from, long to) {
   }
 
   private static ZoomWindow firstOperations(Timeline timeline) {
-    List<OperationSpan> first =
-        timeline.spansOf(timeline.shownKey()).stream().limit(FIRST_SHOWN).toList();
+    Object key = timeline.spans().isEmpty() ? null : timeline.spans().getFirst().invoked().key();
+    List<OperationSpan> first = timeline.spansOf(key).stream().limit(FIRST_SHOWN).toList();
     long last = first.stream().mapToLong(OperationSpan::lastKnownTime).max().orElse(timeline.end());
     return new ZoomWindow(0, Math.clamp(last, 1_000_000, Math.max(1_000_000, timeline.end())));
   }
@@ -70,6 +73,27 @@ public record ZoomWindow(long from, long to) {
     long margin = Math.clamp((to - from) / 2, AROUND_MIN, AROUND_MAX);
     long begin = Math.max(0, from - margin);
     return new ZoomWindow(begin, Math.max(begin + AROUND_MIN, Math.min(end, to + margin)));
+  }
+
+  /**
+   * The key of the object to show: that of the contradiction, else the one with the most operations
+   * in this part, or nearest to it. A workload may use each key only for a moment.
+   *
+   * @return null if there is only one object
+   */
+  public @Nullable Object key(Timeline timeline) {
+    if (timeline.contradiction().isPresent()) {
+      return timeline.contradiction().get().key();
+    }
+    long nearest = timeline.spans().stream().mapToLong(this::distance).min().orElse(0);
+    Map<Optional<Object>, Integer> counts = new LinkedHashMap<>();
+    timeline.spans().stream()
+        .filter(span -> distance(span) == nearest)
+        .forEach(span -> counts.merge(Optional.ofNullable(span.invoked().key()), 1, Integer::sum));
+    return counts.entrySet().stream()
+        .max(Map.Entry.comparingByValue())
+        .flatMap(Map.Entry::getKey)
+        .orElse(null);
   }
 
   /** The time between an operation and this part, in nanoseconds; 0 if they overlap. */
