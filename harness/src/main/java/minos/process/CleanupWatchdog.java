@@ -2,17 +2,20 @@ package minos.process;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import minos.local.LocalProgram;
 
 /**
- * Kills the programs of a cluster and removes their folder if Minos dies first; runs as a shell
- * that waits until its input from Minos is closed. Needs Linux; elsewhere the next start of Minos
- * cleans up.
+ * Kills what is left of the programs of a cluster, such as one that became a daemon, and removes
+ * their folder: at the end of the run, or if Minos dies first. It runs as a shell that waits until
+ * its input from Minos is closed, and finds programs only on Linux.
  */
 final class CleanupWatchdog implements AutoCloseable {
   private static final String LABEL = "MINOS_PROGRAMS";
+  private static final Duration LIMIT = Duration.ofSeconds(10);
 
   /**
    * The shell script that kills the programs and removes their folder when its input ends; it
@@ -56,19 +59,16 @@ final class CleanupWatchdog implements AutoCloseable {
     return Map.of(LABEL, folder.toString());
   }
 
-  /** Closes the input of the shell, as the death of Minos does; for tests. */
-  void leaveAlone() throws IOException {
-    if (shell.isPresent()) {
-      shell.get().getOutputStream().close();
-    }
-  }
-
-  /** Ends the watchdog, because the programs have ended. */
+  /** Closes the input of the shell, as the death of Minos does, and waits for its work. */
   @Override
   public void close() {
     shell.ifPresent(it -> {
-      it.descendants().forEach(ProcessHandle::destroyForcibly);
-      it.destroyForcibly().onExit().join();
+      try {
+        it.getOutputStream().close();
+      } catch (IOException e) {
+        // The shell has ended already.
+      }
+      it.onExit().completeOnTimeout(it, LIMIT.toSeconds(), TimeUnit.SECONDS).join();
     });
   }
 }

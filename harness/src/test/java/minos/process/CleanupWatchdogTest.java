@@ -9,13 +9,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import minos.time.Polling;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("When Minos is killed")
+@DisplayName("When a run ends, or Minos is killed")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class CleanupWatchdogTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -26,17 +25,16 @@ class CleanupWatchdogTest {
     Path folder = Files.createTempDirectory("minos-programs");
     Process own = sleeping(CleanupWatchdog.labels(folder));
     Process others = sleeping(CleanupWatchdog.labels(Path.of(folder + "1")));
-    try (CleanupWatchdog watch = new CleanupWatchdog(folder)) {
-      watch.leaveAlone();
+    try {
+      new CleanupWatchdog(folder).close();
 
       assertTrue(own.waitFor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS));
-      assertTrue(Polling.until(PATIENCE, () -> !Files.exists(folder)));
+      assertFalse(Files.exists(folder));
       assertTrue(others.isAlive());
     } finally {
       own.destroyForcibly();
       others.destroyForcibly();
     }
-    assertFalse(Files.exists(folder));
   }
 
   private static Process sleeping(Map<String, String> labels) throws Exception {
