@@ -19,8 +19,8 @@ public interface Host {
   String address();
 
   /**
-   * Its IPv4 addresses in all networks, which a partition cuts, too; may be empty if it has only
-   * one.
+   * Its IPv4 and IPv6 addresses in all networks, which a partition cuts, too; may be empty if it
+   * has only one.
    */
   default Set<String> allAddresses() {
     return Set.of();

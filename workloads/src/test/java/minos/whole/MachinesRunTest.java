@@ -146,6 +146,30 @@ class MachinesRunTest {
   }
 
   @Test
+  void cuts_ipv6_too() throws Exception {
+    assumeTrue(
+        TestMachines.HAS_IPV6 && machines.asRoot("m1", "ip6tables -S || true").contains("INPUT"),
+        "needs a kernel that filters IPv6");
+    String connect = "timeout 2 bash -c '</dev/tcp/fd00:6::2/22' && echo open || echo cut";
+    machines.asRoot("m1", "ip address add fd00:6::1/64 dev eth0 nodad");
+    machines.asRoot("m2", "ip address add fd00:6::2/64 dev eth0 nodad");
+    try {
+      try (MinosProcess run = partitioned()) {
+        run.await("no connection", () -> machines.asRoot("m1", connect).equals("cut"));
+        run.kill();
+      }
+      leaves_nothing();
+
+      assertTrue(
+          Polling.until(
+              Duration.ofSeconds(30), () -> machines.asRoot("m1", connect).equals("open")));
+    } finally {
+      List.of("m1", "m2")
+          .forEach(machine -> machines.asRoot(machine, "ip -6 address flush scope global"));
+    }
+  }
+
+  @Test
   @Tag("nightly")
   void installs_again_after_another_store() throws Exception {
     String command = separateServers("") + " --hosts m1 --time 1s --faults none";

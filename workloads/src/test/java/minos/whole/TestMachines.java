@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -19,6 +20,8 @@ import minos.local.UniqueNumber;
 
 /** Containers with a real sshd, named m1, m2, ..., and an ssh on the PATH that knows only them. */
 record TestMachines(Path folder, String prefix, int count) implements AutoCloseable {
+  static final boolean HAS_IPV6 = Files.exists(Path.of("/proc/net/if_inet6"));
+
   private static final String IMAGE = "minos-test-machine";
 
   static TestMachines start(Path folder, int count) throws IOException, ClusterFailed {
@@ -43,24 +46,7 @@ record TestMachines(Path folder, String prefix, int count) implements AutoClosea
     StringBuilder config = new StringBuilder();
     for (int number = 1; number <= count; number++) {
       String address = subnet.replaceFirst("\\d+/.*", String.valueOf(10 + number));
-      run(
-          "docker",
-          "run",
-          "-d",
-          "--init",
-          "--name",
-          machines.container("m" + number),
-          "--network",
-          machines.prefix,
-          "--ip",
-          address,
-          "--cap-add",
-          "NET_ADMIN",
-          "--cap-add",
-          "SYS_PTRACE",
-          "-e",
-          "KEY=" + Files.readString(folder.resolve("key.pub")).strip(),
-          IMAGE);
+      machines.switchOn("m" + number, address);
       config.append(
           "Host m%d\nHostName %s\nHost far%1$d\nHostName %2$s\nProxyJump m%d\n"
               .formatted(number, address, count));
@@ -77,6 +63,20 @@ record TestMachines(Path folder, String prefix, int count) implements AutoClosea
             .formatted(LocalProgram.find("ssh").orElseThrow(), folder));
     assertTrue(ssh.toFile().setExecutable(true));
     return machines;
+  }
+
+  private void switchOn(String machine, String address) throws IOException {
+    List<String> words =
+        new ArrayList<>(List.of("docker", "run", "-d", "--init", "--name", container(machine)));
+    words.addAll(
+        List.of(
+            "--network", prefix, "--ip", address, "--cap-add=NET_ADMIN", "--cap-add=SYS_PTRACE"));
+    if (HAS_IPV6) {
+      words.add("--sysctl=net.ipv6.conf.all.disable_ipv6=0");
+    }
+    words.addAll(
+        List.of("-e", "KEY=" + Files.readString(folder.resolve("key.pub")).strip(), IMAGE));
+    run(words.toArray(String[]::new));
   }
 
   /** Runs a program that must succeed; returns its output. */
@@ -104,9 +104,9 @@ record TestMachines(Path folder, String prefix, int count) implements AutoClosea
         .mapToObj(number ->
             asRoot(
                 "m" + number,
-                "{ iptables -S; iptables -t nat -S; } | grep MINOS; tc qdisc | grep htb; ls -d"
-                    + " /var/lib/minos/run 2>/dev/null; ps -eo stat,comm | grep -Ev '^Z|STAT|"
-                    + " (docker-init|sshd|sh|ps|grep)$'; true"))
+                "{ iptables -S; iptables -t nat -S; ip6tables -S; } | grep MINOS; tc qdisc | grep"
+                    + " htb; ls -d /var/lib/minos/run 2>/dev/null; ps -eo stat,comm | grep -Ev"
+                    + " '^Z|STAT| (docker-init|sshd|sh|ps|grep)$'; true"))
         .collect(Collectors.joining());
   }
 

@@ -7,10 +7,10 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import minos.cluster.FaultNotInjected;
 import minos.docker.Engine;
 import minos.docker.network.Subnet;
@@ -64,8 +64,8 @@ record ContainerHost(
         .getNetworks()
         .values()
         .stream()
-        .map(network -> Objects.requireNonNullElse(network.getIpAddress(), ""))
-        .filter(it -> !it.isEmpty())
+        .flatMap(network -> Stream.of(network.getIpAddress(), network.getGlobalIPv6Address()))
+        .filter(it -> it != null && !it.isEmpty())
         .collect(Collectors.toSet());
   }
 

@@ -243,16 +243,17 @@ public final class HostNetwork implements Network, HostNode.StartListener {
 
   private String rules(Host node) {
     Set<String> cutOff = inForce.drops().getOrDefault(node.name(), Set.of());
-    Set<String> further = cluster.furtherAddresses(cutOff);
+    Set<String> others = new TreeSet<>(addresses.keySet());
+    others.remove(node.name());
     Set<String> dropped =
-        Stream.concat(cutOff.stream().map(this::address), further.stream())
+        Stream.concat(cutOff.stream().map(this::address), cluster.furtherAddresses(cutOff).stream())
             .collect(Collectors.toSet());
     Set<String> muted =
         inForce.cuts(node.name(), Grudge.CLIENTS)
             ? Set.of(nodes.getFirst().clientAddress())
             : Set.of();
     return PartitionScripts.set(
-        Stream.concat(peers(node).stream(), further.stream()).toList(),
+        Stream.concat(peers(node).stream(), cluster.furtherAddresses(others).stream()).toList(),
         dropped,
         inForce.manner(),
         muted,

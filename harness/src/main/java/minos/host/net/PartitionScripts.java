@@ -5,9 +5,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import minos.cluster.Grudge.Manner;
 
 /**
@@ -32,6 +35,16 @@ public final class PartitionScripts {
   /** The port for probes: the discard port, where no program listens and the kernel responds. */
   static final int PROBE_PORT = 9;
 
+  private static final Predicate<String> IS_IPV6 = address -> address.contains(":");
+
+  /** Lets neighbours find one another, as ARP does; else a cut of one direction would cut both. */
+  private static final String NEIGHBOURS =
+      """
+      -A %1$s -p ipv6-icmp --icmpv6-type neighbour-solicitation -j RETURN
+      -A %1$s -p ipv6-icmp --icmpv6-type neighbour-advertisement -j RETURN
+      """
+          .formatted(CHAIN);
+
   private PartitionScripts() {}
 
   /**
@@ -54,23 +67,31 @@ public final class PartitionScripts {
   static String hook() {
     return eachChain(
         """
-        iptables -w -N $2 2>/dev/null
-        iptables -w -C $1 -j $2 2>/dev/null || iptables -w -I $1 1 -j $2 || exit
+        $tables -w -N $2 2>/dev/null
+        $tables -w -C $1 -j $2 2>/dev/null || $tables -w -I $1 1 -j $2 || exit
         """);
   }
 
   /** Deactivates the chains, but keeps their rules and counters. */
   static String unhook() {
-    return eachChain("while iptables -w -D $1 -j $2 2>/dev/null; do :; done\n");
+    return eachChain("while $tables -w -D $1 -j $2 2>/dev/null; do :; done\n");
   }
 
+  /** The chains for IPv6 exist only where {@link #set} had such addresses. */
   private static String eachChain(String commands) {
-    return "for hook in 'INPUT %s' 'OUTPUT %s'; do\nset -- $hook\n%sdone\n"
+    return """
+    for tables in iptables $(ip6tables -w -S %1$s >/dev/null 2>&1 && echo ip6tables); do
+    for hook in 'INPUT %1$s' 'OUTPUT %2$s'; do
+    set -- $hook
+    %3$sdone
+    done
+    """
         .formatted(CHAIN, CHAIN_OUT, commands);
   }
 
   /**
-   * Replaces all rules of a node atomically, so that no packet is filtered by only some of them.
+   * Replaces all rules of a node, atomically for each version of IP, so that no packet is filtered
+   * by only some of them.
    *
    * @param peers addresses of all other nodes, and of clients if the grudge names them
    * @param dropped the peers whose packets are dropped
@@ -89,23 +110,32 @@ public final class PartitionScripts {
                 "-A %s -p tcp --dport %d -j RETURN\n-A %s -p tcp --sport %2$d -j RETURN\n"
                     .formatted(CHAIN, port, CHAIN_OUT))
             .collect(Collectors.joining());
-    String in =
-        peers.stream()
-            .map(peer -> dropped.contains(peer) ? dropping(peer, manner) : rule(peer, ""))
-            .collect(Collectors.joining());
-    String out =
-        muted.stream()
-            .map(address -> "-A " + CHAIN_OUT + " -d " + address + " -j DROP\n")
-            .collect(Collectors.joining());
+    Function<Predicate<String>, String> rules =
+        family ->
+            Stream.concat(
+                    peers.stream()
+                        .filter(family)
+                        .map(peer ->
+                            dropped.contains(peer) ? dropping(peer, manner) : rule(peer, "")),
+                    muted.stream()
+                        .filter(family)
+                        .map(address -> "-A " + CHAIN_OUT + " -d " + address + " -j DROP\n"))
+                .collect(Collectors.joining());
+    String ipv6 = rules.apply(IS_IPV6);
+    return replacing("iptables", control + rules.apply(IS_IPV6.negate()))
+        + (ipv6.isEmpty() ? "" : replacing("ip6tables", NEIGHBOURS + control + ipv6) + hook());
+  }
+
+  private static String replacing(String tables, String rules) {
     return """
-    iptables-restore -w --noflush <<'RULES' || exit
+    %s-restore -w --noflush <<'RULES' || exit
     *filter
     :%s - [0:0]
     :%s - [0:0]
-    %s%sCOMMIT
+    %sCOMMIT
     RULES
     """
-        .formatted(CHAIN, CHAIN_OUT, control + in, out);
+        .formatted(tables, CHAIN, CHAIN_OUT, rules);
   }
 
   /**
@@ -147,8 +177,8 @@ public final class PartitionScripts {
   /** Removes the chains, then prints all remaining rules. */
   static String remove() {
     return unhook()
-        + eachChain("iptables -w -F $2 2>/dev/null && iptables -w -X $2\n")
-        + "iptables -w -S\n";
+        + eachChain("$tables -w -F $2 2>/dev/null && $tables -w -X $2\n")
+        + "ip6tables -w -S 2>/dev/null; iptables -w -S\n";
   }
 
   /** Whether the output of {@link #remove()} still has a rule of Minos. */

@@ -56,8 +56,8 @@ public final class RemoteHost implements Host {
                 new HostLease(access, folder, addresses.isPresent()), new RemoteShells(access)));
     addresses = Optional.of(found);
     allAddresses =
-        Pattern.compile(" inet ([0-9.]+)")
-            .matcher(run("ip -4 -o address show scope global").output())
+        Pattern.compile(" inet6? ([0-9a-f.:]+)")
+            .matcher(run("ip -o address show scope global").output())
             .results()
             .map(it -> it.group(1))
             .collect(Collectors.toSet());

@@ -1,5 +1,5 @@
 # Carries the TCP connections of one node to its peers, and does to them what a run asks for: late,
-# twice, or swallowed in one direction. iptables redirects them here; see RelayRules.java.
+# twice, or swallowed in one direction. iptables redirects them here; see RelayInsertionScripts.java.
 #
 # relay.pl PORT SEED IP:DELAY_MS:TWICE:FORTH:BACK ...
 #   TWICE        of 1000 connections, how many are made twice and carry the same bytes twice

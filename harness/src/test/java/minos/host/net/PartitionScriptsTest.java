@@ -41,6 +41,19 @@ class PartitionScriptsTest {
             """),
         script);
     assertTrue(script.contains("--noflush"), "rules of others stay");
+    assertFalse(script.contains("ip6tables"), "a kernel without IPv6 will do");
+  }
+
+  @Test
+  void give_each_address_to_the_tables_of_its_version() {
+    List<String> peers = List.of("10.0.0.3", "fd00::3");
+    String[] parts =
+        PartitionScripts.set(peers, Set.copyOf(peers), Manner.DROP, Set.of(), OptionalInt.of(22))
+            .split("ip6tables-restore", -1);
+
+    assertTrue(parts[0].contains("10.0.0.3 -j DROP") && !parts[0].contains("fd00"), parts[0]);
+    assertTrue(parts[1].contains("fd00::3 -j DROP") && !parts[1].contains("10.0"), parts[1]);
+    assertTrue(parts[1].contains("--dport 22 -j RETURN"), parts[1]);
   }
 
   @Test
