@@ -22,6 +22,7 @@ import minos.cluster.Node;
 import minos.cluster.Node.State;
 import minos.cluster.StartProgress;
 import minos.docker.node.NodeShell;
+import minos.host.ServerNode;
 import minos.host.net.PartitionScripts;
 import minos.time.Polling;
 import minos.time.RealTime;
@@ -34,6 +35,8 @@ import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @RequiresDocker
 @DisplayName("A cluster of three containers")
@@ -302,14 +305,21 @@ class ContainersTest {
     assertEquals("n1", hear("n2", "n1", PATIENT));
   }
 
-  @Test
-  void leaves_nodes_that_are_down_out_of_the_proof_and_says_so() throws FaultNotInjected {
-    node("n3").kill();
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void leaves_nodes_that_are_down_out_of_the_proof_and_says_so(boolean forGood)
+      throws FaultNotInjected {
+    ServerNode down = (ServerNode) node("n3");
+    down.kill();
+    down.keepDown(forGood);
+    try {
+      Evidence evidence = cluster.network().drop(N1_ALONE);
 
-    Evidence evidence = cluster.network().drop(N1_ALONE);
-
-    assertTrue(evidence.observations().contains("n3 is down: skipped"));
-    assertEquals(2, matching(evidence, "n\\d to n\\d: [1-9]\\d* packets dropped"));
+      assertTrue(evidence.observations().contains("n3 is down: skipped"));
+      assertEquals(2, matching(evidence, "n\\d to n\\d: [1-9]\\d* packets dropped"));
+    } finally {
+      down.keepDown(false);
+    }
   }
 
   @Test

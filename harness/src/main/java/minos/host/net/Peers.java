@@ -11,7 +11,6 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cluster.FaultNotInjected;
-import minos.cluster.Node;
 import minos.host.Host;
 import minos.host.HostNode;
 import minos.host.ParallelTasks;
@@ -28,8 +27,7 @@ record Peers(List<HostNode> nodes) {
     return ParallelTasks.each(
             nodes,
             FaultNotInjected.class,
-            node ->
-                node.state() == Node.State.GONE ? Optional.<Host>empty() : Optional.of(node.host()))
+            node -> node.state().isGone() ? Optional.<Host>empty() : Optional.of(node.host()))
         .stream()
         .flatMap(Optional::stream)
         .toList();
