@@ -1,6 +1,7 @@
 package minos.store.request;
 
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -34,7 +35,11 @@ public sealed interface RequestResult {
 
     @Override
     public String toString() {
-      String words = (text + " " + errors).strip().lines().findFirst().orElse("");
+      List<String> lines = (text + " " + errors).strip().lines().toList();
+      String first = lines.isEmpty() ? "" : lines.getFirst();
+      // Python names the error in its last line.
+      String words =
+          first.startsWith("Traceback (most recent call last)") ? lines.getLast() : first;
       String quoted = words.length() > QUOTED_MAX ? words.substring(0, QUOTED_MAX) : words;
       return "answered " + status + (quoted.isEmpty() ? "" : ": " + quoted);
     }
