@@ -70,6 +70,10 @@ public enum Capability {
   MEMBERSHIP,
   /** Members lose and regain their votes, and transfer leadership. */
   MEMBER_ROLES,
+  /** Members can be added without a vote. */
+  LEARNERS,
+  /** The leader can be told to hand over to another member. */
+  TRANSFER,
   /** Spare nodes are started, and join. */
   SPARES,
   /** The CPU time of a node is limited. */
@@ -96,6 +100,7 @@ public enum Capability {
       case PACKETS_NETEM, PACKETS_HALF_OPEN, PACKETS_RATE -> false;
       case KILL, PAUSE, STOP, CPU, MEMORY -> false;
       case LOG_FILES, SNAPSHOT_FILES -> false; // only a system with DISK_ROT can lack one
+      case LEARNERS, TRANSFER -> false; // likewise with MEMBER_ROLES
     };
   }
 

@@ -1,5 +1,6 @@
 package minos.cluster;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +37,26 @@ public record Roles(List<NodeRole> all) {
         .filter(role -> role.nodes().contains(node))
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException("no node " + node));
+  }
+
+  /** A copy in which a node has left its role for another. */
+  public Roles moving(String node, String to) {
+    return new Roles(
+        all.stream()
+            .map(role -> {
+              List<String> nodes = new ArrayList<>(role.nodes());
+              nodes.remove(node);
+              if (role.name().equals(to)) {
+                nodes.add(node);
+              }
+              return new NodeRole(
+                  role.name(),
+                  List.copyOf(nodes),
+                  role.use(),
+                  role.servesClients(),
+                  role.hasLeader());
+            })
+            .toList());
   }
 
   /** The roles that faults hit. */

@@ -38,8 +38,13 @@ public record FaultSupport(
     Collection<String> custom,
     Set<Fault.Family> unpromised,
     StoreVariants roles) {
-  private static final Map<FaultType, Capability> FILES =
+  /** What some types need besides {@link FaultType#needs}. */
+  private static final Map<FaultType, Capability> ALSO_NEEDED =
       Map.of(
+          BuiltInFaultType.MEMBERS_DEMOTE,
+          Capability.LEARNERS,
+          BuiltInFaultType.MEMBERS_TRANSFER,
+          Capability.TRANSFER,
           BuiltInFaultType.DISK_FLIP_LOG,
           Capability.LOG_FILES,
           BuiltInFaultType.DISK_TRUNCATE_LOG,
@@ -149,7 +154,7 @@ public record FaultSupport(
 
   private static Optional<String> lacking(Fault fault, Map<Capability, String> lacks) {
     return Optional.ofNullable(lacks.get(fault.needs()))
-        .or(() -> Optional.ofNullable(FILES.get(fault.type())).map(lacks::get));
+        .or(() -> Optional.ofNullable(ALSO_NEEDED.get(fault.type())).map(lacks::get));
   }
 
   private Optional<String> whyNotIn(String role, Fault fault) {
@@ -183,6 +188,10 @@ public record FaultSupport(
           roles.roles().areNamed()
               ? ClosestMatch.unknownMessage("role", name, roles.roles().counts().keySet())
               : "the store has no roles");
+    }
+    if (role.get().use() == NodeRole.Use.SPARE) {
+      return Optional.of(
+          "faults hit the nodes of " + name + " only as those of the role that they have joined");
     }
     return role.get().isHit() ? Optional.empty() : Optional.of("faults never hit the role " + name);
   }

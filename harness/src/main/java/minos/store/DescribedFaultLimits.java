@@ -7,6 +7,7 @@ import java.util.Optional;
 import minos.cluster.Capability;
 import minos.cluster.StoredFiles;
 import minos.store.description.MembershipRequests;
+import minos.store.description.MembershipRequests.Change;
 import minos.store.description.RoleDescription;
 import minos.store.description.StoreDescription;
 
@@ -15,7 +16,14 @@ record DescribedFaultLimits(StoreDescription store) {
 
   /** Corrects what a world lacks for any store: a fault is available if one role can have it. */
   Map<Capability, String> correct(Map<Capability, String> lacks) {
-    List.of(Capability.MEMBERSHIP, Capability.SPARES, Capability.CUSTOM_FAULTS, Capability.UPGRADE)
+    List.of(
+            Capability.MEMBERSHIP,
+            Capability.MEMBER_ROLES,
+            Capability.LEARNERS,
+            Capability.TRANSFER,
+            Capability.SPARES,
+            Capability.CUSTOM_FAULTS,
+            Capability.UPGRADE)
         .forEach(lacks::remove);
     List<Map<Capability, String>> ofRoles = store.hitRoles().stream().map(this::of).toList();
     ofRoles
@@ -36,6 +44,12 @@ record DescribedFaultLimits(StoreDescription store) {
     if (members.map(MembershipRequests::areAutomatic).orElse(true)) {
       lacks.put(Capability.MEMBERSHIP, who + " defines no requests in 'members'");
     }
+    Map.of(Change.ADD_LEARNER, Capability.LEARNERS, Change.TRANSFER, Capability.TRANSFER)
+        .forEach((change, capability) -> {
+          if (members.filter(it -> it.has(change)).isEmpty()) {
+            lacks.put(capability, "%s defines no '%s' in 'members'".formatted(who, change.label()));
+          }
+        });
     if (members.isEmpty()) {
       lacks.put(
           Capability.WIPE,

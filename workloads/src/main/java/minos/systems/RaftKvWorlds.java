@@ -71,7 +71,9 @@ record RaftKvWorlds(Setup setup, Time time) {
           Capability.DISK_TROUBLE,
           Capability.WIPE_RESTART,
           Capability.MEMBERSHIP,
-          Capability.MEMBER_ROLES);
+          Capability.MEMBER_ROLES,
+          Capability.LEARNERS,
+          Capability.TRANSFER);
 
   /** Where other servers reach one. */
   static String peer(HostServers<?> servers, String node) {

@@ -75,6 +75,10 @@ class FaultTableTest {
               "files: {log: \"{data}/log\", snapshot: \"{data}/snapshot\"}"),
           new Addition("[`members`](reference/store-descriptions.md#membership-changes)", MEMBERS),
           new Addition(
+              "[`add-learner`, `transfer`](reference/store-descriptions.md#membership-changes)",
+              MEMBERS.replace(
+                  "remove:", "add-learner: {command: learn}, transfer: {command: lead}, remove:")),
+          new Addition(
               "[`joins`](reference/clusters.md#roles)",
               MEMBERS + "roles: {db: {count: 3}, spare: {joins: db}}"),
           new Addition(

@@ -62,6 +62,37 @@ class DescribedStoreRunTest {
   }
 
   @Test
+  void hits_a_spare_once_it_has_joined_and_survives_a_refused_transfer() throws IOException {
+    Path script =
+        Files.writeString(
+            folder.resolve("script.json"),
+            """
+            {"schemaVersion": 1, "faults": [
+              {"fault": "members-join-one", "askedNanos": 500000000, "healedNanos": 1000000000},
+              {"fault": "members-transfer-one", "askedNanos": 1500000000, "healedNanos": 2000000000},
+              {"fault": "pause-all", "askedNanos": 3000000000, "healedNanos": 3500000000}
+            ]}
+            """);
+    EmbeddedCommandLine.Result run =
+        run(
+            """
+            command: sleep 100
+            member: "{id}"
+            members: {add: {command: "true"}, remove: {command: "true"}, transfer: {command: "false"}}
+            roles: {db: {count: 1}, spare: {joins: db, count: 2}}
+            """
+                + REGISTERS,
+            "--time=6s",
+            "--fault-script=" + script);
+
+    JsonNode faults = json("faults.json").path("faults");
+    assertEquals("[\"n1\",\"n2\"]", faults.path(2).path("value").toString(), run.text());
+    assertTrue(
+        faults.path(1).path("evidence").toString().contains("not applicable: transfer"),
+        faults::toString);
+  }
+
+  @Test
   void writes_no_secret_anywhere_and_can_be_replayed() throws IOException {
     EmbeddedCommandLine.Result run =
         run(

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import minos.cluster.Roles;
 
 /**
@@ -13,7 +14,7 @@ import minos.cluster.Roles;
  * losses.
  */
 final class DataLossLimit {
-  private final Roles roles;
+  private final Supplier<Roles> roles;
 
   /**
    * The nodes that have lost data; they count until the end of the run, since nobody can tell when
@@ -23,7 +24,7 @@ final class DataLossLimit {
 
   private final SortedSet<String> away = new TreeSet<>();
 
-  DataLossLimit(Roles roles) {
+  DataLossLimit(Supplier<Roles> roles) {
     this.roles = roles;
   }
 
@@ -56,7 +57,7 @@ final class DataLossLimit {
     missed.addAll(away);
     List<String> chosen = new ArrayList<>();
     for (String node : wanted) {
-      List<String> peers = roles.of(node).nodes();
+      List<String> peers = roles.get().of(node).nodes();
       if (missed.contains(node)
           || peers.stream().filter(missed::contains).count() < (peers.size() - 1) / 2) {
         missed.add(node);
@@ -64,7 +65,10 @@ final class DataLossLimit {
       }
     }
     return chosen.isEmpty()
-        ? missed.stream().filter(roles.of(wanted.getFirst()).nodes()::contains).limit(1).toList()
+        ? missed.stream()
+            .filter(roles.get().of(wanted.getFirst()).nodes()::contains)
+            .limit(1)
+            .toList()
         : chosen;
   }
 }

@@ -7,6 +7,7 @@ import minos.cluster.Cluster;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.Node.State;
+import minos.cluster.Roles;
 import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
@@ -24,6 +25,7 @@ import minos.generate.Seed;
  */
 final class FaultInjector {
   private final Cluster cluster;
+  private final Roles rolesAtStart;
   private final PartitionInjector partitions;
   private final PacketFaultInjector packets;
   private final ProcessFaultInjector kills;
@@ -40,7 +42,8 @@ final class FaultInjector {
 
   FaultInjector(Cluster cluster) {
     this.cluster = cluster;
-    DataLossLimit limit = new DataLossLimit(cluster.roles());
+    rolesAtStart = cluster.roles();
+    DataLossLimit limit = new DataLossLimit(cluster::roles);
     MembershipChangeRequester requests = new MembershipChangeRequester(cluster);
     partitions = new PartitionInjector(cluster);
     packets = new PacketFaultInjector(cluster);
@@ -61,7 +64,11 @@ final class FaultInjector {
    * @param active faults that are active and stay so
    */
   FaultOutcome inject(Fault fault, ActiveFaults active, Seed seed) {
-    return inject(fault, new TargetChooser(cluster, active.leaders(), fault.role()), active, seed);
+    // Clocks and disks are prepared at the start, so those of spares that joined later are not.
+    boolean hitsSpares = !fault.needs().needsHelp() || fault.family() == Family.MEMBERS;
+    Roles roles = hitsSpares ? cluster.roles() : rolesAtStart;
+    return inject(
+        fault, new TargetChooser(cluster, roles, active.leaders(), fault.role()), active, seed);
   }
 
   private FaultOutcome inject(Fault fault, TargetChooser chooser, ActiveFaults active, Seed seed) {

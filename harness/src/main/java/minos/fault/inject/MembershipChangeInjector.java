@@ -71,7 +71,10 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
       evidence.add(voters.get() + " according to the leader");
       return new FaultOutcome(new FaultValue.Changes(value), evidence, List.of());
     } catch (FaultNotInjected e) {
-      return FaultOutcome.failed(new FaultValue.Changes(value), e);
+      // A store may refuse a transfer, as to a node that is cut off, and its members stay the same.
+      return value.containsValue(Plain.TRANSFER)
+          ? FaultOutcome.notApplicable(List.of("not applicable: " + e.getMessage()))
+          : FaultOutcome.failed(new FaultValue.Changes(value), e);
     }
   }
 

@@ -10,7 +10,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import minos.cluster.Client.Completion;
 import minos.cluster.Cluster;
-import minos.cluster.Roles;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
 import minos.fault.FaultExposure;
@@ -42,7 +41,7 @@ public final class Nemesis {
 
   private final Cluster cluster;
   private final FaultInjector injector;
-  private final Roles roles;
+
   private final Time time;
   private final Witness witness;
   private final ActiveFaultJournal journal;
@@ -71,7 +70,7 @@ public final class Nemesis {
       Cluster cluster, Time time, Witness witness, ActiveFaultJournal journal, Seed seed) {
     this.cluster = cluster;
     this.injector = new FaultInjector(cluster);
-    this.roles = cluster.roles();
+
     this.time = time;
     this.witness = witness;
     this.journal = journal;
@@ -97,7 +96,7 @@ public final class Nemesis {
    * once.
    */
   public int turns(FaultAction action) {
-    return action.family().isNodeByNode() ? roles.nodeCount() : 1;
+    return action.family().isNodeByNode() ? cluster.roles().nodeCount() : 1;
   }
 
   /** The nodes and links that an action would affect. */
@@ -193,7 +192,7 @@ public final class Nemesis {
         () -> tooEarly ? TOO_EARLY : inject(fault, open, chance),
         attempt -> {
           FaultOutcome outcome = outcome(attempt);
-          log.applied(number, outcome, witness, roles);
+          log.applied(number, outcome, witness, cluster.roles());
           done.accept(outcome.asCompletion());
         });
   }

@@ -9,6 +9,7 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Grudge;
 import minos.cluster.Node;
 import minos.cluster.Node.State;
+import minos.cluster.Roles;
 import minos.generate.Seed;
 
 /**
@@ -16,7 +17,8 @@ import minos.generate.Seed;
  *
  * @param role to which the fault is confined; empty for all roles that faults hit
  */
-public record TargetChooser(Cluster cluster, List<String> leaders, Optional<String> role) {
+public record TargetChooser(
+    Cluster cluster, Roles roles, List<String> leaders, Optional<String> role) {
   /**
    * Chooses among the nodes that can have the fault. A chosen node that cannot is replaced by one
    * that can, if there is one, and the notes say so. Empty if all are down.
@@ -26,7 +28,8 @@ public record TargetChooser(Cluster cluster, List<String> leaders, Optional<Stri
   public TargetNodes.Choice choose(
       TargetNodes targets, Seed seed, RequiredState required, Set<String> taken)
       throws FaultNotInjected {
-    TargetNodes.Choice chosen = targets.choose(names(), leaders, seed);
+    TargetNodes.Choice chosen =
+        targets.choose(names(), leaders.stream().filter(names()::contains).toList(), seed);
     List<String> unfit = new ArrayList<>();
     List<String> spare = new ArrayList<>();
     for (Node node : cluster.nodes().stream().filter(it -> names().contains(it.name())).toList()) {
@@ -84,7 +87,7 @@ public record TargetChooser(Cluster cluster, List<String> leaders, Optional<Stri
   }
 
   public Grudge choose(PartitionShape cut, Seed seed) {
-    List<String> linked = RolePartitions.linked(cluster.roles());
+    List<String> linked = RolePartitions.linked(roles);
     if (cut instanceof ExplicitTargetNodes) {
       return cut.grudge(linked, leaders, seed);
     }
@@ -93,10 +96,10 @@ public record TargetChooser(Cluster cluster, List<String> leaders, Optional<Stri
               List.of(leaders.isEmpty() ? seed.pick(names()) : leaders.getFirst()))
           .grudge(linked, leaders, seed);
     }
-    return RolePartitions.extended(cut.grudge(names(), leaders, seed), names(), cluster.roles());
+    return RolePartitions.extended(cut.grudge(names(), leaders, seed), names(), roles);
   }
 
   private List<String> names() {
-    return cluster.roles().nodes(it -> role.map(it.name()::equals).orElse(it.isHit()));
+    return roles.nodes(it -> role.map(it.name()::equals).orElse(it.isHit()));
   }
 }

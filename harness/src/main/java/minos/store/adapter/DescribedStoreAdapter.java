@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -69,6 +70,9 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   private final UnaryOperator<Client> positions;
   private final RunKeys keys;
 
+  /** A spare that has joined is a node of that role. */
+  private volatile Roles roles;
+
   /** The driver of the built-in client, which is created for the first client. */
   private Optional<StoreDriver> driver = Optional.empty();
 
@@ -84,6 +88,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     this.keys = keys;
     this.cluster = prepared.cluster();
     this.store = cluster.store();
+    this.roles = store.nodeRoles();
     this.setup = setup;
     this.servers = prepared.servers();
     this.time = time;
@@ -104,11 +109,14 @@ public final class DescribedStoreAdapter implements StoreAdapter {
         new ServerOutputWatch(
             store.control().logFormat(),
             store.control().logLines().triggers(),
-            hitNodes().stream().<Node>map(servers::node).toList());
+            roles.nodes(role -> role.use() != NodeRole.Use.HELPER).stream()
+                .<Node>map(servers::node)
+                .toList());
     store.hitRoles().stream()
         .filter(role -> role.role().hasLeader())
         .forEach(role ->
-            leaders.put(role.name(), new LeaderWatch(role.nodes(), leaderQuestion(role), time)));
+            leaders.put(
+                role.name(), new LeaderWatch(store.withSpares(role), leaderQuestion(role), time)));
     this.clients =
         programs.map(it ->
             new ClientProgramPool(store.clients().program().orElseThrow(), cluster, it, time));
@@ -122,18 +130,20 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   private LeaderWatch.Question leaderQuestion(RoleDescription role) {
     return role.requests()
         .leads()
-        .<LeaderWatch.Question>map(call -> node -> probe.term(call, node))
+        .<LeaderWatch.Question>map(
+            call -> node -> roles.of(node).isHit() ? probe.term(call, node) : OptionalLong.empty())
         .orElse(output);
   }
 
   private void startSpare(String node) throws FaultNotInjected {
     servers.node(node).keepDown(false);
     servers.node(node).start();
+    roles = roles.moving(node, store.roleOf(node).start().joins().orElseThrow());
   }
 
   @Override
   public Roles roles() {
-    return store.nodeRoles();
+    return roles;
   }
 
   @Override

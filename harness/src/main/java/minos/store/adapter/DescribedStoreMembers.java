@@ -2,46 +2,43 @@ package minos.store.adapter;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Members;
-import minos.host.cluster.ServerLocation;
 import minos.store.description.ClusterPlaceholders;
 import minos.store.description.MembershipRequests;
+import minos.store.description.MembershipRequests.Change;
 import minos.store.description.RoleDescription;
-import minos.store.request.Placeholders;
 import minos.store.request.RequestDescription;
-import minos.store.request.RequestResult;
 import minos.store.request.RequestSender;
-import minos.store.request.RequestTemplate;
+import minos.time.Polling;
 
 /**
  * Changes the members of a described store with the requests in its description, one after the
  * other.
  */
 final class DescribedStoreMembers implements Members {
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration SERVING_LIMIT = Duration.ofSeconds(10);
 
   private final MembershipRequests calls;
-  private final List<ServerLocation> servers;
-
-  /** For each node, the name that its server has in the store. */
-  private final Map<String, String> names = new LinkedHashMap<>();
-
-  private final RequestSender sender;
+  private final List<String> nodes;
+  private final MembershipRequestSender sender;
   private final Predicate<String> serves;
   private final Starter starter;
 
   /** The spare nodes that have not been started, in their order. */
   private final List<String> waiting = new ArrayList<>();
 
-  /** The members according to the requests that have succeeded. */
+  /** The nodes that may be learners: a request whose answer was lost may have succeeded. */
+  private final Set<String> learners = new HashSet<>();
+
+  /** The voters according to the requests that have succeeded. */
   private final SortedSet<String> known = new TreeSet<>();
 
   /** Starts a spare node for the first time. */
@@ -58,16 +55,14 @@ final class DescribedStoreMembers implements Members {
       RequestSender sender,
       Predicate<String> serves,
       Starter starter) {
-    List<String> nodes = cluster.store().withSpares(role);
+    this.nodes = cluster.store().withSpares(role);
     this.calls = role.requests().members().orElseThrow();
-    this.servers = nodes.stream().map(cluster::fromHere).toList();
-    this.sender = sender;
+    this.sender = new MembershipRequestSender(role, cluster, sender);
     this.serves = serves;
     this.starter = starter;
     known.addAll(role.nodes());
     waiting.addAll(nodes);
     waiting.removeAll(known);
-    nodes.forEach(node -> names.put(node, cluster.member(node)));
   }
 
   /**
@@ -77,33 +72,14 @@ final class DescribedStoreMembers implements Members {
   @Override
   public synchronized SortedSet<String> voters() throws FaultNotInjected {
     if (calls.areAutomatic()) {
-      SortedSet<String> serving = new TreeSet<>();
-      servers.stream()
-          .filter(server -> serves.test(server.node()))
-          .forEach(server -> serving.add(server.node()));
-      return serving;
+      return new TreeSet<>(nodes.stream().filter(serves).toList());
     }
-    if (calls.list().isEmpty()) {
-      return new TreeSet<>(known);
-    }
-    String last = "no server was asked";
-    for (ServerLocation asked : servers) {
-      RequestTemplate request = calls.list().get().request();
-      RequestResult result =
-          sender.ask(request, Placeholders.ofClient(asked, request.destination()), PATIENCE);
-      if (calls.list().get().isOk(result) && result instanceof RequestResult.Answer answer) {
-        return named(answer.text());
-      }
-      last = result.inWords();
-    }
-    throw new FaultNotInjected("no server lists the members: " + last);
+    return calls.list().isEmpty() ? new TreeSet<>(known) : sender.list(calls.list().get());
   }
 
   @Override
-  public synchronized List<String> expected(List<String> nodes) {
-    return nodes.stream()
-        .filter(node -> names.containsKey(node) && !waiting.contains(node))
-        .toList();
+  public synchronized List<String> expected(List<String> all) {
+    return all.stream().filter(node -> nodes.contains(node) && !waiting.contains(node)).toList();
   }
 
   @Override
@@ -116,21 +92,6 @@ final class DescribedStoreMembers implements Members {
     return !calls.areAutomatic();
   }
 
-  /** The servers whose name or address is in a text. */
-  private SortedSet<String> named(String text) {
-    SortedSet<String> named = new TreeSet<>();
-    names.forEach((node, name) -> {
-      for (String word : List.of(node, name)) {
-        if (Pattern.compile("(?<![\\w.])" + Pattern.quote(word) + "(?![\\w])")
-            .matcher(text)
-            .find()) {
-          named.add(node);
-        }
-      }
-    });
-    return named;
-  }
-
   /**
    * @throws FaultNotInjected if the store has refused all changes
    */
@@ -140,22 +101,19 @@ final class DescribedStoreMembers implements Members {
     boolean isAnyDone = calls.areAutomatic();
     for (Wish wish : wishes) {
       switch (wish) {
-        case Wish.Add(String node) -> {
-          boolean isDone = change(node, true, outcomes);
-          if (isDone && waiting.remove(node)) {
-            starter.start(node);
-          }
-          isAnyDone |= isDone;
-        }
-        case Wish.Remove(List<String> nodes) -> {
-          for (String node : nodes) {
-            isAnyDone |= change(node, false, outcomes);
+        case Wish.Add(String node) -> isAnyDone |= add(node, outcomes);
+        case Wish.Remove(List<String> some) -> {
+          for (String node : some) {
+            isAnyDone |= change(node, Change.REMOVE, outcomes);
           }
         }
-        case Wish.Learn learn ->
-            throw new FaultNotInjected("Minos cannot add members without a vote to this store");
-        case Wish.Transfer transfer ->
-            throw new FaultNotInjected("Minos cannot transfer the leadership of this store");
+        case Wish.Learn(List<String> some) -> {
+          learners.addAll(some);
+          for (String node : some) {
+            isAnyDone |= change(node, Change.ADD_LEARNER, outcomes);
+          }
+        }
+        case Wish.Transfer(String node) -> isAnyDone |= change(node, Change.TRANSFER, outcomes);
       }
     }
     if (!isAnyDone) {
@@ -164,34 +122,53 @@ final class DescribedStoreMembers implements Members {
     return outcomes;
   }
 
+  private boolean add(String node, List<String> outcomes) throws FaultNotInjected {
+    boolean needsPromotion = learners.contains(node) && calls.has(Change.PROMOTE);
+    if (!(needsPromotion && change(node, Change.PROMOTE, outcomes))
+        && !change(node, Change.ADD, outcomes)) {
+      return false;
+    }
+    learners.remove(node);
+    if (waiting.remove(node)) {
+      starter.start(node);
+      sender.include(node);
+      // Until then it is a voter that cannot vote, which the next fault would not expect.
+      boolean unused = Polling.untilAnswered(SERVING_LIMIT, () -> serves.test(node));
+    }
+    return true;
+  }
+
+  private boolean change(String node, Change change, List<String> outcomes) {
+    String what = change.label() + " " + node + ": ";
+    try {
+      outcomes.add(
+          what + (calls.areAutomatic() ? "servers join by themselves" : request(node, change)));
+    } catch (FaultNotInjected e) {
+      outcomes.add(what + e.getMessage());
+      return false;
+    }
+    switch (change) {
+      case ADD, PROMOTE -> known.add(node);
+      case REMOVE -> known.remove(node);
+      case ADD_LEARNER, TRANSFER -> {}
+    }
+    return true;
+  }
+
   /**
-   * Sends the request to one server after the other, to the changed one last, until one accepts it.
+   * A change may cause an election, in which its own answer is lost and the next change is refused.
+   * So if no server accepts it, the list of voters decides, or it gets a second try.
    */
-  private boolean change(String node, boolean joins, List<String> outcomes) {
-    String what = (joins ? "add " : "remove ") + node + ": ";
-    if (calls.areAutomatic()) {
-      outcomes.add(what + "servers join by themselves");
-      return true;
+  private String request(String node, Change change) throws FaultNotInjected {
+    RequestDescription request = Objects.requireNonNull(calls.changes().get(change));
+    try {
+      return "done by " + sender.change(request, node);
+    } catch (FaultNotInjected refusal) {
+      boolean isVoter =
+          calls.list().flatMap(sender::awaitList).orElseThrow(() -> refusal).contains(node);
+      boolean isDone =
+          isVoter ? change == Change.ADD && waiting.contains(node) : change == Change.REMOVE;
+      return isDone ? "done according to the list" : "done by " + sender.change(request, node);
     }
-    RequestDescription call = (joins ? calls.add() : calls.remove()).orElseThrow();
-    ServerLocation changed = LocalServerShell.server(servers, node);
-    List<ServerLocation> asked = new ArrayList<>(servers);
-    asked.remove(changed);
-    asked.add(changed);
-    String last = "";
-    for (ServerLocation server : asked) {
-      Map<String, String> values = Placeholders.ofClient(server, call.request().destination());
-      values.put(MembershipRequests.MEMBER, names.getOrDefault(node, node));
-      values.put(MembershipRequests.MEMBER_ID, node);
-      RequestResult result = sender.ask(call.request(), values, PATIENCE);
-      if (call.isOk(result)) {
-        boolean unused = joins ? known.add(node) : known.remove(node);
-        outcomes.add(what + "done by " + server.node());
-        return true;
-      }
-      last = result.inWords();
-    }
-    outcomes.add(what + last);
-    return false;
   }
 }

@@ -1,22 +1,22 @@
 package minos.store.description;
 
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import minos.store.request.RequestDescription;
 
 /**
  * The requests that change the members of a described store.
  *
- * @param add request that adds a server; empty if servers join by themselves
- * @param remove request that removes a server; present if {@code add} is
- * @param list request whose response names all members; empty if the store has none
+ * @param changes empty if servers join by themselves; otherwise it has at least {@link Change#ADD}
+ *     and {@link Change#REMOVE}
+ * @param list request whose response names all voters; empty if the store has none
  */
 public record MembershipRequests(
-    Optional<RequestDescription> add,
-    Optional<RequestDescription> remove,
-    Optional<RequestDescription> list) {
+    Map<Change, RequestDescription> changes, Optional<RequestDescription> list) {
   /**
-   * The placeholders for the server that is added or removed; all others refer to the server that
-   * gets the request.
+   * The placeholders for the server that changes; all others refer to the server that gets the
+   * request.
    */
   public static final String MEMBER = "member";
 
@@ -24,9 +24,30 @@ public record MembershipRequests(
 
   /** The value for stores whose servers join by themselves, even with an empty disk. */
   public static final MembershipRequests AUTOMATIC =
-      new MembershipRequests(Optional.empty(), Optional.empty(), Optional.empty());
+      new MembershipRequests(Map.of(), Optional.empty());
+
+  /** What a request does to a server. */
+  public enum Change {
+    ADD,
+    REMOVE,
+    /** Adds it without a vote. */
+    ADD_LEARNER,
+    /** Gives a learner its vote, if {@link #ADD} does not. */
+    PROMOTE,
+    /** Makes it the leader. */
+    TRANSFER;
+
+    /** Its key in a description. */
+    public String label() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
 
   public boolean areAutomatic() {
-    return add.isEmpty();
+    return changes.isEmpty();
+  }
+
+  public boolean has(Change change) {
+    return changes.containsKey(change);
   }
 }

@@ -1,8 +1,11 @@
 package minos.store.parse;
 
-import java.util.List;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import minos.store.description.MembershipRequests;
+import minos.store.description.MembershipRequests.Change;
 import minos.store.request.Placeholders;
 import minos.store.request.RequestDescription;
 import minos.yaml.MalformedYamlException;
@@ -10,8 +13,8 @@ import minos.yaml.YamlFields;
 import minos.yaml.YamlNode;
 
 /**
- * Parses the key {@code members} of a store description: the requests that add and remove servers,
- * or {@code automatic}.
+ * Parses the key {@code members} of a store description: the requests that change the members, or
+ * {@code automatic}.
  */
 final class MembershipRequestsParser {
   static final String KEY = "members";
@@ -33,14 +36,17 @@ final class MembershipRequestsParser {
       return Optional.of(MembershipRequests.AUTOMATIC);
     }
     YamlFields part = root.parts(KEY).getFirst();
-    part.requireKnownKeys(List.of("add", "remove", "list"));
-    Optional<RequestDescription> add = RequestDescriptionParser.change(part, "add", places);
-    Optional<RequestDescription> remove = RequestDescriptionParser.change(part, "remove", places);
-    if (add.isEmpty() || remove.isEmpty()) {
+    part.requireKnownKeys(
+        Stream.concat(Stream.of(Change.values()).map(Change::label), Stream.of("list")).toList());
+    Map<Change, RequestDescription> changes = new EnumMap<>(Change.class);
+    for (Change change : Change.values()) {
+      RequestDescriptionParser.change(part, change.label(), places)
+          .ifPresent(request -> changes.put(change, request));
+    }
+    if (!changes.containsKey(Change.ADD) || !changes.containsKey(Change.REMOVE)) {
       throw root.error(KEY, "needs 'add' and 'remove', each with 'http:' or 'command:' below it");
     }
     return Optional.of(
-        new MembershipRequests(
-            add, remove, RequestDescriptionParser.question(part, "list", places)));
+        new MembershipRequests(changes, RequestDescriptionParser.question(part, "list", places)));
   }
 }

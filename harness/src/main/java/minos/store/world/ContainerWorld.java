@@ -41,9 +41,7 @@ public final class ContainerWorld implements StoreWorld {
           Capability.CRASH_POINT,
           "only the reference store can crash at points of its protocol",
           Capability.POD_DELETION,
-          PodWorld.NO_PODS,
-          Capability.MEMBER_ROLES,
-          "in a store of your own, Minos can add and remove members, but not change their roles");
+          PodWorld.NO_PODS);
 
   @Override
   public World world() {

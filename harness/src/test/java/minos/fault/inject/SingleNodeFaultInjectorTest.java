@@ -46,7 +46,7 @@ class SingleNodeFaultInjectorTest {
 
   @Test
   void takes_it_from_the_same_minority_all_over_the_run() {
-    DataLossLimit promises = new DataLossLimit(Roles.alike(Deployment.nodeNames(5)));
+    DataLossLimit promises = new DataLossLimit(() -> Roles.alike(Deployment.nodeNames(5)));
 
     assertEquals(List.of("n4"), promises.allowLoss(List.of("n4")));
     assertEquals(List.of("n2"), promises.allowLoss(List.of("n2", "n3")));
@@ -56,7 +56,7 @@ class SingleNodeFaultInjectorTest {
 
   @Test
   void takes_it_from_no_more_than_a_minority_of_the_voters_that_are_left() {
-    DataLossLimit promises = new DataLossLimit(Roles.alike(Deployment.nodeNames(5)));
+    DataLossLimit promises = new DataLossLimit(() -> Roles.alike(Deployment.nodeNames(5)));
     assertEquals(
         List.of("n1", "n5"), promises.allowRemoval(List.of("n1", "n5")), "nothing is lost yet");
     assertEquals(

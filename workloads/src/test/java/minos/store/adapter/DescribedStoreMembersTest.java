@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Members;
 import minos.cluster.Members.Wish;
@@ -52,10 +53,16 @@ class DescribedStoreMembersTest {
         add: {http: "PUT http://{address}:{client}/add", body: "{member}"}
         remove: {http: "PUT http://{address}:{client}/remove", body: "{member}"}
         list: {http: "GET http://{address}:{client}/list"}
+        add-learner: {http: "PUT http://{address}:{client}/learn", body: "{member}"}
+        promote: {http: "PUT http://{address}:{client}/promote", body: "{member}"}
+        transfer: {http: "PUT http://{address}:{client}/transfer", body: "{member}"}
       """;
 
   @TempDir private Path folder;
   private final SortedSet<String> members = new TreeSet<>(Set.of("n1:9", "n2:9", "n10:9"));
+  private final Set<String> learners = new TreeSet<>();
+  private final AtomicInteger refusals = new AtomicInteger();
+  private volatile boolean losesAnswers;
   private HttpServer server;
 
   @BeforeEach
@@ -68,8 +75,11 @@ class DescribedStoreMembersTest {
               new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
           boolean known =
               switch (exchange.getRequestURI().getPath()) {
-                case "/add" -> members.add(member);
-                case "/remove" -> members.remove(member);
+                case "/add" -> !learners.contains(member) && members.add(member);
+                case "/remove" -> members.remove(member) && !losesAnswers;
+                case "/learn" -> refusals.getAndDecrement() <= 0 && learners.add(member);
+                case "/promote" -> learners.remove(member) && members.add(member);
+                case "/transfer" -> members.contains(member);
                 default -> true;
               };
           byte[] answer = members.toString().getBytes(StandardCharsets.UTF_8);
@@ -97,6 +107,31 @@ class DescribedStoreMembersTest {
     assertEquals(Set.of("n2", "n10"), without);
     assertEquals(List.of("add n1: done by n2"), added);
     assertEquals(Set.of("n1", "n2", "n10"), store.voters());
+  }
+
+  @Test
+  void return_as_learners_after_an_election_and_are_promoted() throws Exception {
+    Members store = members(REQUESTS);
+    refusals.set(3);
+
+    List<String> demoted =
+        store.ask(List.of(new Wish.Remove(List.of("n1")), new Wish.Learn(List.of("n1"))));
+    Set<String> without = store.voters();
+    List<String> promoted = store.ask(List.of(new Wish.Add("n1"), new Wish.Transfer("n1")));
+
+    assertEquals("add-learner n1: done by n2", demoted.getLast());
+    assertEquals(Set.of("n2", "n10"), without);
+    assertEquals(List.of("promote n1: done by n2", "transfer n1: done by n2"), promoted);
+    assertEquals(Set.of("n1", "n2", "n10"), store.voters());
+  }
+
+  @Test
+  void have_changed_if_the_list_says_so_although_the_answer_was_lost() throws Exception {
+    losesAnswers = true;
+
+    assertEquals(
+        List.of("remove n1: done according to the list"),
+        members(REQUESTS).ask(List.of(new Wish.Remove(List.of("n1")))));
   }
 
   @Test
