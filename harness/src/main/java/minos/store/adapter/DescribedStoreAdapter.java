@@ -103,8 +103,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
         store.hitRoles().stream()
             .filter(role -> role.requests().members().isPresent())
             .findFirst()
-            .map(role ->
-                new DescribedStoreMembers(role, cluster, sender, probe::serves, this::startSpare));
+            .map(role -> new DescribedStoreMembers(role, cluster, sender, new RoleServers(role)));
     this.output =
         new ServerOutputWatch(
             store.control().logFormat(),
@@ -133,12 +132,6 @@ public final class DescribedStoreAdapter implements StoreAdapter {
         .<LeaderWatch.Question>map(
             call -> node -> roles.of(node).isHit() ? probe.term(call, node) : OptionalLong.empty())
         .orElse(output);
-  }
-
-  private void startSpare(String node) throws FaultNotInjected {
-    servers.node(node).keepDown(false);
-    servers.node(node).start();
-    roles = roles.moving(node, store.roleOf(node).start().joins().orElseThrow());
   }
 
   @Override
@@ -313,5 +306,31 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     clients.ifPresent(ClientProgramPool::close);
     driver.ifPresent(StoreDriver::close);
     sender.close();
+  }
+
+  /** The servers of the role whose members change. */
+  private final class RoleServers implements DescribedStoreMembers.Servers {
+    private final RoleDescription role;
+
+    RoleServers(RoleDescription role) {
+      this.role = role;
+    }
+
+    @Override
+    public void start(String node) throws FaultNotInjected {
+      servers.node(node).keepDown(false);
+      servers.node(node).start();
+      roles = roles.moving(node, role.name());
+    }
+
+    @Override
+    public boolean serves(String node) {
+      return probe.serves(node);
+    }
+
+    @Override
+    public Optional<List<String>> leaders() {
+      return Optional.ofNullable(leaders.get(role.name())).map(LeaderWatch::leaders);
+    }
   }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -24,13 +25,12 @@ import minos.time.Polling;
  * other.
  */
 final class DescribedStoreMembers implements Members {
-  private static final Duration SERVING_LIMIT = Duration.ofSeconds(10);
+  private static final Duration EFFECT_LIMIT = Duration.ofSeconds(10);
 
   private final MembershipRequests calls;
   private final List<String> nodes;
   private final MembershipRequestSender sender;
-  private final Predicate<String> serves;
-  private final Starter starter;
+  private final Servers servers;
 
   /** The spare nodes that have not been started, in their order. */
   private final List<String> waiting = new ArrayList<>();
@@ -41,25 +41,23 @@ final class DescribedStoreMembers implements Members {
   /** The voters according to the requests that have succeeded. */
   private final SortedSet<String> known = new TreeSet<>();
 
-  /** Starts a spare node for the first time. */
-  interface Starter {
+  /** The running servers. */
+  interface Servers {
+    /** Starts a spare node for the first time. */
     void start(String node) throws FaultNotInjected;
+
+    boolean serves(String node);
+
+    /** Those that claim to lead, the latest first; empty if the store does not tell. */
+    Optional<List<String>> leaders();
   }
 
-  /**
-   * @param serves whether a node answers now
-   */
   DescribedStoreMembers(
-      RoleDescription role,
-      ClusterPlaceholders cluster,
-      RequestSender sender,
-      Predicate<String> serves,
-      Starter starter) {
+      RoleDescription role, ClusterPlaceholders cluster, RequestSender sender, Servers servers) {
     this.nodes = cluster.store().withSpares(role);
     this.calls = role.requests().members().orElseThrow();
     this.sender = new MembershipRequestSender(role, cluster, sender);
-    this.serves = serves;
-    this.starter = starter;
+    this.servers = servers;
     known.addAll(role.nodes());
     waiting.addAll(nodes);
     waiting.removeAll(known);
@@ -72,7 +70,7 @@ final class DescribedStoreMembers implements Members {
   @Override
   public synchronized SortedSet<String> voters() throws FaultNotInjected {
     if (calls.areAutomatic()) {
-      return new TreeSet<>(nodes.stream().filter(serves).toList());
+      return new TreeSet<>(nodes.stream().filter(servers::serves).toList());
     }
     return calls.list().isEmpty() ? new TreeSet<>(known) : sender.list(calls.list().get());
   }
@@ -113,7 +111,8 @@ final class DescribedStoreMembers implements Members {
             isAnyDone |= change(node, Change.ADD_LEARNER, outcomes);
           }
         }
-        case Wish.Transfer(String node) -> isAnyDone |= change(node, Change.TRANSFER, outcomes);
+        case Wish.Transfer(String node) ->
+            isAnyDone |= change(successor(node), Change.TRANSFER, outcomes);
       }
     }
     if (!isAnyDone) {
@@ -122,37 +121,71 @@ final class DescribedStoreMembers implements Members {
     return outcomes;
   }
 
-  private boolean add(String node, List<String> outcomes) throws FaultNotInjected {
+  private boolean add(String node, List<String> outcomes) {
     boolean needsPromotion = learners.contains(node) && calls.has(Change.PROMOTE);
-    if (!(needsPromotion && change(node, Change.PROMOTE, outcomes))
-        && !change(node, Change.ADD, outcomes)) {
-      return false;
-    }
-    learners.remove(node);
-    if (waiting.remove(node)) {
-      starter.start(node);
-      sender.include(node);
-      // Until then it is a voter that cannot vote, which the next fault would not expect.
-      boolean unused = Polling.untilAnswered(SERVING_LIMIT, () -> serves.test(node));
-    }
-    return true;
+    return (needsPromotion && change(node, Change.PROMOTE, outcomes))
+        || change(node, Change.ADD, outcomes);
+  }
+
+  /** A transfer to the leader would do nothing, so then it hands over to another member. */
+  private String successor(String node) {
+    return leads(node).orElse(false)
+        ? known.stream().filter(other -> !other.equals(node)).findFirst().orElse(node)
+        : node;
+  }
+
+  private Optional<Boolean> leads(String node) {
+    return servers.leaders().map(leaders -> leaders.indexOf(node) == 0);
   }
 
   private boolean change(String node, Change change, List<String> outcomes) {
     String what = change.label() + " " + node + ": ";
     try {
-      outcomes.add(
-          what + (calls.areAutomatic() ? "servers join by themselves" : request(node, change)));
+      String done = calls.areAutomatic() ? "servers join by themselves" : request(node, change);
+      switch (change) {
+        case ADD, PROMOTE -> added(node);
+        case REMOVE -> {
+          known.remove(node);
+          learners.remove(node);
+          requireListed(node, false);
+        }
+        case ADD_LEARNER -> requireListed(node, false);
+        case TRANSFER -> {
+          if (!Polling.until(EFFECT_LIMIT, () -> leads(node).orElse(true))) {
+            throw new FaultNotInjected("accepted, but it does not lead");
+          }
+        }
+      }
+      outcomes.add(what + done);
+      return true;
     } catch (FaultNotInjected e) {
       outcomes.add(what + e.getMessage());
       return false;
     }
-    switch (change) {
-      case ADD, PROMOTE -> known.add(node);
-      case REMOVE -> known.remove(node);
-      case ADD_LEARNER, TRANSFER -> {}
+  }
+
+  /** Other nodes may be down when they are added, as after a wipe, and be listed only later. */
+  private void added(String node) throws FaultNotInjected {
+    known.add(node);
+    if (waiting.remove(node)) {
+      servers.start(node);
+      sender.include(node);
+      // Until then it is a voter that cannot vote, which the next fault would not expect.
+      boolean unused = Polling.untilAnswered(EFFECT_LIMIT, () -> servers.serves(node));
+      requireListed(node, true);
     }
-    return true;
+  }
+
+  private void requireListed(String node, boolean isVoter) throws FaultNotInjected {
+    Predicate<Set<String>> wanted = voters -> voters.contains(node) == isVoter;
+    if (calls
+        .list()
+        .flatMap(list -> sender.awaitList(list, wanted))
+        .filter(wanted.negate())
+        .isPresent()) {
+      throw new FaultNotInjected(
+          "accepted, but 'list' " + (isVoter ? "does not name it" : "names it as a voter"));
+    }
   }
 
   /**
@@ -165,7 +198,11 @@ final class DescribedStoreMembers implements Members {
       return "done by " + sender.change(request, node);
     } catch (FaultNotInjected refusal) {
       boolean isVoter =
-          calls.list().flatMap(sender::awaitList).orElseThrow(() -> refusal).contains(node);
+          calls
+              .list()
+              .flatMap(list -> sender.awaitList(list, any -> true))
+              .orElseThrow(() -> refusal)
+              .contains(node);
       boolean isDone =
           isVoter ? change == Change.ADD && waiting.contains(node) : change == Change.REMOVE;
       return isDone ? "done according to the list" : "done by " + sender.change(request, node);

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import minos.cluster.FaultNotInjected;
 import minos.store.description.ClusterPlaceholders;
@@ -79,8 +80,12 @@ final class MembershipRequestSender {
     }
   }
 
-  /** Like {@link #list}, but waits for the end of an election; empty if that takes too long. */
-  Optional<SortedSet<String>> awaitList(RequestDescription request) {
+  /**
+   * Asks for the list until it is as wanted, also through an election.
+   *
+   * @return the last answer; empty if there was none in time
+   */
+  Optional<SortedSet<String>> awaitList(RequestDescription request, Predicate<Set<String>> wanted) {
     AtomicReference<SortedSet<String>> listed = new AtomicReference<>();
     boolean unused =
         Polling.untilAnswered(
@@ -88,7 +93,7 @@ final class MembershipRequestSender {
             () -> {
               try {
                 listed.set(list(request));
-                return true;
+                return wanted.test(listed.get());
               } catch (FaultNotInjected e) {
                 return false;
               }

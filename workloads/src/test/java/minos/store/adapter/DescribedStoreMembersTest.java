@@ -32,6 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +64,8 @@ class DescribedStoreMembersTest {
   private final Set<String> learners = new TreeSet<>();
   private final AtomicInteger refusals = new AtomicInteger();
   private volatile boolean losesAnswers;
+  private volatile boolean pretends;
+  private volatile String leader = "n2";
   private HttpServer server;
 
   @BeforeEach
@@ -74,12 +77,15 @@ class DescribedStoreMembersTest {
           String member =
               new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
           boolean known =
-              switch (exchange.getRequestURI().getPath()) {
+              switch (pretends ? "" : exchange.getRequestURI().getPath()) {
                 case "/add" -> !learners.contains(member) && members.add(member);
                 case "/remove" -> members.remove(member) && !losesAnswers;
                 case "/learn" -> refusals.getAndDecrement() <= 0 && learners.add(member);
                 case "/promote" -> learners.remove(member) && members.add(member);
-                case "/transfer" -> members.contains(member);
+                case "/transfer" -> {
+                  leader = member.replace(":9", "");
+                  yield true;
+                }
                 default -> true;
               };
           byte[] answer = members.toString().getBytes(StandardCharsets.UTF_8);
@@ -135,6 +141,30 @@ class DescribedStoreMembersTest {
   }
 
   @Test
+  @Tag("long")
+  void have_not_changed_if_the_store_only_says_so() throws Exception {
+    Members store = members(REQUESTS);
+    pretends = true;
+
+    FaultNotInjected refusal =
+        assertThrows(
+            FaultNotInjected.class,
+            () -> store.ask(List.of(new Wish.Remove(List.of("n1")), new Wish.Transfer("n10"))));
+
+    assertEquals(
+        "remove n1: accepted, but 'list' names it as a voter; transfer n10: accepted, but it does"
+            + " not lead",
+        refusal.getMessage());
+  }
+
+  @Test
+  void get_another_leader_by_a_transfer_that_names_the_present_one() throws Exception {
+    List<String> unused = members(REQUESTS).ask(List.of(new Wish.Transfer("n2")));
+
+    assertEquals("n1", leader);
+  }
+
+  @Test
   void have_not_changed_if_the_store_refuses() throws Exception {
     Members store = members(REQUESTS);
 
@@ -174,8 +204,20 @@ class DescribedStoreMembersTest {
         sized.mainRole(),
         new ClusterPlaceholders(sized, inside, servers),
         new RequestSender(folder, Optional.empty()),
-        any -> true,
-        any -> {});
+        new DescribedStoreMembers.Servers() {
+          @Override
+          public void start(String node) {}
+
+          @Override
+          public boolean serves(String node) {
+            return true;
+          }
+
+          @Override
+          public Optional<List<String>> leaders() {
+            return Optional.of(List.of(leader));
+          }
+        });
   }
 
   /** Where the other servers reach it: at its name. */
