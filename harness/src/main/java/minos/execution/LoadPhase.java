@@ -133,7 +133,10 @@ final class LoadPhase {
               .map(call -> RunVerdicts.and(trust, RepeatabilityCheck.foreignCall(call)))
               .orElse(trust);
       return new Result(
-          begun.withMessages(cluster.messages()).withFlawDeviations(cluster.flawDeviations()),
+          begun
+              .withMessages(cluster.messages())
+              .withFlawDeviations(cluster.flawDeviations())
+              .withLoad(result.phases().getFirst().endNanos()),
           secrets.mask(stopped(withAvailability(runVerdict, result), live)),
           result.faults().stream().map(secrets::mask).toList(),
           result.operations().coverage(),

@@ -37,6 +37,7 @@ public record RunInfo(
   private static final String FAIL_FAST = "failFast";
   private static final String MESSAGES = "messages between nodes";
   private static final String FLAW_DEVIATIONS = "times the flaw was reached";
+  private static final String LOAD_NANOS = "nanoseconds of load";
   private static final String SHRUNK = "shrunk";
   private static final String STORE_NAME = "store name";
   private static final String CHECK_MILLIS = "checkMillis";
@@ -44,6 +45,9 @@ public record RunInfo(
   private static final String KNOWN_BUG = "knownBug";
   private static final String VIOLATION = "violation";
   private static final String REPORT = "report";
+
+  /** A run notices the end of its time with its next task, which comes within this. */
+  private static final Duration LOAD_PRECISION = Duration.ofMillis(100);
 
   /** Creates the description of a run that has not found a known bug. */
   public RunInfo(
@@ -101,6 +105,30 @@ public record RunInfo(
   /** A copy with the number of times that the planted flaw was reached, if it is known. */
   public RunInfo withFlawDeviations(OptionalLong number) {
     return withNumber(FLAW_DEVIATIONS, number);
+  }
+
+  /**
+   * A copy with the time for which the load has lasted, if faults made that longer than planned.
+   */
+  public RunInfo withLoad(long nanos) {
+    boolean isLonger = Duration.ofNanos(nanos).minus(test.time()).compareTo(LOAD_PRECISION) > 0;
+    return isLonger ? with(LOAD_NANOS, Long.toString(nanos)) : this;
+  }
+
+  /**
+   * The test with the time for which its load has really lasted; later operations are final reads.
+   */
+  public Test testAsRun() {
+    OptionalLong nanos = number(LOAD_NANOS);
+    return nanos.isEmpty()
+        ? test
+        : new Test(
+            test.deployment(),
+            test.clients(),
+            test.faults(),
+            Duration.ofNanos(nanos.getAsLong()),
+            test.seed(),
+            test.partSeeds());
   }
 
   private RunInfo withNumber(String name, OptionalLong number) {

@@ -62,6 +62,40 @@ class DescribedStoreRunTest {
   }
 
   @Test
+  void replays_all_changes_of_a_run_that_lasted_longer_than_its_time() throws IOException {
+    EmbeddedCommandLine.Result run =
+        run(
+            "command: sleep 100\nfaults: {slow: sleep 2}\n" + REGISTERS,
+            "--time=2s",
+            "--fault-interval=400ms",
+            "--faults=slow,pause");
+    List<Long> recorded = timesOfWrites();
+    EmbeddedCommandLine.Result replay =
+        EmbeddedCommandLine.execute(
+            List.of("replay", "latest", "--results=" + folder.resolve("results")));
+
+    assertTrue(recorded.getLast() > 2_200_000_000L, run.text());
+    assertEquals(
+        recorded.size(),
+        json("run.json").at("/test/ops/load").findValuesAsText("f").stream()
+            .filter("write"::equals)
+            .count(),
+        replay.text());
+  }
+
+  private List<Long> timesOfWrites() throws IOException {
+    return new ObjectMapper()
+            .readerFor(JsonNode.class)
+            .<JsonNode>readValues(Files.readString(folder.resolve("results/latest/history.jsonl")))
+            .readAll()
+            .stream()
+            .filter(op ->
+                op.path("f").asText().equals("write") && op.path("type").asText().equals("invoke"))
+            .map(op -> op.path("time").asLong())
+            .toList();
+  }
+
+  @Test
   void hits_a_spare_once_it_has_joined_and_survives_a_refused_transfer() throws IOException {
     Path script =
         Files.writeString(

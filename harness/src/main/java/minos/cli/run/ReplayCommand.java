@@ -201,7 +201,7 @@ public final class ReplayCommand implements Callable<Integer> {
     Test test = run.info().test();
     return test.clients().ops().isPresent()
         ? test
-        : RunSchedule.of(test, run.history(), run.faults(), true)
+        : RunSchedule.of(run.info().testAsRun(), run.history(), run.faults(), true)
             .byRole(catalogue.system(test.deployment()))
             .toTest(test);
   }

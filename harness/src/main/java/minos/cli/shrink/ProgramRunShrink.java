@@ -49,7 +49,8 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
     }
     FailedRun<Optional<RunOutcome>> whole =
         new FailedRun<>(
-            RunSchedule.of(test, recorded.history(), recorded.faults(), true).byRole(system),
+            RunSchedule.of(recorded.info().testAsRun(), recorded.history(), recorded.faults(), true)
+                .byRole(system),
             recorded.history(),
             byClients ? FailedRun.contradiction(verdict) : List.of(),
             ShrinkCandidateRun.mishaps(recorded.folder(), test),

@@ -30,7 +30,12 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
     Test test = recorded.info().test();
     Optional<FailureReproducer.Reproduction> found =
         FailureReproducer.reproduce(
-            test, recorded.history(), recorded.faults(), workload, system, deadline::isOver);
+            recorded.info().testAsRun(),
+            recorded.history(),
+            recorded.faults(),
+            workload,
+            system,
+            deadline::isOver);
     if (found.isEmpty()) {
       console.complain(
           recorded.folder().path()
