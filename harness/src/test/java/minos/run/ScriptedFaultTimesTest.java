@@ -4,12 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import minos.cluster.Node.State;
+import minos.cluster.StoreEvent;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
+import minos.fault.FaultTrigger;
 import minos.fault.schedule.FaultScript;
+import minos.history.Op;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -60,6 +64,26 @@ class ScriptedFaultTimesTest {
         run(List.of(1, 6, 1, 1), fault("kill-n1", 2, 6), fault("kill-one", 7, 15));
 
     assertEquals(12.0, seconds(faults.get(1).askedNanos()));
+  }
+
+  @Test
+  void takes_the_later_operations_of_a_replay_with_it_if_its_event_is_late() {
+    runs.opScript = Optional.of(new OpScript(List.of(write(4), write(8)), List.of()));
+    FaultScript.Entry afterWrite =
+        new FaultScript.Entry(
+            Fault.byLabel("pause-n2").orElseThrow(),
+            2 * SECOND,
+            OptionalLong.of(3 * SECOND),
+            Optional.of(new FaultTrigger(StoreEvent.Kind.WRITE, 0)));
+
+    List<FaultRecord> faults = run(List.of(0, 0, 0, 0), afterWrite, fault("pause-n3", 7, 9));
+
+    assertEquals(List.of(4.0, 9.0), faults.stream().map(it -> seconds(it.askedNanos())).toList());
+    assertEquals(1, faults.get(1).service().operations());
+  }
+
+  private static Op write(long second) {
+    return new Op(0, second * SECOND, 0, Op.Type.INVOKE, "write", 0L, second, Map.of());
   }
 
   private List<FaultRecord> run(List<Integer> seconds, FaultScript.Entry... faults) {

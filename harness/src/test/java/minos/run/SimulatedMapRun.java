@@ -38,6 +38,7 @@ public final class SimulatedMapRun {
   public String faults = "none";
   Optional<Duration> faultInterval = Optional.empty();
   public Optional<FaultScript> faultScript = Optional.empty();
+  Optional<OpScript> opScript = Optional.empty();
   public long seed = 1;
   public double rate = 100;
   public int surge = 1;
@@ -66,7 +67,7 @@ public final class SimulatedMapRun {
     return new RunPlan(
         new RunPlan.Operations(
             Generators.stagger(root.child("rate"), Math.round(1e9 / rate), load),
-            Optional.empty(),
+            opScript,
             finalReads,
             nextAttempt),
         new RunPlan.Clients(concurrency, 1, surge, routesClients),

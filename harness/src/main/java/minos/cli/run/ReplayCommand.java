@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -233,11 +234,12 @@ public final class ReplayCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new BadArguments("in " + chosen.label() + ": " + e.getMessage());
     }
+    Duration time = test.time().multipliedBy(slower);
     return new Test(
         there,
         test.clients().slower(slower),
         new FaultPlan(labels, script, test.faults().timing(), test.faults().recovery()),
-        test.time().multipliedBy(slower),
+        script.map(it -> it.time(time)).orElse(time),
         test.seed(),
         test.partSeeds());
   }

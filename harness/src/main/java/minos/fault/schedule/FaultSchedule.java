@@ -82,4 +82,9 @@ public interface FaultSchedule {
       return new Next.Begin(action, awaited, mayWait, rest);
     }
   }
+
+  /** How much later than in its script the next step comes, since events came at other times. */
+  default long shiftNanos() {
+    return 0;
+  }
 }

@@ -163,6 +163,11 @@ final class FaultPacer {
         .anyMatch(applied -> applied > endNanos - Math.min(LATE_NANOS, endNanos / 10));
   }
 
+  /** See {@link FaultSchedule#shiftNanos}. */
+  long shiftNanos() {
+    return schedule.shiftNanos();
+  }
+
   /** By how much the schedule has been held back. */
   long delayNanos() {
     return delayNanos;

@@ -28,4 +28,7 @@ interface OperationStarter {
 
   /** Whether all operations have started. */
   boolean isEmpty();
+
+  /** Moves the operations of a script that are still to come, so that they meet their faults. */
+  default void shift(long nanos) {}
 }

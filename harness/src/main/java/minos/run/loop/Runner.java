@@ -111,6 +111,7 @@ public final class Runner {
         () -> {
           router.ifPresent(ClientRouter::visitAll);
           rereads.ifPresent(Rereads::afterFault);
+          load.shift(pacer.shiftNanos());
         };
     this.faults =
         new NemesisProcess(nemesis, pacer, onChange, time, recorder, surges, plan.limits());

@@ -17,7 +17,13 @@ final class ScriptedOperationStarter implements OperationStarter {
   private final Time time;
   private final HistoryRecorder recorder;
   private final List<Deque<Op>> due = new ArrayList<>();
+  private final List<Time.Timer> timers = new ArrayList<>();
   private int left;
+
+  /** The number of operations whose time has come. */
+  private int passed;
+
+  private long shiftNanos;
 
   ScriptedOperationStarter(
       List<Op> script, LogicalProcesses processes, Time time, HistoryRecorder recorder) {
@@ -34,8 +40,23 @@ final class ScriptedOperationStarter implements OperationStarter {
   public void start() {
     left = script.size();
     processes.onFree(this::beginDue);
-    for (Op op : script) {
-      time.after(Math.max(0, op.time() - recorder.nanos()), () -> isDue(op));
+    setTimers();
+  }
+
+  @Override
+  public void shift(long nanos) {
+    if (nanos != shiftNanos) {
+      shiftNanos = nanos;
+      setTimers();
+    }
+  }
+
+  private void setTimers() {
+    timers.forEach(Time.Timer::cancel);
+    timers.clear();
+    for (Op op : script.subList(passed, script.size())) {
+      timers.add(
+          time.after(Math.max(0, op.time() + shiftNanos - recorder.nanos()), () -> isDue(op)));
     }
   }
 
@@ -51,6 +72,7 @@ final class ScriptedOperationStarter implements OperationStarter {
   }
 
   private void isDue(Op op) {
+    passed++;
     due.get(op.process()).add(op);
     beginDue();
   }
