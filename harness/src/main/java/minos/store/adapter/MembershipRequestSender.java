@@ -51,30 +51,30 @@ final class MembershipRequestSender {
   }
 
   /**
-   * Asks the server that changes last.
+   * Asks the server that changes last, also afterwards: once removed, it may keep its old list.
    *
    * @return the node that accepted the request
    * @throws FaultNotInjected with the different refusals
    */
   String change(RequestDescription request, String node) throws FaultNotInjected {
-    List<String> asked = new ArrayList<>(order);
-    if (asked.remove(node)) {
-      asked.add(node);
+    String member = names.getOrDefault(node, node);
+    askLast(node);
+    Accepted accepted =
+        send(
+            request, Map.of(MembershipRequests.MEMBER, member, MembershipRequests.MEMBER_ID, node));
+    askLast(node);
+    return accepted.node();
+  }
+
+  private void askLast(String node) {
+    if (order.remove(node)) {
+      order.add(node);
     }
-    return send(
-            request,
-            asked,
-            Map.of(
-                MembershipRequests.MEMBER,
-                names.getOrDefault(node, node),
-                MembershipRequests.MEMBER_ID,
-                node))
-        .node();
   }
 
   SortedSet<String> list(RequestDescription request) throws FaultNotInjected {
     try {
-      return named(send(request, List.copyOf(order), Map.of()).text());
+      return named(send(request, Map.of()).text());
     } catch (FaultNotInjected e) {
       throw new FaultNotInjected("no server lists the members: " + e.getMessage(), e);
     }
@@ -101,10 +101,10 @@ final class MembershipRequestSender {
     return Optional.ofNullable(listed.get());
   }
 
-  private Accepted send(RequestDescription request, List<String> asked, Map<String, String> more)
+  private Accepted send(RequestDescription request, Map<String, String> more)
       throws FaultNotInjected {
     Set<String> refusals = new LinkedHashSet<>();
-    for (String node : asked) {
+    for (String node : List.copyOf(order)) {
       Map<String, String> values =
           Placeholders.ofClient(cluster.fromHere(node), request.request().destination());
       values.putAll(more);
