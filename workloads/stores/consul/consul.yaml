@@ -6,6 +6,9 @@ variables: {mode: [consistent, stale]}
 command: >-
   consul agent -server -bootstrap-expect 3 -node {id} -data-dir {data} -bind {ip} -client {ip} -http-port {client}
   -server-port {rpc} -serf-lan-port {serf} -serf-wan-port -1 -dns-port -1 -hcl disable_update_check=true {members...}
+  -config-file {data}/timing.hcl
+# As advised for production; with the default, an election may take 20 s.
+templates: {timing.hcl: "performance = {raft_multiplier = 1}"}
 ports: [client, rpc, serf]
 member: "-retry-join={ip}:{serf}"
 start: {within: 60s}
