@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import minos.cli.ExitCode;
@@ -130,9 +131,18 @@ record MinosProcess(Process process, Path results, Path transcript) implements A
         () -> hasFolder() && Files.exists(history()) && read(history()).contains(text));
   }
 
+  /** Does not ask again after a yes, since a fault may have ended by then. */
   void await(String what, BooleanSupplier question) {
-    boolean held = Polling.until(PATIENCE, () -> question.getAsBoolean() || !process.isAlive());
-    assertTrue(held && question.getAsBoolean(), () -> what + "; it said: " + said());
+    AtomicBoolean holds = new AtomicBoolean();
+    boolean unused =
+        Polling.until(
+            PATIENCE,
+            () -> {
+              boolean hasEnded = !process.isAlive();
+              holds.set(question.getAsBoolean());
+              return holds.get() || hasEnded;
+            });
+    assertTrue(holds.get(), () -> what + "; it said: " + said());
   }
 
   boolean hasFolder() {
