@@ -65,7 +65,9 @@ final class FaultInjector {
    */
   FaultOutcome inject(Fault fault, ActiveFaults active, Seed seed) {
     // Clocks and disks are prepared at the start, so those of spares that joined later are not.
-    boolean hitsSpares = !fault.needs().needsHelp() || fault.family() == Family.MEMBERS;
+    boolean hitsSpares =
+        !fault.needs().needsHelp()
+            || Set.of(Family.PARTITION, Family.PACKETS, Family.MEMBERS).contains(fault.family());
     Roles roles = hitsSpares ? cluster.roles() : rolesAtStart;
     return inject(
         fault, new TargetChooser(cluster, roles, active.leaders(), fault.role()), active, seed);
