@@ -134,8 +134,10 @@ final class FaultScriptJson {
         .toList();
   }
 
+  /** Runs of 0.3.0 have recorded a partition without links with the value <code>{}</code>. */
   private static boolean hitNobody(JsonNode node) {
-    return node.path(VALUE).isArray() && node.path(VALUE).isEmpty();
+    JsonNode value = node.path(VALUE);
+    return value.isEmpty() && (value.isArray() || (value.isObject() && node.has("evidence")));
   }
 
   private static FaultScript.Entry entry(JsonNode node) {

@@ -189,12 +189,23 @@ public final class Nemesis {
     boolean tooEarly = isTooEarly(fault);
     ActiveFaults open = log.activeExcept(number);
     time.offload(
-        () -> tooEarly ? TOO_EARLY : inject(fault, open, chance),
+        () -> tooEarly ? TOO_EARLY : unlessEmpty(inject(fault, open, chance)),
         attempt -> {
           FaultOutcome outcome = outcome(attempt);
           log.applied(number, outcome, witness, cluster.roles());
           done.accept(outcome.asCompletion());
         });
+  }
+
+  /**
+   * A fault that names no node has done nothing, whatever its evidence: a partition without links
+   * would be proven by the links that others have cut.
+   */
+  private static FaultOutcome unlessEmpty(FaultOutcome outcome) {
+    FaultValue hit = outcome.value();
+    return hit != null && hit.nodes().isEmpty() && !hit.equals(FaultValue.Nodes.NOBODY)
+        ? FaultOutcome.notApplicable(List.of("not applicable: it would hit no node and no link"))
+        : outcome;
   }
 
   private FaultOutcome inject(Fault fault, ActiveFaults open, Seed chance) {

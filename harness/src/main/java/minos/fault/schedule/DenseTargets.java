@@ -109,6 +109,7 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
         .filter(fault -> fault.fault().family() == Fault.Family.PAUSE)
         .findFirst()
         .map(pause -> pause.nodes().stream().sorted().toList())
+        .filter(side -> !side.isEmpty())
         .map(side -> separated(type, new ExplicitTargetNodes(side), side))
         .orElseGet(() -> leader(type));
   }
