@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import minos.cluster.DiskUse;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node.State;
@@ -30,7 +31,8 @@ public class HostNode implements ServerNode {
   private Optional<LoopDiskSaboteur> ownDisk = Optional.empty();
   private Optional<NodeClock> clock = Optional.empty();
   private volatile boolean started;
-  private boolean hasRun;
+  private int starts;
+  private Optional<Pattern> expectedExit = Optional.empty();
   private boolean deathNoted;
   private volatile boolean mayEnd;
   private volatile boolean lost;
@@ -92,18 +94,18 @@ public class HostNode implements ServerNode {
     }
     noteDeath();
     requireGone();
-    if (hasRun && listener.isPresent()) {
+    if (starts > 0 && listener.isPresent()) {
       listener.get().beforeRestart(host);
     }
     process.start();
     started = true;
-    hasRun = true;
+    starts++;
     deathNoted = false;
     if (listener.isPresent()) {
       listener.get().afterStart(host);
     }
     if (state() == State.GONE) {
-      throw new FaultNotInjected(howItEnded().replaceFirst(";", " immediately after its start;"));
+      throw new FaultNotInjected(howItEnded(" immediately after its start"));
     }
   }
 
@@ -215,7 +217,21 @@ public class HostNode implements ServerNode {
 
   /** The exit code and the last error of the process. */
   public String howItEnded() {
-    return "%s %s; last output: %s".formatted(name(), process.fate(), lastWords());
+    return howItEnded("");
+  }
+
+  private String howItEnded(String when) {
+    return "%s %s%s; last output: %s".formatted(name(), process.fate(), when, lastWords());
+  }
+
+  @Override
+  public synchronized void expectExits(Pattern pattern) {
+    expectedExit = Optional.of(pattern);
+  }
+
+  /** How often it has exited by itself, without the exits that were expected. */
+  public int failures() {
+    return deaths.size();
   }
 
   @Override
@@ -237,7 +253,10 @@ public class HostNode implements ServerNode {
   private synchronized void noteDeath() throws FaultNotInjected {
     if (!deathNoted && hasExited()) {
       deathNoted = true;
-      deaths.add(howItEnded());
+      String how = howItEnded(starts > 1 ? " after a restart" : "");
+      if (expectedExit.filter(it -> it.matcher(how).find()).isEmpty()) {
+        deaths.add(how);
+      }
     }
   }
 

@@ -1,5 +1,6 @@
 package minos.host;
 
+import java.util.regex.Pattern;
 import minos.cluster.Node;
 
 /** A node that is a real server, in any world. */
@@ -12,4 +13,12 @@ public interface ServerNode extends Node {
 
   /** Lets it end with the exit code 0, as a job does; it is then {@link State#LOST}. */
   void allowToFinish();
+
+  /**
+   * Tells which of its own exits are no failure, such as that after it has lost its quorum.
+   *
+   * @param pattern is searched in the description of an exit, which has its code and the last
+   *     output
+   */
+  void expectExits(Pattern pattern);
 }

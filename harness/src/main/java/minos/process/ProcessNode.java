@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node.State;
 import minos.cluster.StoredFiles;
@@ -42,6 +43,8 @@ final class ProcessNode implements ServerNode {
   private boolean mayEnd;
   private boolean mayFinish;
   private int crashes;
+  private int starts;
+  private Optional<Pattern> expectedExit = Optional.empty();
   private volatile boolean lost;
 
   ProcessNode(
@@ -91,6 +94,7 @@ final class ProcessNode implements ServerNode {
 
       RunningProgram begun = launcher.launch(name, violations);
       life = begun;
+      starts++;
       shouldRun = true;
       return begun;
     } catch (IOException e) {
@@ -210,6 +214,11 @@ final class ProcessNode implements ServerNode {
     mayFinish = true;
   }
 
+  @Override
+  public synchronized void expectExits(Pattern pattern) {
+    expectedExit = Optional.of(pattern);
+  }
+
   /** The ids of the program's processes; empty if it has ended. */
   synchronized List<Long> processes() {
     return life == null ? List.of() : life.program().processes();
@@ -252,6 +261,7 @@ final class ProcessNode implements ServerNode {
     }
     String words = writings.lastWords(name);
     return life.program().fate()
+        + (starts > 1 && state() == State.GONE ? " after a restart" : "")
         + (words.isEmpty() ? " without any output" : "; last output: " + words);
   }
 
@@ -270,7 +280,7 @@ final class ProcessNode implements ServerNode {
 
   /** Records why the program ended by itself, before it is started again. */
   private synchronized void rememberCrash() {
-    if (isDead() && crashes++ == 0) {
+    if (hasFailed() && crashes++ == 0) {
       violations.add(lastWords() + "; it was restarted");
     }
   }
@@ -278,6 +288,10 @@ final class ProcessNode implements ServerNode {
   /** Whether it has ended without an injected fault, and will not be restarted. */
   synchronized boolean isGoneForGood() {
     return isDead() && !launcher.restarts(name);
+  }
+
+  private boolean hasFailed() {
+    return isDead() && expectedExit.filter(it -> it.matcher(lastWords()).find()).isEmpty();
   }
 
   private boolean isDead() {
@@ -290,7 +304,7 @@ final class ProcessNode implements ServerNode {
    */
   synchronized Optional<String> diagnosis() {
     Optional<String> deed = violations.inWords();
-    boolean died = isDead();
+    boolean died = hasFailed();
     if (crashes > 0 && !died) {
       return deed.map(it -> name + " " + it); // it has the last output already
     }

@@ -1,8 +1,6 @@
 package minos.host.cluster;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import minos.cluster.FaultNotInjected;
 import minos.host.HostNode;
@@ -22,7 +20,7 @@ final class ExitWatch {
   private final List<HostNode> nodes;
   private final Time time;
   private final Predicate<String> restarts;
-  private final Map<String, Integer> restarted = new HashMap<>();
+
   private volatile boolean closed;
   private volatile boolean extinct;
 
@@ -63,8 +61,7 @@ final class ExitWatch {
       if (!node.hasExited()) {
         return false;
       }
-      if (!restarts.test(node.name())
-          || restarted.merge(node.name(), 1, Integer::sum) > RESTARTS_MAX) {
+      if (!restarts.test(node.name()) || node.failures() >= RESTARTS_MAX) {
         return true;
       }
       node.restartIfExited();

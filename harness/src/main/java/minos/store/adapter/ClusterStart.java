@@ -59,6 +59,9 @@ final class ClusterStart {
 
   void run() throws ClusterFailed {
     Roles roles = store.nodeRoles();
+    for (String node : roles.nodes(role -> true)) {
+      store.roleOf(node).server().expectedExit().ifPresent(servers.node(node)::expectExits);
+    }
     roles
         .nodes(role -> role.use() == NodeRole.Use.SPARE)
         .forEach(node -> servers.node(node).keepDown(true));

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import minos.host.cluster.FileGlob;
 import minos.host.cluster.ServerLocation;
@@ -24,6 +25,7 @@ import minos.store.request.TextTemplate;
  * @param member how the command line names another server
  * @param startLimit how long a server may take to start
  * @param restarts whether to restart a server that exits by itself
+ * @param expectedExit matches the exits that are no failure
  */
 public record ServerDescription(
     Program program,
@@ -32,6 +34,7 @@ public record ServerDescription(
     ServerFiles files,
     Duration startLimit,
     boolean restarts,
+    Optional<Pattern> expectedExit,
     MachineSetup machine) {
 
   private static final String MARKER = ".minos-prepared";

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import minos.cluster.StoredFiles;
 import minos.host.cluster.FileGlob;
@@ -122,8 +123,21 @@ final class ServerDescriptionParser {
             storedFiles(),
             new FileTemplateParser(context, known).parse(root, hasImage)),
         startLimit(),
-        isAlways(root, "restart", "never"),
+        expectedExit().isPresent() || isAlways(root, "restart", "never"),
+        expectedExit(),
         machine(context));
+  }
+
+  /** Parses {@code restart: {expected: 'lost the quorum'}}. */
+  private Optional<Pattern> expectedExit() throws MalformedYamlException {
+    if (!(root.node("restart").orElse(null) instanceof YamlNode.Mapping)) {
+      return Optional.empty();
+    }
+    YamlFields part = root.parts("restart").getFirst();
+    part.requireKnownKeys(List.of("expected"));
+    return Optional.of(
+        ServerLogFormatParser.pattern(
+            part, "expected", part.required("expected", "lost the quorum")));
   }
 
   private MachineSetup machine(DescriptionContext context) throws MalformedYamlException {

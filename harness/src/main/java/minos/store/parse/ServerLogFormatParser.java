@@ -76,8 +76,7 @@ final class ServerLogFormatParser {
     return List.copyOf(patterns);
   }
 
-  private static Pattern pattern(YamlFields part, String key, String text)
-      throws MalformedYamlException {
+  static Pattern pattern(YamlFields part, String key, String text) throws MalformedYamlException {
     try {
       return Pattern.compile(text);
     } catch (PatternSyntaxException e) {

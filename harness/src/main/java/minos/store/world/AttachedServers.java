@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
@@ -52,6 +53,9 @@ record AttachedServers(List<ServerLocation> locations) implements Servers, Netwo
 
     @Override
     public void allowToFinish() {}
+
+    @Override
+    public void expectExits(Pattern pattern) {}
   }
 
   @Override
