@@ -15,12 +15,10 @@ final class AdaptiveRate {
   private static final int BURST_ONE_IN = 12;
   private static final int BURST_MAX = 8;
 
-  /** The latency follows its median by one part in this many for each operation. */
-  private static final int INERTIA = 16;
-
   private final long gapMinNanos;
+  private final MedianLatency latency = new MedianLatency();
   private Seed seed;
-  private long latencyNanos = 20_000_000;
+
   private long dueNanos;
   private long owedNanos;
   private int leftInBurst;
@@ -33,15 +31,12 @@ final class AdaptiveRate {
     this.seed = seed;
   }
 
-  /**
-   * The median time of a successful operation. A mean would follow the few that a fault holds up.
-   */
-  long latencyNanos() {
-    return latencyNanos;
+  MedianLatency latency() {
+    return latency;
   }
 
   void succeeded(long tookNanos) {
-    latencyNanos += (tookNanos > latencyNanos ? 1 : -1) * (1 + latencyNanos / INERTIA);
+    latency.add(tookNanos);
   }
 
   /** When the next operation may begin. */
@@ -51,7 +46,7 @@ final class AdaptiveRate {
 
   void began(long nanos) {
     seed = seed.next();
-    owedNanos += Math.max(gapMinNanos, Math.min(latencyNanos / OPEN, GAP_MAX_NANOS));
+    owedNanos += Math.max(gapMinNanos, Math.min(latency.nanos() / OPEN, GAP_MAX_NANOS));
     if (leftInBurst == 0 && seed.child("burst").below(BURST_ONE_IN) == 0) {
       leftInBurst = 1 + seed.child("size").below(BURST_MAX);
     } else if (leftInBurst > 0) {

@@ -37,7 +37,6 @@ final class ClientRouter {
   /** A node that takes longer to answer probably hangs. */
   private static final long HANGS_NANOS = 500_000_000;
 
-  private static final int LATENCIES_TO_WAIT = 4;
   private static final int CLIENTS_PER_OPEN_CHANGE = 3;
   private static final int CLIENTS_PER_OPEN_READ = 10;
 
@@ -104,6 +103,14 @@ final class ClientRouter {
         .forEach(target -> target.dueAt = 0);
   }
 
+  /** Stops avoiding a node at which requests hang, because it has become the leader. */
+  void elected(String node) {
+    int index = nodes.indexOf(node);
+    if (index >= 0) {
+      Stream.of(reads, changes).forEach(traffic -> traffic.targets.get(index).open.clear());
+    }
+  }
+
   private int choose(int client, Traffic traffic) {
     Target home = traffic.targets.get(home(client));
     if (holders.contains(client)) {
@@ -145,6 +152,12 @@ final class ClientRouter {
     }
 
     void end(Op.Type outcome) {
+      if (outcome == Op.Type.OK) {
+        // Older requests may still wait for a former leader, but this node answers again.
+        while (target.open.contains(this)) {
+          target.open.removeFirst();
+        }
+      }
       target.open.remove(this);
       target.ended(outcome, effect);
       if (f.equals("acquire") && outcome == Op.Type.OK) {
@@ -216,7 +229,7 @@ final class ClientRouter {
      */
     private boolean isCrowded(long waitedNanos) {
       return rate.isPresent()
-          && waitedNanos > LATENCIES_TO_WAIT * rate.get().latencyNanos()
+          && rate.get().latency().isOverdue(waitedNanos)
           && open.size()
                   * (open.getFirst().effect.changes()
                       ? CLIENTS_PER_OPEN_CHANGE

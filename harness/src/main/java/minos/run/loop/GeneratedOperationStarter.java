@@ -23,6 +23,9 @@ final class GeneratedOperationStarter implements OperationStarter {
    */
   private static final int BURST = 64;
 
+  /** How soon the load goes on when the store answers again. */
+  private static final long RESERVE_POLL_NANOS = 2_000_000;
+
   private final LogicalProcesses processes;
   private final Time time;
   private final HistoryRecorder recorder;
@@ -31,6 +34,7 @@ final class GeneratedOperationStarter implements OperationStarter {
   private UnaryOperator<Invocation> replacement = UnaryOperator.identity();
   private Optional<AdaptiveRate> rate = Optional.empty();
   private Optional<Rereads> rereads = Optional.empty();
+  private Optional<ClientReserve> reserve = Optional.empty();
   private Time.@Nullable Timer timer;
   private boolean pumping;
 
@@ -65,6 +69,12 @@ final class GeneratedOperationStarter implements OperationStarter {
   /** Turns some reads to the objects that this suspects, and tells it all outcomes. */
   GeneratedOperationStarter with(Optional<Rereads> planned) {
     rereads = planned;
+    return this;
+  }
+
+  /** Starts operations more slowly while most clients hang. */
+  GeneratedOperationStarter keeping(ClientReserve clients) {
+    reserve = Optional.of(clients);
     return this;
   }
 
@@ -151,6 +161,11 @@ final class GeneratedOperationStarter implements OperationStarter {
     long now = recorder.nanos();
     if (rate.isPresent() && now < rate.get().dueNanos()) {
       wakeIn(rate.get().dueNanos() - now);
+      return;
+    }
+    long due = reserve.map(it -> it.dueNanos(now)).orElse(now);
+    if (now < due) {
+      wakeIn(Math.min(due - now, RESERVE_POLL_NANOS));
       return;
     }
     switch (todo.remove().next(new Context(now, process))) {

@@ -32,6 +32,7 @@ final class LogicalProcesses implements AutoCloseable {
   private final Time time;
   private final HistoryRecorder recorder;
   private final long timeoutNanos;
+  private final ClientReserve reserve;
   private final List<Place> places = new ArrayList<>();
   private final ArrayDeque<Place> free = new ArrayDeque<>();
   private Runnable onFree = () -> {};
@@ -54,6 +55,7 @@ final class LogicalProcesses implements AutoCloseable {
     this.time = time;
     this.recorder = recorder;
     this.timeoutNanos = timeout.toNanos();
+    this.reserve = new ClientReserve(clients.size(), timeoutNanos);
     for (int process = 0; process < clients.size(); process++) {
       Place place = new Place(process, clients.get(process));
       places.add(place);
@@ -70,6 +72,10 @@ final class LogicalProcesses implements AutoCloseable {
   @Nullable Integer nextFree() {
     Place place = free.peek();
     return place == null ? null : place.process;
+  }
+
+  ClientReserve reserve() {
+    return reserve;
   }
 
   int places() {
@@ -167,6 +173,7 @@ final class LogicalProcesses implements AutoCloseable {
       Invocation sent = trip.map(it -> moveTo(it.node(), invocation)).orElse(invocation);
       Pending begun = new Pending(recorder.invoked(process, sent, node), ended, trip);
       pending = begun;
+      reserve.began(begun.op);
       watch(timeoutNanos);
       try {
         client.invoke(begun.op, completion -> answer(begun, completion));
@@ -226,6 +233,7 @@ final class LogicalProcesses implements AutoCloseable {
 
     private void end(Pending asked, Completion completion, boolean inDoubt) {
       recorder.completed(asked.op, completion, node);
+      reserve.ended(asked.op, completion.type(), recorder.nanos());
       asked.trip.ifPresent(trip -> trip.end(completion.type()));
       pending = null;
       if (inDoubt) {
