@@ -26,6 +26,7 @@ class ArchitectureTest {
     only("time").mayImport().check(code);
     only("local").mayImport().check(code);
     only("json").mayImport().check(code);
+    only("untested").mayImport().check(code);
     only("log").mayImport("time").check(code);
   }
 
@@ -326,7 +327,8 @@ class ArchitectureTest {
   private record Wall(String name) {
     ArchRule mayImport(String... others) {
       List<String> allowed =
-          new ArrayList<>(List.of("minos." + name + "..", "minos.json..", "minos.log.."));
+          new ArrayList<>(
+              List.of("minos." + name + "..", "minos.json..", "minos.log..", "minos.untested.."));
       for (String other : others) {
         allowed.add("minos." + other + "..");
       }

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -34,9 +33,12 @@ import minos.run.RunResult;
 import minos.run.loop.FinalRequestCheck;
 import minos.run.loop.Runner;
 import minos.run.trust.AvailabilityCheck;
+import minos.run.trust.NotTestedFinder;
 import minos.run.trust.RunTrustCheck;
 import minos.time.Time;
 import minos.time.WallClock;
+import minos.untested.NotTested;
+import minos.untested.NotTestedText;
 
 /** Runs clients and faults on a started cluster, and checks the history live if possible. */
 final class LoadPhase {
@@ -85,24 +87,18 @@ final class LoadPhase {
   }
 
   /**
-   * Tells the user which faults are left out, because the running servers do not support them.
+   * Refuses to go on if the running servers do not support a fault that the user asked for.
    *
    * @param lacks see {@link Cluster#lacks()}
    */
-  void leaveOutFaults(Map<Capability, String> lacks) throws ClusterFailed {
-    if (lacks.isEmpty()) {
-      return;
-    }
-    Optional<String> obstacle = request.test().faults().obstacle(request.run().support(lacks));
+  void requireFaults(Map<Capability, String> lacks) throws ClusterFailed {
+    Optional<String> obstacle =
+        lacks.isEmpty()
+            ? Optional.empty()
+            : request.test().faults().obstacle(request.run().support(lacks));
     if (obstacle.isPresent()) {
       throw new ClusterFailed(obstacle.get());
     }
-    Set<Capability> needed = request.run().setup("", false, false).needs();
-    lacks.entrySet().stream()
-        .filter(lack -> needed.contains(lack.getKey()))
-        .map(Map.Entry::getValue)
-        .distinct()
-        .forEach(why -> listener.notice("leaving out some faults: " + why));
   }
 
   /** Runs the load on a cluster, and writes the history to the sink. */
@@ -112,6 +108,10 @@ final class LoadPhase {
     try {
       warnOfUnknownLeader(request.run().faults(cluster));
       RunPlan plan = request.run().plan(cluster);
+      NotTestedFinder finder =
+          new NotTestedFinder(request.run(), request.run().support(cluster.lacks()), plan.faults());
+      NotTestedText.sentences(finder.requiredButImpossible())
+          .forEach(why -> listener.warning(secrets.mask("this run cannot pass. " + why)));
       Runner active = runner(plan, cluster, time, sink, journal, live);
       RunInfo begun = withStartTime(info, active);
       runner.set(Optional.of(active));
@@ -124,9 +124,15 @@ final class LoadPhase {
           new FinalRequestCheck(cluster, time, plan, () -> stopAsked)
               .complete(loaded, active.unusedLoad());
       live.ifPresent(LiveChecker::close);
-      RunTrustCheck.remark(result).ifPresent(listener::notice);
+      List<NotTested> notTested =
+          finder.after(result).stream().map(entry -> entry.mapTexts(secrets::mask)).toList();
       Verdict trust =
-          request.checksInvariants() ? withInvariants(cluster, result) : RunTrustCheck.of(result);
+          RunTrustCheck.requiring(
+              request.checksInvariants()
+                  ? withInvariants(cluster, result)
+                  : RunTrustCheck.of(result),
+              notTested,
+              result.stopped());
       Verdict runVerdict =
           cluster
               .foreignCall()
@@ -139,7 +145,7 @@ final class LoadPhase {
               .withLoad(result.phases().getFirst().endNanos()),
           secrets.mask(stopped(withAvailability(runVerdict, result), live)),
           result.faults().stream().map(secrets::mask).toList(),
-          result.operations().coverage(),
+          result.operations().coverage().with(notTested),
           live);
     } catch (UnexpectedReplyException e) {
       live.ifPresent(LiveChecker::close);

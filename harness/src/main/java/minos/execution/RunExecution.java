@@ -157,7 +157,7 @@ public final class RunExecution {
     try (ActiveFaultJournal journal = journal(folder);
         Cluster cluster = started(folder, time)) {
       running.set(Optional.of(cluster));
-      load.leaveOutFaults(cluster.lacks());
+      load.requireFaults(cluster.lacks());
       RunInfo full =
           info.withCluster(secrets.mask(cluster.description()))
               .ofStore(request.system().storeName());

@@ -98,7 +98,7 @@ public record CustomFaultType(String label) implements FaultType {
   }
 
   /** The types with these names. */
-  static List<FaultType> named(Collection<String> names) {
+  public static List<FaultType> named(Collection<String> names) {
     return names.stream().<FaultType>map(CustomFaultType::new).toList();
   }
 }

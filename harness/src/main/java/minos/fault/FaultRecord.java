@@ -56,9 +56,15 @@ public record FaultRecord(
    * @param ok client operations that succeeded while it was active; 0 until it is healed
    * @param leavesMajority whether it left an undisturbed majority of a store that had already
    *     served clients
+   * @param afterTakeover client operations that began when the store should have had a new leader,
+   *     and in time to end during the fault; 0 until the run has ended, and not stored
    */
-  public record Service(long operations, long ok, boolean leavesMajority) {
+  public record Service(long operations, long ok, boolean leavesMajority, long afterTakeover) {
     public static final Service NONE = new Service(0, 0, false);
+
+    public Service(long operations, long ok, boolean leavesMajority) {
+      this(operations, ok, leavesMajority, 0);
+    }
   }
 
   public @Nullable Long appliedNanos() {
@@ -104,6 +110,13 @@ public record FaultRecord(
         errors,
         service,
         new FaultExposure(exposure.missedLeader(), exposure.missed(), Optional.of(why)));
+  }
+
+  /** A copy with {@link Service#afterTakeover}. */
+  public FaultRecord withOperationsAfterTakeover(long count) {
+    Service counted =
+        new Service(service.operations(), service.ok(), service.leavesMajority(), count);
+    return new FaultRecord(fault, value, askedNanos, injection, healing, errors, counted, exposure);
   }
 
   /** A copy of a fault that turned out not to have taken effect. */

@@ -147,14 +147,24 @@ public record FaultSupport(
 
   /** Why the system does not support this fault; empty if it does. */
   Optional<String> whyUnsupported(Fault fault) {
-    return lacking(fault, lacks)
+    return lacking(fault.type(), lacks)
         .or(() -> fault.role().flatMap(role -> whyNotIn(role, fault)))
         .or(() -> namedRoles(fault).flatMap(role -> whySpared(role).stream()).findFirst());
   }
 
-  private static Optional<String> lacking(Fault fault, Map<Capability, String> lacks) {
-    return Optional.ofNullable(lacks.get(fault.needs()))
-        .or(() -> Optional.ofNullable(ALSO_NEEDED.get(fault.type())).map(lacks::get));
+  /** Why the system cannot have any fault of this type; empty if it can. */
+  public Optional<String> lacking(FaultType type) {
+    return lacking(type, lacks);
+  }
+
+  /** Whether there are enough nodes for a fault of this type. */
+  public boolean canHit(FaultType type) {
+    return type.faults().stream().anyMatch(fault -> fault.affects(nodes));
+  }
+
+  private static Optional<String> lacking(FaultType type, Map<Capability, String> lacks) {
+    return Optional.ofNullable(lacks.get(type.needs()))
+        .or(() -> Optional.ofNullable(ALSO_NEEDED.get(type)).map(lacks::get));
   }
 
   private Optional<String> whyNotIn(String role, Fault fault) {
@@ -167,7 +177,7 @@ public record FaultSupport(
     }
     return fault.needsLeader() && !roles.roles().named(role).orElseThrow().hasLeader()
         ? Optional.of("the role " + role + " has no 'leads'")
-        : lacking(fault, roles.lacksInRole(role));
+        : lacking(fault.type(), roles.lacksInRole(role));
   }
 
   private Stream<String> namedRoles(Fault fault) {

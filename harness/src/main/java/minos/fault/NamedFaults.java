@@ -140,10 +140,11 @@ public record NamedFaults(String name, List<Fault> faults) {
     if (names.equals(List.of(AVAILABLE)) && !support.custom().contains(AVAILABLE)) {
       List<NamedFaults> kinds =
           families(
-              support,
-              type ->
-                  (SURVIVED.contains(type) || type instanceof CustomFaultType)
-                      && !support.unpromised().contains(type.family()));
+                  support,
+                  type -> isSurvived(type) && !support.unpromised().contains(type.family()))
+              .stream()
+              .flatMap(NamedFaults::splitCustom)
+              .toList();
       if (kinds.isEmpty()) {
         throw new IllegalArgumentException(
             "no fault is available; define some in 'faults', allow some in 'promises', or use"
@@ -164,6 +165,23 @@ public record NamedFaults(String name, List<Fault> faults) {
       }
     }
     return names.stream().map(name -> named(name, support)).toList();
+  }
+
+  /** Whether {@link #AVAILABLE} selects this type where a store can have it. */
+  public static boolean isSurvived(FaultType type) {
+    return SURVIVED.contains(type) || type instanceof CustomFaultType;
+  }
+
+  /** Makes a kind of each fault that the store defines, so that schedules give each a turn. */
+  private Stream<NamedFaults> splitCustom() {
+    return family() != Fault.Family.CUSTOM
+        ? Stream.of(this)
+        : faults.stream()
+            .map(Fault::type)
+            .distinct()
+            .map(type ->
+                new NamedFaults(
+                    type.label(), faults.stream().filter(it -> it.type().equals(type)).toList()));
   }
 
   private static List<NamedFaults> families(FaultSupport support, Predicate<FaultType> wanted) {

@@ -7,6 +7,7 @@ import minos.check.StoreFailure;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.run.trust.AvailabilityCheck;
+import minos.run.trust.RunTrustCheck;
 
 /** Combines the verdict on the clients' history with the verdict on the run itself. */
 public final class RunVerdicts {
@@ -27,12 +28,12 @@ public final class RunVerdicts {
     }
     boolean isViolation = ofHistory.validity() == Validity.INVALID;
     Verdict first = isViolation ? ofHistory : ofRun;
-    Verdict second = isViolation ? ofRun : ofHistory;
+    Verdict second = isViolation ? RunTrustCheck.withoutLoad(ofRun) : ofHistory;
     return new Verdict(
         ofHistory.validity().and(ofRun.validity()),
         ofHistory.checker(),
         Stream.concat(first.reasons().stream(), second.reasons().stream()).toList(),
-        List.of(ofHistory, ofRun));
+        List.of(ofHistory, isViolation ? second : ofRun));
   }
 
   /** Adds a part to the verdict on the run itself. */

@@ -22,6 +22,8 @@ import minos.json.JsonTrees;
 import minos.run.Coverage;
 import minos.schema.StoredJsonFormat;
 import minos.schema.UnreadableJsonException;
+import minos.untested.NotTestedJson;
+import minos.untested.NotTestedText;
 
 /** Reads and writes {@code verdict.json}: the verdict and all of its parts. */
 public final class VerdictJson {
@@ -48,7 +50,12 @@ public final class VerdictJson {
     var array = tested.putArray("faults");
     faults.forEach(
         fault -> FaultsJson.fillExposure(array.addObject().put("fault", fault.label()), fault));
-    coverage.advice(faults).forEach(tested.putArray("advice")::add);
+    Coverage.ReadBack read = coverage.readBack();
+    ObjectNode objects =
+        tested.putObject("objects").put("changed", read.changed()).put("readBack", read.anywhere());
+    read.byNode().forEach(objects.putObject("readBackAt")::put);
+    NotTestedText.sentences(coverage.notTested()).forEach(tested.putArray("advice")::add);
+    NotTestedJson.write(coverage.notTested(), root);
     return JsonTrees.text(root);
   }
 

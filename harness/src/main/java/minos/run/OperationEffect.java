@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param changes whether it may change them
  */
 public record OperationEffect(boolean reads, boolean changes) {
+  /** Stands for the key of an operation without one. */
+  public static final Object ONLY_OBJECT = "";
+
   private static final OperationEffect READ = new OperationEffect(true, false);
   private static final OperationEffect CHANGE = new OperationEffect(false, true);
   private static final OperationEffect BOTH = new OperationEffect(true, true);
@@ -38,11 +41,11 @@ public record OperationEffect(boolean reads, boolean changes) {
    */
   public static List<Object> objects(Op op, boolean read) {
     if (!op.f().equals("txn")) {
-      return List.of(Objects.requireNonNullElse(op.key(), ""));
+      return List.of(Objects.requireNonNullElse(op.key(), ONLY_OBJECT));
     }
     return steps(op.value()).stream()
         .filter(step -> isRead(step) == read)
-        .<Object>map(step -> String.valueOf(step.get(1)))
+        .<Object>map(step -> Objects.requireNonNullElse(step.get(1), ONLY_OBJECT))
         .toList();
   }
 

@@ -1,11 +1,16 @@
 package minos.store;
 
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import minos.cluster.Capability;
 import minos.cluster.StoredFiles;
+import minos.fault.Fault;
 import minos.store.description.MembershipRequests;
 import minos.store.description.MembershipRequests.Change;
 import minos.store.description.RoleDescription;
@@ -34,6 +39,24 @@ record DescribedFaultLimits(StoreDescription store) {
           }
         });
     return lacks;
+  }
+
+  /** Whether a role has the keys that only faults of this family need. */
+  boolean describes(Fault.Family family) {
+    Set<Capability> described = EnumSet.noneOf(Capability.class);
+    store
+        .hitRoles()
+        .forEach(role ->
+            Stream.of(Capability.values())
+                .filter(Predicate.not(of(role)::containsKey))
+                .forEach(described::add));
+    return switch (family) {
+      case DISK -> described.contains(Capability.LOG_FILES);
+      case MEMBERS -> described.contains(Capability.MEMBERSHIP);
+      case UPGRADE -> described.contains(Capability.UPGRADE);
+      case CUSTOM -> described.contains(Capability.CUSTOM_FAULTS);
+      case PARTITION, PACKETS, KILL, PAUSE, CLOCK, CRASH, WIPE, RESOURCES -> false;
+    };
   }
 
   Map<Capability, String> of(RoleDescription role) {

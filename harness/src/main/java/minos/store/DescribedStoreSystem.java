@@ -27,6 +27,8 @@ import minos.cluster.World;
 import minos.fault.Fault;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.SchedulePattern;
+import minos.run.DescribedStore;
+import minos.run.Test;
 import minos.run.Workload;
 import minos.run.WorkloadSource;
 import minos.store.client.RunKeys;
@@ -36,13 +38,13 @@ import minos.store.description.StoreWorkloads;
 import minos.store.parse.StoreDescriptionParser;
 import minos.store.world.StoreWorld;
 import minos.time.Time;
+import minos.untested.NotTested;
 import minos.yaml.MalformedYamlException;
 
 /**
  * The system for any store that a {@link StoreDescription} describes, in any {@link StoreWorld}.
  */
-public class DescribedStoreSystem implements SystemUnderTest, WorkloadSource {
-  private static final String DEFAULT_WORKLOAD = "register";
+public class DescribedStoreSystem implements SystemUnderTest, WorkloadSource, DescribedStore {
 
   private final Optional<StoreDescription> store;
 
@@ -112,13 +114,24 @@ public class DescribedStoreSystem implements SystemUnderTest, WorkloadSource {
         .orElse(this);
   }
 
-  /** A workload of the store's own, else the default one, else another that it supports. */
   @Override
   public Optional<String> workload() {
     return store
         .map(StoreWorkloads::new)
-        .filter(all -> !ownWorkloads().isEmpty() || !all.has(DEFAULT_WORKLOAD))
-        .flatMap(StoreWorkloads::usual);
+        .flatMap(StoreWorkloads::usual)
+        .filter(name -> !name.equals(StoreWorkloads.REGISTER));
+  }
+
+  @Override
+  public boolean describes(Fault.Family family) {
+    return store.filter(it -> new DescribedFaultLimits(it).describes(family)).isPresent();
+  }
+
+  @Override
+  public List<NotTested> leftOutBy(Test test) {
+    return store
+        .map(it -> new UnusedDescription(it, test.clients().workload()).entries())
+        .orElse(List.of());
   }
 
   @Override

@@ -31,6 +31,7 @@ import minos.store.request.ClientProgramProtocol;
 import minos.store.world.StoreWorld;
 import minos.text.MinosCommandName;
 import minos.time.RealTime;
+import minos.untested.NotTestedText;
 import minos.yaml.MalformedYamlException;
 
 /**
@@ -176,7 +177,7 @@ public record StoreTrial(StoreDescription store) {
         .clients()
         .ownWorkloads()
         .forEach(workload -> workload.checker(new Workload.Options(1, 1, 1))); // tries its model
-    store.control().leftOut().forEach(line -> listener.at(line, ""));
+    NotTestedText.sentences(store.control().leftOut()).forEach(line -> listener.at(line, ""));
     AtomicReference<ClusterPlaceholders> reached = new AtomicReference<>();
     RunKeys keys = new RunKeys(store);
     try (Cluster cluster =

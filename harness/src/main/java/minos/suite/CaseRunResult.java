@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import minos.untested.NotTested;
 
 /**
  * The result of one run of a case.
@@ -17,6 +18,7 @@ import java.util.OptionalLong;
  * @param finding the violation, if the run is invalid; or how the store failed without one
  * @param secondOpinion how the verdict of another checker compares: {@code agrees}, {@code differs}
  *     or {@code undecided}; empty if only Minos checked
+ * @param notTested what the run has left out, the most important first
  */
 public record CaseRunResult(
     Ending ending,
@@ -26,7 +28,8 @@ public record CaseRunResult(
     Optional<Finding> finding,
     Optional<String> secondOpinion,
     Times times,
-    Figures figures) {
+    Figures figures,
+    List<NotTested> notTested) {
 
   /**
    * When a run ended, and how long it took.
@@ -115,7 +118,8 @@ public record CaseRunResult(
         Optional.empty(),
         Optional.empty(),
         new Times(ended, wall, Duration.ZERO),
-        Figures.NONE);
+        Figures.NONE,
+        List.of());
   }
 
   /** The most important reason for the verdict. */
@@ -125,6 +129,6 @@ public record CaseRunResult(
 
   public CaseRunResult with(Finding found) {
     return new CaseRunResult(
-        ending, why, command, folder, Optional.of(found), secondOpinion, times, figures);
+        ending, why, command, folder, Optional.of(found), secondOpinion, times, figures, notTested);
   }
 }

@@ -2,6 +2,7 @@ package minos.suite;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -12,6 +13,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.untested.NotTested;
+import minos.untested.NotTestedText;
 
 /**
  * The result of a suite.
@@ -131,6 +134,28 @@ public record SuiteReport(
         .filter(each -> each.status().isBad() || each.status() == CaseStatus.QUARANTINED)
         .sorted(Comparator.comparing(CaseReport::status))
         .toList();
+  }
+
+  /**
+   * What no passed case has tested, by store, in a few lines each. A store without a passed case is
+   * left out, since nothing is claimed of it.
+   */
+  public Map<String, List<String>> notTested() {
+    Map<String, List<List<NotTested>>> byStore = new TreeMap<>();
+    for (CaseReport each : cases) {
+      each.last()
+          .filter(last ->
+              last.ending() == CaseRunResult.Ending.VALID && each.status() == CaseStatus.PASSED)
+          .ifPresent(last ->
+              byStore
+                  .computeIfAbsent(each.testCase().store(), any -> new ArrayList<>())
+                  .add(last.notTested()));
+    }
+    Map<String, List<String>> lines = new TreeMap<>();
+    byStore.forEach((store, runs) ->
+        lines.put(store, NotTestedText.brief(NotTested.commonTo(runs), "suite.json")));
+    lines.values().removeIf(List::isEmpty);
+    return lines;
   }
 
   /** The cases that did not run, for whatever reason. */

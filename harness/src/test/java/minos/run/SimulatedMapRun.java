@@ -83,6 +83,11 @@ public final class SimulatedMapRun {
         limits);
   }
 
+  /** Runs on a machine that gives Minos no processor for half a second. */
+  public RunResult runHeldUp() {
+    return runner(new HeldUpTime(time)).run();
+  }
+
   public RunResult run() {
     return runner().run();
   }

@@ -60,7 +60,8 @@ public final class SampleCases {
             2,
             OptionalLong.of(4200),
             new CaseRunResult.Faults(4, 4, 3),
-            Map.of("kill", 812L)));
+            Map.of("kill", 812L)),
+        List.of());
   }
 
   public static CaseReport report(SuiteCase one, CaseRunResult... attempts) {

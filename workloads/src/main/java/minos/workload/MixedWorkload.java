@@ -124,11 +124,6 @@ public final class MixedWorkload implements Workload {
     }
 
     @Override
-    public Generator last() {
-      return Generators.sequence(parts.stream().map(Generator::last).toArray(Generator[]::new));
-    }
-
-    @Override
     public Generator surge(int factor) {
       return new AnyOf(seed, concurrency, parts.stream().map(part -> part.surge(factor)).toList());
     }
@@ -153,11 +148,6 @@ public final class MixedWorkload implements Workload {
       return generator.after(withKey(succeeded, key / KINDS.size())).stream()
           .map(this::renumbered)
           .toList();
-    }
-
-    @Override
-    public Generator last() {
-      return new Renumbered(kind, generator.last());
     }
 
     @Override

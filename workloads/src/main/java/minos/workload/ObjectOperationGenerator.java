@@ -94,19 +94,6 @@ record ObjectOperationGenerator(
     return new ObjectOperationGenerator(workload, seed, shape, fresh, objects, factor > 1);
   }
 
-  /** Creates reads of the objects that are in use at the end, and of those that they replaced. */
-  @Override
-  public Generator last() {
-    return Generators.each(
-        objects.stream()
-            .flatMap(object ->
-                LongStream.rangeClosed(shape.changesPerKey == 0 ? -1 : -REPLACED_READ, 0)
-                    .mapToObj(back -> object.key + back * objects.size()))
-            .filter(key -> key >= objects.size())
-            .map(workload::read)
-            .toList());
-  }
-
   /**
    * Whether the next operation is a read: half of them are.
    *

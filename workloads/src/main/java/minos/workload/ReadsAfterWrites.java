@@ -37,11 +37,6 @@ record ReadsAfterWrites(ObjectWorkload workload, int reads, Generator operations
   }
 
   @Override
-  public Generator last() {
-    return operations.last();
-  }
-
-  @Override
   public Generator surge(int factor) {
     return new ReadsAfterWrites(workload, reads, operations.surge(factor));
   }

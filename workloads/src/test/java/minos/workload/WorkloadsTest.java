@@ -29,6 +29,7 @@ import minos.fault.schedule.FaultTiming;
 import minos.history.History;
 import minos.history.Op;
 import minos.run.ClientPlan;
+import minos.run.Coverage;
 import minos.run.FaultPlan;
 import minos.run.RunPlan;
 import minos.run.RunResult;
@@ -71,6 +72,9 @@ class WorkloadsTest {
       assertEquals(List.of(), run.verdict.reasons(), "seed " + seed);
       assertEquals(Validity.VALID, run.verdict.validity(), "seed " + seed);
       assertTrue(run.result.total().ok() > 300, () -> run.result.total().toString());
+      Coverage.ReadBack read = run.result.operations().coverage().readBack();
+      // The state of a lock without tokens cannot be read.
+      assertEquals(name.equals("mutex") ? 0 : read.changed(), read.anywhere(), "seed " + seed);
     }
   }
 

@@ -57,7 +57,8 @@ public final class CaseRunResultFactory {
             WallClock.system().now(),
             Duration.ofNanos(wallNanos),
             Duration.ofNanos(outcome.checkNanos())),
-        figures(report, faults(outcome.faults())));
+        figures(report, faults(outcome.faults())),
+        outcome.coverage().notTested());
   }
 
   /** Whether it is the store that failed: a slow machine may be why it did not recover in time. */

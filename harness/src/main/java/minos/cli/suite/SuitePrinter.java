@@ -98,6 +98,12 @@ final class SuitePrinter {
     }
     report.findings().forEach(finding -> console.say("finding: " + Paint.harmless(finding)));
     leftOut(report).forEach((why, count) -> console.say("skipped " + count + ": " + why));
+    report
+        .notTested()
+        .forEach((store, limits) ->
+            TerminalReport.notTested(
+                    "not tested in any case of " + Paint.harmless(store), limits, console.columns())
+                .forEach(console::say));
     console.say(
         "%s: %s: %s; %s; %s"
             .formatted(

@@ -50,6 +50,12 @@ final class VerdictSection {
     if (!tested.isEmpty()) {
       markup.leaf("p", "Tested: " + String.join(". ", tested));
     }
+    List<String> limits = CoverageText.notTested(run);
+    if (!limits.isEmpty()) {
+      markup.leaf("p", "Not tested:").open("ul");
+      limits.forEach(limit -> markup.leaf("li", limit));
+      markup.close();
+    }
     markup.leaf(
         "p",
         "started %s, %s in %s, checked in %s (checker: %s%s)"

@@ -45,14 +45,9 @@ public record RunReport(
    * What the check found.
    *
    * @param coverage what clients have tested
-   * @param advice what they have left untested, one sentence each
    */
   public record Findings(
-      Verdict verdict,
-      Optional<Contradiction> contradiction,
-      Coverage coverage,
-      List<String> advice,
-      long checkNanos) {}
+      Verdict verdict, Optional<Contradiction> contradiction, Coverage coverage, long checkNanos) {}
 
   /**
    * What was measured.
@@ -94,8 +89,7 @@ public record RunReport(
     List<FaultPeriod> periods = faults.stream().map(fault -> FaultPeriod.of(fault, end)).toList();
     return new RunReport(
         info,
-        new Findings(
-            verdict, Contradiction.of(verdict), coverage, coverage.advice(faults), checkNanos),
+        new Findings(verdict, Contradiction.of(verdict), coverage, checkNanos),
         spans,
         periods,
         new Figures(
@@ -155,7 +149,7 @@ public record RunReport(
 
   /**
    * The {@link #why reasons} that only doubt the run, if there is a violation: faults without
-   * evidence, failed servers, an overloaded machine. They do not explain the violation.
+   * evidence, failed servers. They do not explain the violation.
    */
   public List<String> doubts() {
     if (verdict().validity() != Validity.INVALID) {

@@ -3,11 +3,15 @@ package minos.report.terminal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import minos.check.Validity;
 import minos.report.FaultPeriod;
 import minos.report.run.RunReport;
 import minos.run.Coverage;
+import minos.untested.NotTested;
+import minos.untested.NotTestedText;
 
 /** Formats what a run has tested, in a few lines. */
 public final class CoverageText {
@@ -32,10 +36,35 @@ public final class CoverageText {
     if (!events.isEmpty()) {
       lines.add(String.join(" · ", events));
     }
-    if (!run.findings().advice().isEmpty()) {
-      lines.add(String.join(" ", run.findings().advice()));
-    }
+    readBack(coverage.readBack()).ifPresent(lines::add);
     return lines;
+  }
+
+  /** The limits of a verdict; empty for a violation, which stands whatever else was left out. */
+  public static List<String> notTested(RunReport run) {
+    List<NotTested> entries = run.findings().coverage().notTested();
+    return run.verdict().validity() == Validity.INVALID
+        ? List.of()
+        : NotTestedText.brief(entries, "verdict.json");
+  }
+
+  /** Formats {@code 412 of 412 changed objects read back at n1, n2, n3}. */
+  private static Optional<String> readBack(Coverage.ReadBack read) {
+    List<String> nodes =
+        read.byNode().entrySet().stream()
+            .filter(node -> node.getValue() > 0 && node.getValue() == read.anywhere())
+            .map(Map.Entry::getKey)
+            .toList();
+    String where = nodes.size() > NODES_MAX ? nodes.size() + " nodes" : String.join(", ", nodes);
+    return read.changed() == 0
+        ? Optional.empty()
+        : Optional.of(
+            String.format(
+                Locale.ROOT,
+                "%,d of %,d changed objects read back%s",
+                read.anywhere(),
+                read.changed(),
+                nodes.isEmpty() ? "" : " at " + where));
   }
 
   /** Formats {@code reads/changes ok: n1 310/122 · n2 0/0}. */

@@ -56,6 +56,7 @@ public final class TerminalReport {
     }
     lines.addAll(labelled("faults", StatisticsText.faults(run), columns));
     lines.addAll(labelled("tested", CoverageText.of(run), columns));
+    lines.addAll(notTested("not tested", CoverageText.notTested(run), columns));
     lines.addAll(folderAndCommands(run));
     return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
   }
@@ -103,6 +104,14 @@ public final class TerminalReport {
     lines.addAll(ContradictionText.explained(found, run::timed, UNBROKEN));
     lines.addAll(List.of("", "repeat: " + run.info().repeatCommand(run.folder())));
     return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+  }
+
+  /** Formats the limits of a verdict as a list below a heading; empty if there are none. */
+  public static List<String> notTested(String heading, List<String> limits, int columns) {
+    List<String> lines = new ArrayList<>(limits.isEmpty() ? List.of() : List.of(INDENT + heading));
+    limits.forEach(limit ->
+        lines.addAll(WordWrap.hanging(" ".repeat(8) + "- ", Paint.harmless(limit), columns)));
+    return lines;
   }
 
   /** Formats values with a label in front; each value has its own line. */

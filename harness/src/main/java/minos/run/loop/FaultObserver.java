@@ -5,10 +5,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import minos.cluster.Cluster;
@@ -27,6 +29,11 @@ final class FaultObserver {
   /** The precision with which attempts are remembered: one bit per node for each such period. */
   private static final long SLOT_NANOS = 10_000_000;
 
+  /** A request that begins as shortly before a healing says nothing about the fault. */
+  private static final long ANSWER_NANOS = 500_000_000;
+
+  private static final long PERIOD_NANOS = 100_000_000;
+
   private static final long NEVER = Long.MIN_VALUE;
 
   private final Cluster cluster;
@@ -35,6 +42,10 @@ final class FaultObserver {
   private final StoreEvents events = new StoreEvents();
   private final Map<String, Attempts> attempts = new HashMap<>();
   private final Set<Object> changed = new HashSet<>();
+
+  /** How many operations began in each period. */
+  private final NavigableMap<Long, Integer> begun = new TreeMap<>();
+
   private long firstChangeEnded = Long.MAX_VALUE;
   private long lastChangeBegan = NEVER;
   private long lastReadBegan = NEVER;
@@ -69,6 +80,7 @@ final class FaultObserver {
   void completed(Op invocation, String node, Op.Type outcome, long nanos) {
     Attempts own = attempts.computeIfAbsent(node, any -> new Attempts());
     own.open--;
+    begun.merge(invocation.time() / PERIOD_NANOS, 1, Integer::sum);
     own.slots.set(slot(invocation.time()), slot(nanos) + 1);
     if (outcome != Op.Type.OK) {
       return;
@@ -93,7 +105,9 @@ final class FaultObserver {
 
   /** A read without a key, such as a watch, is about all objects. */
   private boolean isChanged(Object object) {
-    return object.equals("") ? !changed.isEmpty() : changed.contains(object);
+    return object.equals(OperationEffect.ONLY_OBJECT)
+        ? !changed.isEmpty()
+        : changed.contains(object);
   }
 
   OverwriteGuard guard() {
@@ -168,6 +182,15 @@ final class FaultObserver {
     return wasAsked.test("")
         ? Optional.empty()
         : fault.sides(nodes).stream().filter(side -> side.stream().noneMatch(wasAsked)).findFirst();
+  }
+
+  /** Adds to the record of a fault how many operations the store should have served during it. */
+  FaultRecord withOperationsAfterTakeover(FaultRecord fault) {
+    long applied = Objects.requireNonNullElse(fault.appliedNanos(), 0L);
+    long from = Math.ceilDiv(applied + cluster.takeover().toNanos(), PERIOD_NANOS);
+    long to = (applied + fault.inForceNanos() - ANSWER_NANOS) / PERIOD_NANOS;
+    return fault.withOperationsAfterTakeover(
+        begun.subMap(from, Math.max(from, to)).values().stream().mapToLong(it -> it).sum());
   }
 
   /** Adds to the records of all faults what clients saw of them. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import minos.cluster.StoreEvent;
 import minos.cluster.capability.LeaderSource;
 import minos.fault.Fault;
@@ -38,6 +39,15 @@ final class FaultPacer {
   private static final long FIRST_CHANGE_NANOS = 20_000_000_000L;
 
   private static final int REPEATS_MAX = 2;
+
+  /** Partitions, and the families that a store has only if the user has described them. */
+  private static final Set<Fault.Family> REQUIRED =
+      Set.of(
+          Fault.Family.PARTITION,
+          Fault.Family.DISK,
+          Fault.Family.MEMBERS,
+          Fault.Family.UPGRADE,
+          Fault.Family.CUSTOM);
 
   private final RunPlan plan;
   private final Nemesis nemesis;
@@ -151,6 +161,16 @@ final class FaultPacer {
     return schedule.hasFaultsToCome()
         || mustRepeat()
         || (plan.faults().script().isEmpty() && hasLateFault(plannedNanos + delayNanos));
+  }
+
+  /**
+   * Whether a kind that Minos chose has not had its turn although the run cannot pass without it,
+   * so that a much longer run is better than an unknown verdict.
+   */
+  boolean lacksRequiredKind() {
+    return !plan.faults().needsEachKind()
+        && schedule.isReactive()
+        && untested.stream().anyMatch(kind -> REQUIRED.contains(kind.family()));
   }
 
   /** Whether the only fault of a kind took so long to inject that the load would end with it. */

@@ -1,11 +1,15 @@
 package minos.run.loop;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import minos.cluster.Client;
 import minos.cluster.Client.Completion;
 import minos.generate.Generator;
@@ -19,7 +23,7 @@ import minos.run.RunPlan;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
-/** Repeats each final read until it succeeds, within a time limit. */
+/** Makes the final reads: first those of the workload, then those of all other changed objects. */
 final class FinalReadRunner {
   private static final long RETRY_NANOS = 200_000_000;
 
@@ -28,13 +32,31 @@ final class FinalReadRunner {
    */
   private static final long SAME_NODE_NANOS = 1_000_000_000;
 
+  private enum Stage {
+    /** The workload's own reads, each repeated until it succeeds: the store has to recover. */
+    WORKLOAD,
+    /** The other changed objects, at each node that answers. */
+    EACH_NODE,
+    /** Objects that no node has shown yet, at any node, each repeated until it succeeds. */
+    REST,
+    DONE
+  }
+
   private final RunPlan plan;
   private final LogicalProcesses processes;
   private final HistoryRecorder recorder;
   private final GeneratedOperationStarter feeder;
   private final List<Invocation> missing = new ArrayList<>();
+  private final ObjectReads objectReads = new ObjectReads();
+  private final Set<String> askedNodes = new TreeSet<>();
+  private final Set<String> answeringNodes = new HashSet<>();
   private final long begin;
+  private final long takeoverNanos;
+  private Stage stage = Stage.WORKLOAD;
+  private Optional<ReadBackRounds> rounds = Optional.empty();
   private long limitNanos;
+  private long deadlineNanos;
+  private boolean isCutShort;
   private long reads;
   private @Nullable Long lastOk;
   private @Nullable String lastError;
@@ -46,22 +68,27 @@ final class FinalReadRunner {
       LogicalProcesses processes,
       Time time,
       HistoryRecorder recorder,
-      long limitNanos) {
+      Duration takeover) {
     this.plan = plan;
     this.processes = processes;
     this.recorder = recorder;
     this.feeder = new GeneratedOperationStarter(reads, processes, time, recorder, this::ended);
     this.begin = recorder.nanos();
-    this.limitNanos = limitNanos;
+    this.takeoverNanos = takeover.toNanos();
+    this.limitNanos = plan.limits().recovery(takeover).toNanos();
+    this.deadlineNanos = begin + limitNanos;
   }
 
   void start() {
+    recorder.changed().beginFinalReads();
     feeder.start();
   }
 
   /** Sets a shorter time limit, which begins now. */
   void finishWithin(long nanos) {
     limitNanos = Math.min(limitNanos, recorder.nanos() - begin + nanos);
+    deadlineNanos = Math.min(deadlineNanos, recorder.nanos() + nanos);
+    isCutShort = true;
   }
 
   /**
@@ -73,7 +100,59 @@ final class FinalReadRunner {
       feeder.left().forEach(this::addMissing);
       feeder.stop();
     }
-    return feeder.isEmpty() && processes.open() == 0;
+    while (stage != Stage.DONE && feeder.isEmpty() && processes.open() == 0) {
+      advance();
+    }
+    return stage == Stage.DONE;
+  }
+
+  /** Starts the next reads, when all earlier ones have ended. */
+  private void advance() {
+    ChangedObjects changed = recorder.changed();
+    // A script has the final reads of its run, or those that shrinking has left.
+    if (!missing.isEmpty() || plan.operations().script().isPresent() || (isCutShort && isLate())) {
+      stage = Stage.DONE;
+    } else if (stage == Stage.WORKLOAD) {
+      enter(Stage.EACH_NODE);
+      rounds =
+          Optional.of(
+              new ReadBackRounds(
+                  askedNodes,
+                  answeringNodes,
+                  node -> objectReads.of(changed.unreadAt(node)).filter(ObjectReads::isPure),
+                  recorder.nanos(),
+                  takeoverNanos));
+    } else if (stage == Stage.EACH_NODE) {
+      long pause = rounds.orElseThrow().isFlowing() ? 0 : RETRY_NANOS;
+      startOrEnter(rounds.orElseThrow().next(recorder.nanos()), pause, Stage.REST);
+    } else {
+      startOrEnter(objectReads.of(changed.unread()).toList(), 0, Stage.DONE);
+    }
+  }
+
+  private void startOrEnter(List<Invocation> next, long pauseNanos, Stage otherwise) {
+    if (next.isEmpty()) {
+      enter(otherwise);
+    } else {
+      feeder.add(Generators.from(recorder.nanos() + pauseNanos, Generators.each(next)));
+    }
+  }
+
+  private void enter(Stage next) {
+    stage = next;
+    extendDeadline();
+  }
+
+  /** Reading many objects may take longer than a recovery; only a store that stalls is late. */
+  private void extendDeadline() {
+    if (!isCutShort) {
+      deadlineNanos = recorder.nanos() + limitNanos;
+    }
+  }
+
+  /** The nodes at which objects were to be read; empty if clients choose their nodes. */
+  Set<String> askedNodes() {
+    return Collections.unmodifiableSet(askedNodes);
   }
 
   /** How long to wait for the final reads, in all. */
@@ -89,7 +168,7 @@ final class FinalReadRunner {
     return List.copyOf(missing);
   }
 
-  /** The time from the start to the last success; null if there was none. */
+  /** The time until the last of the workload's own reads succeeded; null if none did. */
   @Nullable Long nanosToLastSuccess() {
     return lastOk == null ? null : Long.valueOf(lastOk - begin);
   }
@@ -109,17 +188,38 @@ final class FinalReadRunner {
     if (node != null) {
       answers.put(node.toString(), completion.type() == Op.Type.OK ? "ok" : String.valueOf(error));
     }
-    if (completion.type() == Op.Type.OK) {
-      reads++;
-      lastOk = recorder.nanos();
-      return;
+    boolean isOk = completion.type() == Op.Type.OK;
+    if (stage == Stage.WORKLOAD) {
+      noteReadOfWorkload(invocation, isOk);
     }
-    lastError = error == null ? lastError : error.toString();
-    if (isLate()) {
-      missing.add(invocation);
-    } else {
+    if (isOk) {
+      reads++;
+      if (stage != Stage.WORKLOAD || plan.operations().script().isPresent()) {
+        extendDeadline();
+      }
+    } else if (error != null) {
+      lastError = error.toString();
+    }
+    if (stage == Stage.EACH_NODE) {
+      rounds.orElseThrow().ended(invocation, completion.type(), recorder.nanos());
+    } else if (!isOk && isLate()) {
+      addMissing(Generators.once(invocation));
+    } else if (!isOk) {
       Generator again = Generators.once(nextAttempt(invocation));
       feeder.add(Generators.from(recorder.nanos() + RETRY_NANOS, again));
+    }
+  }
+
+  private void noteReadOfWorkload(Invocation read, boolean isOk) {
+    objectReads.add(read);
+    if (read.extra().get(Client.CONTINUE_AT) instanceof String node) {
+      askedNodes.add(node);
+      if (isOk) {
+        answeringNodes.add(node);
+      }
+    }
+    if (isOk) {
+      lastOk = recorder.nanos();
     }
   }
 
@@ -134,7 +234,7 @@ final class FinalReadRunner {
   }
 
   private boolean isLate() {
-    return recorder.nanos() - begin >= limitNanos;
+    return recorder.nanos() >= deadlineNanos;
   }
 
   /**
@@ -142,6 +242,9 @@ final class FinalReadRunner {
    * can be evaluated ahead of time.
    */
   private void addMissing(Generator left) {
+    if (stage == Stage.EACH_NODE || (stage == Stage.REST && isCutShort)) {
+      return; // other nodes get their turn, or the user did not want to wait
+    }
     Generator generator = left;
     long nanos = recorder.nanos();
     while (true) {

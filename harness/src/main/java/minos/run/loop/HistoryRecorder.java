@@ -29,6 +29,7 @@ final class HistoryRecorder implements Nemesis.Witness {
   private final Tally total = new Tally();
   private final FaultObserver observer;
   private final Map<String, Coverage.Successes> successes = new HashMap<>();
+  private final ChangedObjects changed = new ChangedObjects();
   private long index;
   private @Nullable RuntimeException failure;
 
@@ -60,6 +61,10 @@ final class HistoryRecorder implements Nemesis.Witness {
     return total.ok;
   }
 
+  ChangedObjects changed() {
+    return changed;
+  }
+
   FaultObserver observer() {
     return observer;
   }
@@ -71,7 +76,9 @@ final class HistoryRecorder implements Nemesis.Witness {
     observer.invoked(node);
     total.begun++;
     tally(invocation.f()).begun++;
-    return record(invocation.op(index, nanos(), process));
+    Op op = record(invocation.op(index, nanos(), process));
+    changed.invoked(op);
+    return op;
   }
 
   void completed(Op invocation, Completion completion, String node) {
@@ -92,8 +99,10 @@ final class HistoryRecorder implements Nemesis.Witness {
     observer.completed(invocation, node, op.type(), op.time());
     if (op.type() == Op.Type.OK) {
       boolean changes = OperationEffect.of(invocation.f(), invocation.value()).changes();
+      String answering = String.valueOf(completion.extra().getOrDefault("node", node));
+      changed.succeeded(invocation, completion.value(), answering);
       successes.merge(
-          String.valueOf(completion.extra().getOrDefault("node", node)),
+          answering,
           new Coverage.Successes(changes ? 0 : 1, changes ? 1 : 0),
           Coverage.Successes::plus);
       tally(op.f()).latency.recordValue(op.time() - invocation.time());

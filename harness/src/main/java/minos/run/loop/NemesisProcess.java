@@ -167,10 +167,11 @@ final class NemesisProcess {
     return overdue < 0
         || (!stopped
             && schedule.hasFaultsToCome(plannedNanos)
-            && overdue
-                < plannedNanos / 2
-                    + callNanos
-                    + underWay.keySet().stream().mapToLong(Call::nanos).sum());
+            && (schedule.lacksRequiredKind()
+                || overdue
+                    < plannedNanos / 2
+                        + callNanos
+                        + underWay.keySet().stream().mapToLong(Call::nanos).sum()));
   }
 
   boolean isBusy() {

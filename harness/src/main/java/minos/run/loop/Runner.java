@@ -11,6 +11,7 @@ import minos.cluster.Cluster;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.StoreEvent;
+import minos.fault.FaultRecord;
 import minos.fault.inject.ActiveFaultJournal;
 import minos.fault.inject.Nemesis;
 import minos.generate.Generator;
@@ -30,8 +31,6 @@ import minos.time.Time;
  * goes to a sink at once; the history is not kept here.
  */
 public final class Runner {
-  private static final long TICK_NANOS = 100_000_000;
-  private static final int TICKS_PER_STATUS = 10;
 
   /** How much longer than planned a run may take until each selected fault has had its turn. */
   private static final long EXTRA_NANOS_MAX = 60_000_000_000L;
@@ -48,13 +47,14 @@ public final class Runner {
   private final NemesisProcess faults;
   private final ClockOffsetRecorder clocks;
   private final LeaderRecorder leaders;
+  private final Ticks ticks = new Ticks();
   private final List<RunResult.Span> phases = new ArrayList<>();
   private Generator lastReads = Generators.nothing();
   private Generator unusedLoad = Generators.nothing();
   private Optional<FinalReadRunner> finalReads = Optional.empty();
   private Phase phase = Phase.LOAD;
   private long phaseBegan;
-  private long ticks;
+
   private long endedASecondAgo;
   private long endedLastSecond;
   private volatile boolean stopAsked;
@@ -117,6 +117,8 @@ public final class Runner {
         new NemesisProcess(nemesis, pacer, onChange, time, recorder, surges, plan.limits());
     if (plan.faults().schedule().isReactive()) {
       watchStore(() -> {
+        router.ifPresent(it -> leaders.last().ifPresent(it::elected));
+        processes.reserve().release();
         router.ifPresent(ClientRouter::visitAll);
         rereads.ifPresent(it -> it.afterElection(recorder.nanos(), leaders.former()));
       });
@@ -149,7 +151,9 @@ public final class Runner {
         new GeneratedOperationStarter(
             plan.operations().load(), processes, time, recorder, (asked, said) -> {});
     return plan.clients().areRouted()
-        ? generated.replacing(next -> recorder.observer().guard().instead(next, recorder.nanos()))
+        ? generated
+            .keeping(processes.reserve())
+            .replacing(next -> recorder.observer().guard().instead(next, recorder.nanos()))
         : generated;
   }
 
@@ -244,11 +248,12 @@ public final class Runner {
   }
 
   private void beginFinalReads() {
-    long limit = plan.limits().recovery(cluster.takeover()).toNanos();
+
     Generator last =
         plan.clients().areRouted() ? NodeSwitches.atEachNode(nodes, lastReads) : lastReads;
     Generator all = Generators.sequence(plan.operations().finalReads(), last);
-    FinalReadRunner reads = new FinalReadRunner(all, plan, processes, time, recorder, limit);
+    FinalReadRunner reads =
+        new FinalReadRunner(all, plan, processes, time, recorder, cluster.takeover());
     finalReads = Optional.of(reads);
     reads.start();
   }
@@ -270,7 +275,7 @@ public final class Runner {
       finalReads.ifPresent(
           reads -> reads.finishWithin(plan.limits().recoveryWhenStopped().toNanos()));
     }
-    if (ticks++ % TICKS_PER_STATUS == 0) {
+    if (ticks.beginsSecond(recorder.nanos())) {
       endedLastSecond = recorder.ended() - endedASecondAgo;
       endedASecondAgo = recorder.ended();
       tellStatus();
@@ -279,7 +284,7 @@ public final class Runner {
     } else {
       leaders.readAgain();
     }
-    time.after(TICK_NANOS, this::tick);
+    time.after(ticks.awaitNext(recorder.nanos()), this::tick);
   }
 
   private void tellStatus() {
@@ -294,22 +299,27 @@ public final class Runner {
   }
 
   private RunResult result() {
+    FinalReadRunner reads = finalReads.orElseThrow();
+    List<String> asked = nodes.stream().filter(reads.askedNodes()::contains).toList();
     Coverage coverage =
-        Coverage.of(nodes, recorder.successes(), leaders.changes(), plan.clients().areRouted());
+        Coverage.of(
+            nodes, recorder.successes(), leaders.changes(), recorder.changed().count(asked));
+    List<FaultRecord> records =
+        plan.operations().script().isPresent()
+            ? nemesis.records()
+            : recorder.observer().judged(nemesis.records());
     return new RunResult(
         new RunResult.Operations(
             recorder.countsByF(), recorder.errorsByF(), recorder.latenciesByF(), coverage),
         plan.faults(),
-        plan.operations().script().isPresent()
-            ? nemesis.records()
-            : recorder.observer().judged(nemesis.records()),
+        records.stream().map(recorder.observer()::withOperationsAfterTakeover).toList(),
         new RunResult.Servers(
             cluster.deaths(),
-            cluster.overload(),
+            ticks.overload(cluster),
             cluster.takeover().toNanos(),
             leaders.areExpected()),
         List.copyOf(phases),
-        recovery(finalReads.orElseThrow()),
+        recovery(reads),
         stopAsked);
   }
 

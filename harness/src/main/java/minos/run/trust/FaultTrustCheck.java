@@ -36,11 +36,10 @@ record FaultTrustCheck(RunResult result) {
         .toList();
   }
 
-  /** The names of the selected kinds of which no fault was effective and observed. */
-  List<String> withoutTurn() {
+  /** The selected kinds of which no fault was effective and observed. */
+  private List<NamedFaults> withoutTurn() {
     return result.asked().kinds().stream()
         .filter(kind -> complete(kind).isEmpty() || untested(kind).isPresent())
-        .map(NamedFaults::name)
         .toList();
   }
 

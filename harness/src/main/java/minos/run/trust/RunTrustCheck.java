@@ -1,15 +1,18 @@
 package minos.run.trust;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.Stream;
 import minos.check.StoreFailure;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.cluster.Capability;
+import minos.fault.FaultRecord;
 import minos.run.RunResult;
+import minos.untested.NotTested;
+import minos.untested.NotTestedText;
 
 /**
  * Decides whether a run can be trusted: if a requested fault is missing or not proven, or if the
@@ -23,7 +26,8 @@ public final class RunTrustCheck {
   private static final String FAULTS = "faults";
   private static final String NODES = "nodes";
   private static final String PROGRESS = "progress";
-  private static final String OVERLOADED = "The machine was overloaded";
+  private static final String COVERAGE = "coverage";
+  private static final String OVERLOAD = "overload";
 
   /** With fewer operations during a fault, it may be chance that none succeeded. */
   private static final int OPERATIONS_MIN = 10;
@@ -52,45 +56,69 @@ public final class RunTrustCheck {
             || !result.servers().deaths().isEmpty()
             || faults.hasMissed()
             || neverSucceeded(result).findAny().isPresent();
-    return new Verdict(
-        parts.stream().map(Verdict::validity).reduce(Validity.VALID, Validity::and),
-        "run",
-        reasons.isEmpty() || isExplained ? reasons : withLoad(reasons, result.servers().overload()),
-        parts);
+    Verdict trust =
+        new Verdict(
+            parts.stream().map(Verdict::validity).reduce(Validity.VALID, Validity::and),
+            "run",
+            reasons,
+            parts);
+    return reasons.isEmpty() || isExplained
+        ? trust
+        : result
+            .servers()
+            .overload()
+            .map(load ->
+                verdict(
+                    OVERLOAD,
+                    List.of("The machine was overloaded, which may explain this: " + load + ".")))
+            .map(load -> followedBy(trust, load))
+            .orElse(trust);
   }
 
   /**
-   * Names the kinds of faults that Minos chose but that have tested nothing; empty if there are
-   * none.
+   * Makes the verdict on a run unknown if it has left out what it had to test. A run that was
+   * stopped is unknown anyway, and had no time for everything.
    */
-  public static Optional<String> remark(RunResult result) {
-    List<String> kinds = new FaultTrustCheck(result).withoutTurn();
-    return kinds.isEmpty() || result.asked().needsEachKind() || result.stopped()
-        ? Optional.empty()
-        : Optional.of(
-            "not tested in this run: %s; a longer --time gives each fault more turns"
-                .formatted(String.join(", ", kinds)));
+  public static Verdict requiring(Verdict trust, List<NotTested> notTested, boolean wasStopped) {
+    List<NotTested> required = notTested.stream().filter(NotTested::isRequired).toList();
+    return required.isEmpty() || wasStopped
+        ? trust
+        : followedBy(trust, verdict(COVERAGE, NotTestedText.sentences(required)));
+  }
+
+  private static Verdict followedBy(Verdict trust, Verdict part) {
+    return new Verdict(
+        trust.validity().and(part.validity()),
+        trust.checker(),
+        Stream.concat(trust.reasons().stream(), part.reasons().stream()).toList(),
+        Stream.concat(trust.parts().stream(), Stream.of(part)).toList());
   }
 
   /** Whether a verdict names the load of the machine as a possible reason. */
   public static boolean blamesLoad(Verdict verdict) {
-    return verdict.reasons().stream().anyMatch(reason -> reason.startsWith(OVERLOADED));
+    return verdict.checker().equals(OVERLOAD)
+        || verdict.parts().stream().anyMatch(RunTrustCheck::blamesLoad);
+  }
+
+  /** A copy of the verdict on a run that does not name the load, which explains no violation. */
+  public static Verdict withoutLoad(Verdict trust) {
+    List<String> reasons = new ArrayList<>(trust.reasons());
+    trust.parts().stream()
+        .filter(RunTrustCheck::blamesLoad)
+        .forEach(load -> reasons.removeAll(load.reasons()));
+    return blamesLoad(trust)
+        ? new Verdict(
+            trust.validity(),
+            trust.checker(),
+            reasons,
+            trust.parts().stream().filter(part -> !blamesLoad(part)).toList())
+        : trust;
   }
 
   /** Whether a part of the verdict is meaningful only if the run was not stopped early. */
   public static boolean isAboutWholeRun(Verdict part) {
-    return List.of(FAULTS, PROGRESS, ClientRecoveryCheck.NAME).contains(part.checker());
-  }
-
-  /**
-   * Adds to the reasons that the machine was overloaded, which may explain them if nothing else
-   * does; overload alone is no reason.
-   */
-  private static List<String> withLoad(List<String> reasons, Optional<String> overload) {
-    return Stream.concat(
-            reasons.stream(),
-            overload.stream().map(load -> OVERLOADED + ", which may explain this: " + load + "."))
-        .toList();
+    return List.of(FAULTS, PROGRESS, ClientRecoveryCheck.NAME, COVERAGE, OVERLOAD)
+        .contains(part.checker());
   }
 
   private static Verdict verdict(String name, List<String> reasons) {
@@ -100,12 +128,14 @@ public final class RunTrustCheck {
   }
 
   private static Verdict nodes(RunResult result) {
+    // A crash in the restart after a kill is the store's failure, but not one without a fault.
+    String failed =
+        result.faults().stream().allMatch(FaultRecord::hitNobody)
+            ? "Node failed without an injected fault: "
+            : "Node failed: ";
     List<String> deaths =
         result.servers().deaths().stream()
-            .map(death ->
-                "Node failed without an injected fault: "
-                    + death
-                    + (death.endsWith(".") ? "" : "."))
+            .map(death -> failed + death + (death.endsWith(".") ? "" : "."))
             .toList();
     return deaths.isEmpty()
         ? Verdict.valid(NODES)
@@ -136,12 +166,12 @@ public final class RunTrustCheck {
    * Faults that left a majority, and overlapped no other fault, but during which no operation
    * succeeded.
    */
-  private static Stream<String> stalls(RunResult result) {
+  static Stream<FaultRecord> unserved(RunResult result) {
     return result.faults().stream()
         .filter(fault ->
             fault.service().leavesMajority()
                 && fault.service().ok() == 0
-                && fault.service().operations() >= OPERATIONS_MIN)
+                && fault.service().operations() > 0)
         .filter(fault -> fault.inForceNanos() >= result.servers().takeoverNanos())
         // A server may rightly stop long after its files were damaged, and is then missing from the
         // majority.
@@ -152,13 +182,24 @@ public final class RunTrustCheck {
                         && it.proven()
                         && it.askedNanos() < fault.askedNanos()))
         .filter(fault ->
-            result.faults().stream().noneMatch(it -> !it.equals(fault) && it.overlaps(fault)))
+            result.faults().stream().noneMatch(it -> !it.equals(fault) && it.overlaps(fault)));
+  }
+
+  /**
+   * Requests from before the takeover may rightly wait for the former leader until they time out.
+   */
+  private static Stream<String> stalls(RunResult result) {
+    return unserved(result)
+        .filter(fault -> fault.service().afterTakeover() >= OPERATIONS_MIN)
         .map(fault ->
-            "%s left a majority intact for %s, but none of %d operations succeeded in that time."
+            ("%s left a majority intact for %s, but none of %d operations succeeded that began"
+                    + " after the first %s; if the store needs longer to elect a leader, raise"
+                    + " 'takeover'.")
                 .formatted(
                     FaultTrustCheck.named(fault),
                     seconds(fault.inForceNanos()),
-                    fault.service().operations()));
+                    fault.service().afterTakeover(),
+                    seconds(result.servers().takeoverNanos())));
   }
 
   static String seconds(long nanos) {

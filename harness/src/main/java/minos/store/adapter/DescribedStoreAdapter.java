@@ -205,11 +205,6 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   }
 
   @Override
-  public List<String> remarks() {
-    return new UntestedParts(store, setup).lines();
-  }
-
-  @Override
   public Client open(int process) {
     driver =
         driver.or(() ->

@@ -13,6 +13,7 @@ import minos.cluster.NodeRole;
 import minos.cluster.Roles;
 import minos.cluster.Secrets;
 import minos.cluster.ServerLogFormat;
+import minos.untested.NotTested;
 
 /**
  * Describes a store: how to start its servers, and how to read and write.
@@ -55,14 +56,14 @@ public record StoreDescription(
    * @param logFormat where the logs of the first role that clients talk to state their term, role
    *     and commit index
    * @param takeover how long clients may wait for answers after the leader was lost
-   * @param leftOut what a compose file has, but a run does not; one line each
+   * @param leftOut what a compose file has, but a run does not
    */
   public record Control(
       List<SetupStep> setup,
       Optional<ServerLogFormat> logFormat,
       LogLines logLines,
       Duration takeover,
-      List<String> leftOut) {}
+      List<NotTested> leftOut) {}
 
   public Isolation isolation() {
     return promises.isolation();

@@ -21,6 +21,9 @@ import minos.store.request.StoreOperations;
  * own.
  */
 public record StoreWorkloads(StoreDescription store) {
+  /** The default workload of all systems. */
+  public static final String REGISTER = "register";
+
   /** Enough that an operation with a share of 5 % is among them. */
   private static final int SAMPLE = 200;
 
@@ -55,11 +58,22 @@ public record StoreWorkloads(StoreDescription store) {
   }
 
   /**
-   * The workload for a store without compare-and-set; {@code long-fork} finds less than the others
-   * with transactions.
+   * The default workload: the store's own, else that which sends most of the operations on
+   * registers that the description names. {@code long-fork} finds less than the others with
+   * transactions.
    */
   public Optional<String> usual() {
-    return names().filter(name -> !name.equals("long-fork")).findFirst();
+    Stream<String> onRegisters =
+        store.clients().operations().contains("delete")
+            ? Stream.of("key-value", "read-write-delete", REGISTER)
+            : Stream.of(REGISTER);
+    return Stream.of(
+            store.clients().ownWorkloads().stream().map(Workload::name),
+            onRegisters.filter(this::has),
+            names())
+        .flatMap(names -> names)
+        .filter(name -> !name.equals("long-fork"))
+        .findFirst();
   }
 
   /** Why it does not have a workload, as the end of a sentence. */

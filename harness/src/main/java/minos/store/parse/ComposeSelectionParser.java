@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import minos.store.compose.ComposeFile;
 import minos.store.compose.ComposeService;
 import minos.text.ClosestMatch;
+import minos.untested.NotTested;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 
@@ -140,21 +141,32 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
         .toList();
   }
 
-  /** Names what a run with these services leaves out of the file, one line each. */
-  List<String> leftOut(List<ComposeService> started) {
+  /** Names what a run with these services leaves out of the file. */
+  List<NotTested> leftOut(List<ComposeService> started) {
     if (compose.isEmpty()) {
       return List.of();
     }
-    List<String> lines = new ArrayList<>();
-    if (!others(started).isEmpty()) {
-      lines.add(
-          "%s: these services were not started, so the store was tested without them: %s; with 'roles', all are started"
-              .formatted(compose.get().file(), String.join(", ", others(started))));
-    }
+    String file = compose.get().file();
+    List<NotTested> entries = new ArrayList<>();
+    others(started)
+        .forEach(service ->
+            entries.add(
+                new NotTested(
+                    NotTested.Kind.NODES,
+                    NotTested.Importance.HIGH,
+                    "the service " + service,
+                    "in " + file + ", but not started",
+                    "with 'roles', all are started")));
     List<String> ignored = compose.get().ignored(started);
     if (!ignored.isEmpty()) {
-      lines.add(compose.get().file() + ": not applied: " + String.join(", ", ignored));
+      entries.add(
+          new NotTested(
+              NotTested.Kind.NODES,
+              NotTested.Importance.HIGH,
+              "settings of " + file,
+              "not applied: " + String.join(", ", ignored),
+              "put what the store needs into its image or command"));
     }
-    return lines;
+    return entries;
   }
 }

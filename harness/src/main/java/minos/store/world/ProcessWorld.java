@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import minos.cluster.BrokenOff;
 import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
@@ -65,6 +66,12 @@ public final class ProcessWorld implements StoreWorld {
     lacks.remove(Capability.CLOCK_WALL);
     VdsoClock.obstacle().ifPresent(why -> lacks.put(Capability.CLOCK_WALL, why));
     lacks.put(Capability.CLOCK_RATE, "the rate of a clock can be changed only in containers");
+    Stream.of(
+            Capability.POWER_LOSS,
+            Capability.TORN_WRITES,
+            Capability.DISK_TROUBLE,
+            Capability.DISK_SLOW)
+        .forEach(disk -> lacks.put(disk, "plain processes have no disk of their own"));
     lacks.put(Capability.PACKETS_DUPLICATE, "TCP discards duplicates");
     lacks.put(
         Capability.PARTITION_CLIENT, "clients connect to the servers directly, not through Minos");

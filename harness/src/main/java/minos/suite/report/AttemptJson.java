@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import minos.json.JsonTrees;
 import minos.suite.CaseRunResult;
+import minos.untested.NotTestedJson;
 
 /**
  * Converts an attempt to and from JSON, for {@code suite.json} and the lines of {@code
@@ -83,6 +84,7 @@ public final class AttemptJson {
         .put("healed", figures.faults().healed());
     ObjectNode recovery = node.putObject("recoveryMillis");
     figures.recoveryMillis().forEach(recovery::put);
+    NotTestedJson.write(attempt.notTested(), node);
   }
 
   static CaseRunResult read(JsonNode node) {
@@ -104,7 +106,8 @@ public final class AttemptJson {
             Instant.parse(SuiteJson.text(node, "ended")),
             Duration.ofMillis(node.path("wallMillis").asLong()),
             Duration.ofMillis(node.path("checkMillis").asLong())),
-        figures(node));
+        figures(node),
+        NotTestedJson.read(node));
   }
 
   private static CaseRunResult.Faults faults(JsonNode node) {

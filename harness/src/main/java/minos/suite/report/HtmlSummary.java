@@ -67,6 +67,7 @@ public final class HtmlSummary {
     HtmlSummary summary = new HtmlSummary(report, runs);
     summary.head();
     summary.failures();
+    summary.notTested();
     summary.tests();
     summary.notRun();
     return summary.page.append("</html>\n").toString();
@@ -193,6 +194,16 @@ public final class HtmlSummary {
       case QUARANTINED -> "A known failure, which does not count until its quarantine expires.";
       case PASSED, UNAVAILABLE, NOT_RUN -> standing.label();
     };
+  }
+
+  private void notTested() {
+    report
+        .notTested()
+        .forEach((store, limits) -> {
+          add("<h2>Not tested in any case of %s</h2>\n<ul>\n".formatted(escaped(store)));
+          limits.forEach(limit -> add("<li>%s\n".formatted(escaped(limit))));
+          add("</ul>\n");
+        });
   }
 
   private void tests() {

@@ -34,6 +34,7 @@ public final class MarkdownSummary {
     MarkdownSummary summary = new MarkdownSummary(bytesMax);
     summary.head(report);
     summary.failures(report);
+    summary.notTested(report);
     summary.groups(report);
     summary.notRun(report);
     return summary.page.toString();
@@ -76,6 +77,15 @@ public final class MarkdownSummary {
                   code(each.command())));
     }
     table("| | case | why | again |\n|---|---|---|---|\n", rows);
+  }
+
+  private void notTested(SuiteReport report) {
+    report
+        .notTested()
+        .forEach((store, limits) ->
+            table(
+                "Not tested in any case of " + text(store) + ":\n\n",
+                limits.stream().map(limit -> "- " + text(limit) + "\n").toList()));
   }
 
   private void groups(SuiteReport report) {

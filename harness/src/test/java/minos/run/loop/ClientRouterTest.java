@@ -14,6 +14,7 @@ import minos.fault.FaultRecord;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.history.Op;
+import minos.run.Coverage;
 import minos.run.RunResult;
 import minos.run.SimulatedMapRun;
 import org.junit.jupiter.api.DisplayName;
@@ -76,9 +77,7 @@ class ClientRouterTest {
     assertTrue(
         Objects.requireNonNull(result.operations().coverage().nodes().get("n5")).changes() > 20,
         result.operations().coverage()::toString);
-    assertEquals(
-        List.of("n1, n2 and n4 never answered a read or a change."),
-        result.operations().coverage().advice(result.faults()));
+    assertEquals(Coverage.Successes.NONE, result.operations().coverage().nodes().get("n1"));
   }
 
   @Test

@@ -109,7 +109,7 @@ class ClientRecoveryCheckTest {
     runs.limits = RunTimeouts.DEFAULT.promising(Duration.ofSeconds(12));
     runs.system.overload = Optional.of("load 40 on 2 processors");
 
-    Verdict verdict = RunTrustCheck.of(runs.run());
+    Verdict verdict = RunTrustCheck.of(runs.runHeldUp());
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertTrue(RunTrustCheck.blamesLoad(verdict), verdict::toString);

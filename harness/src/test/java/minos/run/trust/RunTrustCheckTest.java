@@ -226,7 +226,7 @@ class RunTrustCheckTest {
             .getFirst()
             .matches(
                 "Fault kill-minority at 2.0 s left a majority intact for [3-6].\\d s, but none of"
-                    + " \\d+ operations succeeded in that time."),
+                    + " \\d+ operations succeeded that began after the first 3.0 s; .*"),
         reasons::toString);
     Fault flip = Fault.byLabel("disk-flip-log-one").orElseThrow();
     FaultRecord damage =
@@ -344,22 +344,6 @@ class RunTrustCheckTest {
     String reason = RunTrustCheck.of(runs.run()).reasons().getFirst();
 
     assertTrue(reason.endsWith("; last error: disk on fire."), reason);
-  }
-
-  @Test
-  void names_a_busy_machine_beside_what_it_may_explain_and_by_itself_doubts_nothing() {
-    runs.system.overload = Optional.of("load 40 on 2 processors");
-    runs.length = Duration.ofSeconds(3);
-    Verdict good = RunTrustCheck.of(runs.run());
-    runs.finalReads = Generators.nothing();
-    runs.faults = "partition";
-
-    assertEquals(Verdict.valid("run").reasons(), good.reasons());
-    assertEquals(
-        List.of(
-            "No final read was made after the faults were healed.",
-            "The machine was overloaded, which may explain this: load 40 on 2 processors."),
-        RunTrustCheck.of(runs.run()).reasons());
   }
 
   @Test

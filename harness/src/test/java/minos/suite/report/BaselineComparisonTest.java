@@ -87,7 +87,8 @@ class BaselineComparisonTest {
                 0,
                 OptionalLong.of(micros),
                 CaseRunResult.Faults.NONE,
-                Map.of("kill", recovery)));
+                Map.of("kill", recovery)),
+            List.of());
     return SampleCases.suite(
         IntStream.rangeClosed(1, runs)
             .mapToObj(seed -> SampleCases.report(SampleCases.simulated("kill", seed), attempt))

@@ -1,0 +1,16 @@
+package minos.run;
+
+import java.util.List;
+import minos.fault.Fault;
+import minos.untested.NotTested;
+
+/** A system that the user has described, and that therefore knows what a run should have tested. */
+public interface DescribedStore {
+  /**
+   * Whether the description has keys that only serve faults of this family, such as {@code files}.
+   */
+  boolean describes(Fault.Family family);
+
+  /** The parts of the description that a test does not use. */
+  List<NotTested> leftOutBy(Test test);
+}

@@ -1,0 +1,114 @@
+package minos.run.loop;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import minos.history.Op;
+import minos.run.Coverage;
+import minos.run.OperationEffect;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The objects that clients have tried to change, and where each was read after the last healing.
+ * Failed changes count, too: a store may apply what it has refused. Used on the run's event loop.
+ */
+final class ChangedObjects {
+  static final String DEQUEUE = "dequeue";
+
+  /** Stands for all nodes: a queue can be emptied only once. */
+  private static final String EVERYWHERE = "*";
+
+  private final Map<Object, State> objects = new LinkedHashMap<>();
+
+  /** The nodes that have answered a final read without a key, which shows all objects. */
+  private final Set<String> allReadAt = new HashSet<>();
+
+  private boolean isLoadOver;
+
+  private static final class State {
+    private final String kind;
+    private long changes;
+    private List<String> readAt = List.of();
+
+    State(String kind) {
+      this.kind = kind;
+    }
+  }
+
+  /** An object, and the {@linkplain #kind kind} of the operations that changed it. */
+  record Changed(Object key, String kind) {}
+
+  /** Tells operations apart that need different reads, such as those of lists and of counters. */
+  static String kind(String f, Map<String, Object> extra) {
+    return ((f.equals("txn") ? "txn " : "") + extra.getOrDefault("object", "")).intern();
+  }
+
+  void invoked(Op op) {
+    if (!isLoadOver && OperationEffect.of(op.f(), op.value()).changes()) {
+      for (Object key : OperationEffect.objects(op, false)) {
+        objects.computeIfAbsent(key, any -> new State(kind(op.f(), op.extra()))).changes++;
+      }
+    }
+  }
+
+  /** From now on reads count, and changes do not. */
+  void beginFinalReads() {
+    isLoadOver = true;
+  }
+
+  /**
+   * @param node that has answered; empty if that is unknown
+   */
+  void succeeded(Op invocation, @Nullable Object result, String node) {
+    if (!isLoadOver || !OperationEffect.of(invocation.f(), invocation.value()).reads()) {
+      return;
+    }
+    for (Object key : OperationEffect.objects(invocation, true)) {
+      State state = objects.get(key);
+      if (key.equals(OperationEffect.ONLY_OBJECT)) {
+        allReadAt.add(node);
+      } else if (state != null && invocation.f().equals(DEQUEUE)) {
+        // A queue is read when it is empty, which it must be after as many dequeues as changes.
+        if (result == null || --state.changes < 0) {
+          state.readAt = List.of(EVERYWHERE);
+        }
+      } else if (state != null && !state.readAt.contains(node)) {
+        state.readAt = Stream.concat(state.readAt.stream(), Stream.of(node)).toList();
+      }
+    }
+  }
+
+  /** The objects that no final read has shown, the oldest first. */
+  Stream<Changed> unread() {
+    return select(state -> allReadAt.isEmpty() && state.readAt.isEmpty());
+  }
+
+  /** The objects that no final read at this node has shown, the oldest first. */
+  Stream<Changed> unreadAt(String node) {
+    return select(state ->
+        !allReadAt.contains(node)
+            && !state.readAt.contains(node)
+            && !state.readAt.contains(EVERYWHERE));
+  }
+
+  private Stream<Changed> select(Predicate<State> wanted) {
+    return objects.entrySet().stream()
+        .filter(object -> wanted.test(object.getValue()))
+        .map(object -> new Changed(object.getKey(), object.getValue().kind));
+  }
+
+  /**
+   * @param nodes those at which objects were to be read
+   */
+  Coverage.ReadBack count(Collection<String> nodes) {
+    long all = objects.size();
+    Map<String, Long> byNode = new LinkedHashMap<>();
+    nodes.forEach(node -> byNode.put(node, all - unreadAt(node).count()));
+    return new Coverage.ReadBack(all, all - unread().count(), byNode);
+  }
+}

@@ -1,0 +1,188 @@
+package minos.run.trust;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+import minos.fault.FaultRecord;
+import minos.fault.FaultSupport;
+import minos.run.Coverage;
+import minos.run.DescribedStore;
+import minos.run.RunPlan;
+import minos.run.RunResult;
+import minos.run.RunnableTest;
+import minos.untested.NotTested;
+import minos.untested.NotTested.Importance;
+import minos.untested.NotTested.Kind;
+
+/**
+ * Lists what a run could have tested and did not, the most important first.
+ *
+ * @param support the faults that its running cluster supports
+ */
+public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan.Faults asked) {
+  /** From this size on, a leader can have company in its minority. */
+  private static final int LARGE_CLUSTER = 5;
+
+  /** What will keep the run from passing, as far as that is known before it begins. */
+  public List<NotTested> requiredButImpossible() {
+    return Stream.concat(faults().impossible(), ofDescription())
+        .filter(NotTested::isRequired)
+        .toList();
+  }
+
+  public List<NotTested> after(RunResult result) {
+    return NotTested.sorted(
+        Stream.of(
+                objects(result),
+                operations(result),
+                faults().after(result.faults()),
+                ofDescription(),
+                snapshots(result),
+                failover(result),
+                nodes(result),
+                size())
+            .flatMap(entries -> entries));
+  }
+
+  private Optional<DescribedStore> described() {
+    return run.system() instanceof DescribedStore store ? Optional.of(store) : Optional.empty();
+  }
+
+  private UntestedFaults faults() {
+    return new UntestedFaults(support, asked, described());
+  }
+
+  private Stream<NotTested> ofDescription() {
+    return described().stream().flatMap(store -> store.leftOutBy(run.test()).stream());
+  }
+
+  private Stream<NotTested> objects(RunResult result) {
+    Coverage.ReadBack read = result.operations().coverage().readBack();
+    if (read.anywhere() == read.changed()) {
+      return Stream.empty();
+    }
+    String count =
+        String.format(
+            Locale.ROOT,
+            "%,d of %,d were not read in the end",
+            read.changed() - read.anywhere(),
+            read.changed());
+    boolean isComplete =
+        !result.stopped()
+            && result.recovery().reads().missing().isEmpty()
+            && run.test().clients().ops().isEmpty();
+    return Stream.of(
+        new NotTested(
+            Kind.OBJECTS,
+            Importance.HIGH,
+            "changed objects",
+            isComplete ? count + ", since the workload has no final read for them" : count,
+            isComplete ? "use a workload that reads them" : "let a new run end by itself"));
+  }
+
+  /** With few attempts that may be chance, so it is no reason for the verdict. */
+  private static Stream<NotTested> operations(RunResult result) {
+    return result.operations().counts().entrySet().stream()
+        .filter(counts -> counts.getValue().ok() == 0)
+        .map(counts ->
+            new NotTested(
+                Kind.OPERATIONS,
+                Importance.HIGH,
+                counts.getKey(),
+                "none of " + counts.getValue().begun() + " succeeded",
+                "look at their errors in history.jsonl, or raise --time"));
+  }
+
+  /** A damaged snapshot proves that there was one. */
+  private Stream<NotTested> snapshots(RunResult result) {
+    if (described().isEmpty()
+        || UntestedFaults.counted(result.faults()).stream()
+            .anyMatch(FaultTopic.DAMAGED_SNAPSHOTS::has)) {
+      return Stream.empty();
+    }
+    return Stream.of(
+        new NotTested(
+            Kind.OBJECTS,
+            Importance.HIGH,
+            "snapshots and compaction",
+            String.format(
+                Locale.ROOT,
+                "Minos saw no sign of them in %,d small changes",
+                result.operations().coverage().total().changes()),
+            "lower the store's thresholds, or raise --time"));
+  }
+
+  private Stream<NotTested> failover(RunResult result) {
+    List<FaultRecord> survivable =
+        result.faults().stream()
+            .filter(fault -> fault.effective() && fault.service().leavesMajority())
+            .toList();
+    boolean hitLeader =
+        survivable.stream()
+            .anyMatch(fault ->
+                fault.fault().unresolved().needsLeader() && !fault.exposure().missedLeader());
+    boolean keptLeader =
+        hitLeader && result.operations().coverage().leaderChanges().equals(OptionalInt.of(0));
+    List<NotTested> entries = new ArrayList<>();
+    if (keptLeader || RunTrustCheck.unserved(result).findAny().isPresent()) {
+      entries.add(
+          new NotTested(
+              Kind.FAULTS,
+              Importance.HIGH,
+              "failover",
+              keptLeader
+                  ? "no other node took over from the leader"
+                  : "nothing succeeded during a fault that left a majority",
+              "if the store has one, raise 'takeover' or --fault-interval"));
+    }
+    if (described().isPresent()
+        && support.nodes() > 1
+        && result.operations().coverage().leaderChanges().isEmpty()) {
+      entries.add(
+          new NotTested(
+              Kind.FAULTS,
+              Importance.LOW,
+              "faults aimed at the leader",
+              "no leader was known",
+              "describe 'leads' if the store has one"));
+    }
+    return entries.stream();
+  }
+
+  /**
+   * A node that refuses clients may be a correct follower, but then nothing shows what it stores.
+   */
+  private static Stream<NotTested> nodes(RunResult result) {
+    Coverage coverage = result.operations().coverage();
+    Coverage.ReadBack read = coverage.readBack();
+    return read.byNode().entrySet().stream()
+        .filter(node -> node.getValue() < read.anywhere())
+        .map(node -> {
+          boolean isIdle = Coverage.Successes.NONE.equals(coverage.nodes().get(node.getKey()));
+          return new NotTested(
+              Kind.NODES,
+              Importance.HIGH,
+              "the data at " + node.getKey(),
+              isIdle ? "no request ever succeeded there" : "not all final reads succeeded there",
+              "if only leaders answer, more seeds let other nodes lead in the end");
+        });
+  }
+
+  private Stream<NotTested> size() {
+    int nodes = support.nodes();
+    boolean isChosen = run.system().definedNodes().isEmpty() && !run.test().roles().areNamed();
+    if (nodes >= LARGE_CLUSTER || !isChosen || !run.system().hasPeers()) {
+      return Stream.empty();
+    }
+    return Stream.of(
+        new NotTested(
+            Kind.NODES,
+            nodes == 1 ? Importance.HIGH : Importance.LOW,
+            nodes == 1 ? "replication" : "five nodes",
+            "the run had " + nodes + (nodes == 1 ? " node" : " nodes"),
+            "use --nodes " + LARGE_CLUSTER));
+  }
+}

@@ -1,0 +1,142 @@
+package minos.run.trust;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import minos.fault.CustomFaultType;
+import minos.fault.Fault;
+import minos.fault.FaultRecord;
+import minos.fault.FaultSupport;
+import minos.fault.FaultType;
+import minos.fault.NamedFaults;
+import minos.run.DescribedStore;
+import minos.run.RunPlan;
+import minos.untested.NotTested;
+
+/**
+ * Finds the topics of faults that a run has not tested, and why.
+ *
+ * @param described empty unless the user has described the store
+ */
+record UntestedFaults(
+    FaultSupport support, RunPlan.Faults asked, Optional<DescribedStore> described) {
+  /** Those that the run cannot have, which is known before it begins. */
+  Stream<NotTested> impossible() {
+    return topics()
+        .filter(topic -> !isSelected(topic))
+        .map(topic -> rated(topic, whyNotSelected(topic), List.of()));
+  }
+
+  /** All that these faults have not tested. */
+  Stream<NotTested> after(List<FaultRecord> faults) {
+    List<Fault> counted = counted(faults);
+    return topics()
+        .filter(topic -> counted.stream().noneMatch(topic::has))
+        .map(topic ->
+            rated(
+                topic,
+                isSelected(topic) ? whyNoEffect(topic, faults) : whyNotSelected(topic),
+                counted));
+  }
+
+  static List<Fault> counted(List<FaultRecord> faults) {
+    return faults.stream()
+        .filter(fault -> fault.effective() && fault.observed())
+        .map(FaultRecord::fault)
+        .toList();
+  }
+
+  /** Leaves out those that mean nothing for so few nodes, such as partitions of one. */
+  private Stream<FaultTopic> topics() {
+    return Stream.concat(
+            CustomFaultType.named(support.custom()).stream().map(FaultTopic::custom),
+            FaultTopic.BUILT_IN.stream())
+        .filter(topic ->
+            support.nodes() > 1
+                || !Set.of(
+                        Fault.Family.PARTITION,
+                        Fault.Family.PACKETS,
+                        Fault.Family.MEMBERS,
+                        Fault.Family.WIPE)
+                    .contains(topic.family()));
+  }
+
+  private boolean isSelected(FaultTopic topic) {
+    return asked.kinds().stream().flatMap(kind -> kind.faults().stream()).anyMatch(topic::has);
+  }
+
+  /**
+   * If Minos chose the faults, the user may expect partitions, and each family that the description
+   * provides for. Damaged snapshots are excused by damaged logs, since a short run may take no
+   * snapshot.
+   */
+  private NotTested rated(FaultTopic topic, NotTested entry, List<Fault> counted) {
+    Fault.Family family = topic.family();
+    if (asked.needsEachKind() || described.isEmpty() || support.unpromised().contains(family)) {
+      return entry;
+    }
+    boolean isDescribed =
+        described.get().describes(family)
+            && NamedFaults.isSurvived(topic.types().getFirst())
+            && support.canHit(topic.types().getFirst())
+            && (family == Fault.Family.CUSTOM || !hasTestedFamily(family, counted));
+    return isDescribed || topic.equals(FaultTopic.PARTITIONS) ? entry.required() : entry;
+  }
+
+  private static boolean hasTestedFamily(Fault.Family family, List<Fault> counted) {
+    return counted.stream().anyMatch(fault -> fault.family() == family);
+  }
+
+  private NotTested whyNotSelected(FaultTopic topic) {
+    if (support.unpromised().contains(topic.family())) {
+      return entry(
+          topic,
+          "'promises' leaves it out",
+          "add it to 'faults' there if the store should survive it");
+    }
+    if (topic.types().stream().noneMatch(support::canHit)) {
+      return entry(topic, "it may hit only a minority of the nodes", "use --nodes 3");
+    }
+    Optional<FaultType> usable =
+        topic.types().stream().filter(type -> support.lacking(type).isEmpty()).findFirst();
+    if (usable.isEmpty()) {
+      return entry(
+          topic,
+          support.lacking(topic.types().getFirst()).orElseThrow(),
+          described.isPresent() ? topic.toEnable() : "see: minos list faults");
+    }
+
+    return entry(
+        topic,
+        "not selected",
+        NamedFaults.isSurvived(usable.get())
+            ? "use --faults available"
+            : "use --faults " + usable.get().label());
+  }
+
+  private static NotTested whyNoEffect(FaultTopic topic, List<FaultRecord> faults) {
+    String reason =
+        faults.reversed().stream()
+            .filter(fault -> topic.has(fault.fault()))
+            .findFirst()
+            .map(UntestedFaults::flaw)
+            .orElse("no turn in this run");
+    return entry(
+        topic,
+        reason,
+        topic.equals(FaultTopic.DAMAGED_SNAPSHOTS)
+            ? "raise --time, or let the store take snapshots sooner"
+            : "raise --time");
+  }
+
+  private static String flaw(FaultRecord fault) {
+    return fault.proven()
+        ? fault.exposure().missed().or(fault.exposure()::unobserved).orElseThrow()
+        : String.join("; ", fault.hitNobody() ? fault.injection().evidence() : fault.errors());
+  }
+
+  private static NotTested entry(FaultTopic topic, String reason, String remedy) {
+    return new NotTested(NotTested.Kind.FAULTS, topic.importance(), topic.name(), reason, remedy);
+  }
+}

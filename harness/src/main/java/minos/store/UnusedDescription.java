@@ -1,0 +1,79 @@
+package minos.store;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import minos.store.description.StoreDescription;
+import minos.store.description.StoreWorkloads;
+import minos.store.request.StoreOperations;
+import minos.untested.NotTested;
+import minos.untested.NotTested.Importance;
+import minos.untested.NotTested.Kind;
+
+/** Finds the operations and services of a description that a workload does not use. */
+record UnusedDescription(StoreDescription store, String workload) {
+  List<NotTested> entries() {
+    return Stream.of(operations(), store.control().leftOut().stream(), largeValues())
+        .flatMap(entries -> entries)
+        .toList();
+  }
+
+  private Stream<NotTested> operations() {
+    StoreWorkloads workloads = new StoreWorkloads(store);
+    Set<String> sent = operations(workloads, workload);
+    Map<String, String> senders = new LinkedHashMap<>();
+    workloads
+        .names()
+        .forEach(other ->
+            operations(workloads, other).forEach(name -> senders.putIfAbsent(name, other)));
+    // A built-in client has all operations, whether the store is meant for them or not.
+    boolean areListed = !store.clients().operations().isEmpty();
+    return (areListed ? store.clients().operations() : senders.keySet())
+        .stream()
+            .filter(name -> !sent.contains(name))
+            .sorted()
+            .map(name ->
+                senders.containsKey(name)
+                    ? new NotTested(
+                        Kind.OPERATIONS,
+                        areListed ? Importance.HIGH : Importance.LOW,
+                        name,
+                        "not in the workload " + workload,
+                        "use --workload " + senders.get(name))
+                    : unusable(name, workloads));
+  }
+
+  /** A workload of the user's own may send an operation so rarely that its sample has none. */
+  private NotTested unusable(String operation, StoreWorkloads workloads) {
+    boolean isCertain =
+        store.clients().ownWorkloads().isEmpty() && workloads.usual().equals(Optional.of(workload));
+    return new NotTested(
+        Kind.OPERATIONS,
+        isCertain ? Importance.REQUIRED : Importance.HIGH,
+        operation,
+        "no workload that " + store.source().file() + " can run sends it",
+        "describe the other operations of its workload, or remove it");
+  }
+
+  private static Set<String> operations(StoreWorkloads workloads, String workload) {
+    return workloads.operations(workload).stream()
+        .map(StoreOperations::name)
+        .collect(Collectors.toSet());
+  }
+
+  private Stream<NotTested> largeValues() {
+    return new StoreWorkloads(store).own(workload).isPresent()
+        ? Stream.empty()
+        : Stream.of(
+            new NotTested(
+                Kind.OPERATIONS,
+                Importance.HIGH,
+                "large values, and keys or values that are text",
+                "clients write only small numbers",
+                "add a workload of your own in 'workloads'"));
+  }
+}

@@ -1,0 +1,63 @@
+package minos.untested;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Puts what was not tested into words. */
+public final class NotTestedText {
+  private static final int LINES_MAX = 6;
+
+  private NotTestedText() {}
+
+  /**
+   * A few lines that explain the important entries, and a last one that names all others.
+   *
+   * @param entries the most important first
+   * @param file has the reasons of the others
+   */
+  public static List<String> brief(List<NotTested> entries, String file) {
+    List<String> lines = new ArrayList<>();
+    List<NotTested> others = new ArrayList<>(entries);
+    byCause(
+            entries.stream()
+                .filter(entry -> entry.importance() != NotTested.Importance.LOW)
+                .toList())
+        .stream()
+        .limit(LINES_MAX)
+        .forEach(group -> {
+          lines.add(line(group));
+          others.removeAll(group);
+        });
+    if (!others.isEmpty()) {
+      lines.add("%s%s: see %s".formatted(lines.isEmpty() ? "" : "also ", names(others), file));
+    }
+    return lines;
+  }
+
+  /** A sentence for each cause: {@code Not tested: partitions: REASON; REMEDY.} */
+  public static List<String> sentences(List<NotTested> entries) {
+    return byCause(entries).stream().map(group -> "Not tested: " + line(group) + ".").toList();
+  }
+
+  private static Collection<List<NotTested>> byCause(List<NotTested> entries) {
+    return entries.stream()
+        .collect(
+            Collectors.groupingBy(
+                entry -> List.of(entry.reason(), entry.remedy()),
+                LinkedHashMap::new,
+                Collectors.toList()))
+        .values();
+  }
+
+  private static String line(List<NotTested> group) {
+    return "%s: %s; %s"
+        .formatted(names(group), group.getFirst().reason(), group.getFirst().remedy());
+  }
+
+  private static String names(List<NotTested> entries) {
+    return entries.stream().map(NotTested::what).collect(Collectors.joining(", "));
+  }
+}

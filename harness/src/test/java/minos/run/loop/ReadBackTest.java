@@ -1,0 +1,161 @@
+package minos.run.loop;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import minos.check.StoreFailure;
+import minos.check.Validity;
+import minos.cluster.Client;
+import minos.generate.Generator.Invocation;
+import minos.generate.Generators;
+import minos.generate.Seed;
+import minos.history.Op;
+import minos.run.Coverage;
+import minos.run.MapSystem.Vice;
+import minos.run.NodeSwitches;
+import minos.run.RunResult;
+import minos.run.RunTimeouts;
+import minos.run.SimulatedMapRun;
+import minos.run.trust.RunTrustCheck;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The final reads")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class ReadBackTest {
+  private static final long SECOND = 1_000_000_000;
+  private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
+
+  private final SimulatedMapRun runs = new SimulatedMapRun();
+
+  /** Writes each key once, for 5 s; the workload itself reads only key 0. */
+  ReadBackTest() {
+    runs.routesClients = true;
+    runs.nextAttempt = NodeSwitches::anywhere;
+    runs.length = Duration.ofSeconds(5);
+    runs.load =
+        Generators.draw(new Seed(1), (number, seed) -> new Invocation("write", number, number));
+    runs.finalReads =
+        NodeSwitches.atEachNode(NODES, Generators.once(new Invocation("read", 0L, null)));
+  }
+
+  private Set<Object> keys(String f, Op.Type type) {
+    return runs.clientOps(type).stream()
+        .filter(op -> op.f().equals(f))
+        .map(op -> Objects.requireNonNull(op.key()))
+        .collect(Collectors.toSet());
+  }
+
+  private Set<Object> keysAskedAt(String node) {
+    return runs.clientOps(Op.Type.INVOKE).stream()
+        .filter(op -> op.f().equals("read") && node.equals(op.extra().get(Client.CONTINUE_AT)))
+        .map(op -> Objects.requireNonNull(op.key()))
+        .collect(Collectors.toSet());
+  }
+
+  @Test
+  void cover_every_changed_key_at_every_node() {
+    Coverage.ReadBack read = runs.run().operations().coverage().readBack();
+
+    Set<Object> written = keys("write", Op.Type.INVOKE);
+    assertTrue(written.size() > 400, () -> written.size() + " keys");
+    NODES.forEach(node -> assertEquals(written, keysAskedAt(node), node));
+    assertEquals(written.size(), read.anywhere());
+    assertEquals(Set.of(read.changed()), Set.copyOf(read.byNode().values()));
+  }
+
+  @Test
+  void cover_keys_whose_writes_were_refused() {
+    runs.system.vice = Vice.REFUSES_WRITES;
+
+    RunResult unused = runs.run();
+
+    assertEquals(keys("write", Op.Type.FAIL), keys("read", Op.Type.OK));
+  }
+
+  @Test
+  void soon_leave_followers_alone_that_refuse_them() {
+    runs.system.refusing.addAll(List.of("n1", "n2", "n4", "n5"));
+
+    RunResult result = runs.run();
+
+    assertEquals(keys("write", Op.Type.INVOKE), keys("read", Op.Type.OK));
+
+    assertTrue(keysAskedAt("n2").size() < 20, keysAskedAt("n2")::toString);
+    assertEquals(0, result.operations().coverage().readBack().byNode().get("n2"));
+    assertEquals(Validity.VALID, RunTrustCheck.of(result).validity());
+  }
+
+  @Test
+  void wait_for_a_node_that_returns_late_if_the_others_answer() {
+    runs.time.after(4 * SECOND, () -> runs.system.refusing.add("n2"));
+    runs.time.after(8 * SECOND, () -> runs.system.refusing.clear());
+
+    Coverage.ReadBack read = runs.run().operations().coverage().readBack();
+
+    assertEquals(read.changed(), read.byNode().get("n2"));
+  }
+
+  @Test
+  void take_longer_than_a_promised_recovery_while_they_succeed() {
+    runs.limits = RunTimeouts.DEFAULT.promising(Duration.ofMillis(50));
+
+    RunResult result = runs.run();
+
+    RunResult.Span finalReads = result.phases().getLast();
+    assertTrue(finalReads.endNanos() - finalReads.beginNanos() > 200_000_000, finalReads::toString);
+    assertEquals(keys("write", Op.Type.INVOKE), keysAskedAt("n5"));
+    assertEquals(Validity.VALID, RunTrustCheck.of(result).validity());
+  }
+
+  @Test
+  void find_that_the_store_did_not_recover_if_it_answers_only_for_the_first_key() {
+    runs.sink =
+        op -> {
+          if (op.type() == Op.Type.INVOKE
+              && op.f().equals("read")
+              && !Objects.equals(op.key(), 0L)) {
+            runs.system.vice = Vice.REFUSES_READS;
+          }
+        };
+
+    assertEquals(
+        Optional.of(StoreFailure.DID_NOT_RECOVER), StoreFailure.in(RunTrustCheck.of(runs.run())));
+  }
+
+  @Test
+  void invent_no_read_for_objects_of_another_kind_and_count_them() {
+    runs.load =
+        Generators.draw(
+            new Seed(1),
+            (number, seed) ->
+                new Invocation("write", number + 1, number, Map.of("object", "lock")));
+
+    Coverage.ReadBack read = runs.run().operations().coverage().readBack();
+
+    assertEquals(Set.of(0L), keys("read", Op.Type.INVOKE));
+    assertEquals(0, read.anywhere());
+    assertEquals(keys("write", Op.Type.INVOKE).size(), read.changed());
+  }
+
+  @Test
+  void empty_a_queue_but_end_if_it_never_gets_empty() {
+    runs.routesClients = false;
+    runs.load =
+        Generators.limit(70, Generators.repeat(Generators.once(new Invocation("write", 0L, 1L))));
+    runs.finalReads = Generators.once(new Invocation("dequeue", 0L, null));
+
+    RunResult result = runs.run();
+
+    assertEquals(71, Objects.requireNonNull(result.operations().counts().get("dequeue")).ok());
+  }
+}
