@@ -57,9 +57,20 @@ class EventualChecksTest {
         "eventual-counter | UNKNOWN | 0 add 3; 0 ok; 0 read; 0 ok 3",
         "eventual-counter | UNKNOWN | 0 add 3; 0 ok; 0 read-all; 0 ok {\"n1\":\"many\"}",
         "kafka | VALID | 0 send [1,7]; 0 ok 3; 0 assign [1]; 0 ok; 0 poll; 0 ok {\"1\":[[3,7]]};"
-            + " 1 send [1,8]; 1 ok 5; 0 poll; 0 ok {\"1\":[[5,8]]}; 0 poll-all; 0 ok {}",
+            + " 1 send [1,8]; 1 ok 5; 0 poll; 0 ok {\"1\":[[5,8]]}; 0 poll-all;"
+            + " 0 ok {\"1\":[[3,7],[5,8]]}",
         "kafka | VALID | 0 send [1,7]; 0 ok 0; 0 poll; 0 ok {\"1\":[[0,7]]}; 0 assign [2]; 0 ok;"
-            + " 0 assign [1]; 0 ok; 0 poll; 0 ok {\"1\":[[0,7]]}; 0 poll-all; 0 ok {}",
+            + " 0 assign [1]; 0 ok; 0 poll; 0 ok {\"1\":[[0,7]]}; 0 poll-all; 0 ok {\"1\":[[0,7]]}",
+        // One of the final polls may lag behind, but none may begin in the middle of a log.
+        "kafka | VALID | 0 send [1,7]; 0 ok 0; 0 poll-all; 0 ok {\"1\":[[0,7]]}; 1 poll-all;"
+            + " 1 ok {}",
+        "kafka | INVALID | 0 send [1,7]; 0 ok 0; 0 send [1,8]; 0 ok 1; 0 poll-all;"
+            + " 0 ok {\"1\":[[0,7],[1,8]]}; 1 poll-all; 1 ok {\"1\":[[1,8]]}",
+        // A message is lost although a client had received it.
+        "kafka | INVALID | 0 send [1,7]; 0 ok 0; 0 poll; 0 ok {\"1\":[[0,7]]}; 0 poll-all; 0 ok {}",
+        "kafka | INVALID | 0 send [1,7]; 0 info; 1 poll; 1 ok {\"1\":[[0,7]]}; 1 poll-all; 1 ok {}",
+        "kafka | INVALID | 0 send [1,7]; 0 ok 0; 0 poll-all; 0 ok {\"1\":[[0,7]]}; 0 send [2,8];"
+            + " 0 ok 0; 0 poll-all; 0 ok {\"2\":[[0,8]]}",
         "kafka | VALID | 0 send [1,7]; 0 info; 1 poll-all; 1 ok {\"1\":[[0,7]]}",
         "kafka | VALID | 0 send [1,7]; 0 ok 0; 1 poll-all; 1 ok {\"1\":[[0,7]]}; 0 send [1,8];"
             + " 0 ok 1",
@@ -76,7 +87,7 @@ class EventualChecksTest {
         "kafka | INVALID | 0 send [1,7]; 0 ok 1; 0 send [1,8]; 0 ok 0; 0 poll-all;"
             + " 0 ok {\"1\":[[0,8],[1,7]]}",
         "kafka | INVALID | 0 send [1,7]; 0 ok 0; 0 poll; 0 ok {\"1\":[[0,7]]}; 0 assign [1]; 0 ok;"
-            + " 0 poll; 0 ok {\"1\":[[0,7]]}; 0 poll-all; 0 ok {}",
+            + " 0 poll; 0 ok {\"1\":[[0,7]]}; 0 poll-all; 0 ok {\"1\":[[0,7]]}",
         "kafka | INVALID | 0 send [1,7]; 0 ok 0; 0 send [1,8]; 0 ok 1; 0 send [1,9]; 0 ok 2;"
             + " 0 poll; 0 ok {\"1\":[[0,7]]}; 0 poll; 0 ok {\"1\":[[2,9]]}; 0 poll-all;"
             + " 0 ok {\"1\":[[0,7],[1,8],[2,9]]}",
@@ -117,6 +128,19 @@ class EventualChecksTest {
                 + " the message at offset 1, which is known from process 0's send (ops 2-3).",
             "Nobody ever received 1 element (8) of log 1. For example, process 0's send (ops 2-3)"
                 + " was acknowledged before process 1's poll-all (ops 6-7)."),
+        verdict.reasons());
+  }
+
+  @Test
+  void say_which_received_message_is_gone_in_the_end() {
+    Verdict verdict =
+        check("kafka", "0 send [1,7]; 0 ok 0; 0 poll; 0 ok {\"1\":[[0,7]]}; 0 poll-all; 0 ok {}");
+
+    assertEquals(
+        List.of(
+            "The final polls lack 1 element (7) of log 1, which clients had received. For example,"
+                + " process 0's send (ops 0-1) was acknowledged before process 0's poll-all"
+                + " (ops 4-5)."),
         verdict.reasons());
   }
 

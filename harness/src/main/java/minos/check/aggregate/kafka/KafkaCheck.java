@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import minos.check.aggregate.CheckFindings;
@@ -79,7 +78,7 @@ public final class KafkaCheck {
     part.operations().filter(part::isOk).forEach(check::follow);
     check.checkCycles();
     part.operations().filter(part::isOk).forEach(check::checkNotEarly);
-    check.checkLost();
+    new KafkaLossCheck(part, check.findings).check(check.logs.values());
     return check.findings;
   }
 
@@ -97,7 +96,7 @@ public final class KafkaCheck {
         f.equals(KafkaSteps.POLL_ALL) || hasGroups
             ? new HashMap<>()
             : lastPolled.computeIfAbsent(process, none -> new HashMap<>());
-    if (rewinds(operation)) {
+    if (steps.rewinds(operation)) {
       polled.clear();
     } else if (f.equals(ASSIGN) && part.argument(operation) instanceof List<?> assigned) {
       polled.keySet().retainAll(assigned.stream().map(String::valueOf).collect(Collectors.toSet()));
@@ -110,15 +109,13 @@ public final class KafkaCheck {
         KafkaSteps.Message before = polled.put(message.log(), message);
         if (before != null && !isRebalanced) {
           checkOrder(before, message);
+        } else if (before == null && f.equals(KafkaSteps.POLL_ALL)) {
+          checkIsFirst(message);
         }
       } else if (message.offset().isPresent()) {
         checkSend(sent.put(message.log(), message), message);
       }
     }
-  }
-
-  private boolean rewinds(int operation) {
-    return Boolean.TRUE.equals(part.field(operation, REWINDS));
   }
 
   private void checkSend(KafkaSteps.@Nullable Message before, KafkaSteps.Message message) {
@@ -171,6 +168,23 @@ public final class KafkaCheck {
     }
   }
 
+  /** Checks that a read from the beginning of a log misses none of its first messages. */
+  private void checkIsFirst(KafkaSteps.Message message) {
+    KafkaSteps.Message first = log(message).first();
+    if (first.at() < message.at()) {
+      findings.wrong(
+          "%s began log %s at offset %d, and skipped the message at offset %d, which is known from %s."
+              .formatted(
+                  part.describe(message.operation()),
+                  message.log(),
+                  message.at(),
+                  first.at(),
+                  part.describe(first.operation())),
+          message.operation(),
+          first.operation());
+    }
+  }
+
   private String returnedAfter(KafkaSteps.Message before, KafkaSteps.Message message) {
     return "%s returned offset %d of log %s after offset %d"
         .formatted(part.describe(message.operation()), message.at(), message.log(), before.at());
@@ -199,82 +213,5 @@ public final class KafkaCheck {
                   poll,
                   send));
     }
-  }
-
-  /** Checks that somebody received every message that was acknowledged before the final read. */
-  private void checkLost() {
-    if (logs.values().stream().allMatch(KafkaLog::isEmpty)) {
-      findings.unsure("Not checked: no message was acknowledged or read.");
-      return;
-    }
-    boolean isOfJepsen = part.operations().anyMatch(steps::isOfJepsen);
-    OptionalInt last = finalRead();
-    int open = 0;
-    for (KafkaLog log : logs.values()) {
-      List<KafkaSteps.Message> unseen = log.unseen();
-      open += unseen.size();
-      if (last.isPresent()) {
-        checkLost(
-            unseen.stream()
-                .filter(one -> part.completed(one.operation()) < part.invoked(last.getAsInt()))
-                .toList(),
-            last.getAsInt());
-      } else if (isOfJepsen) {
-        checkPassed(unseen.stream().filter(log::isPassed).toList());
-      }
-    }
-    if (last.isEmpty() && !isOfJepsen) {
-      findings.unsure("Not checked for lost messages: no final read of all logs completed.");
-    } else if (last.isEmpty() && open > 0) {
-      findings.note(
-          "No final read returned messages, so it is open whether the last %,d would have arrived."
-              .formatted(open));
-    }
-  }
-
-  /**
-   * The operation with which the last read of all logs began. In Jepsen that is an assign, if the
-   * polls after it got any messages; those of Maelstrom 0.2.3 never do.
-   */
-  private OptionalInt finalRead() {
-    int lastPoll =
-        part.operations()
-            .filter(one ->
-                part.isOk(one) && steps.of(one).stream().anyMatch(message -> !message.isSent()))
-            .max()
-            .orElse(0);
-    return part.operations()
-        .filter(one ->
-            part.isOk(one)
-                && (part.f(one).equals(KafkaSteps.POLL_ALL) || (rewinds(one) && one < lastPoll)))
-        .max();
-  }
-
-  private void checkLost(List<KafkaSteps.Message> lost, int finalRead) {
-    if (!lost.isEmpty()) {
-      int send = lost.getFirst().operation();
-      findings.wrong(
-          "%s. For example, %s was acknowledged before %s."
-              .formatted(neverReceived(lost), part.describe(send), part.describe(finalRead)),
-          finalRead,
-          send);
-    }
-  }
-
-  private void checkPassed(List<KafkaSteps.Message> lost) {
-    if (!lost.isEmpty()) {
-      int send = lost.getFirst().operation();
-      findings.wrong(
-          "%s, although later ones arrived. The first was acknowledged to %s."
-              .formatted(neverReceived(lost), part.describe(send)),
-          send);
-    }
-  }
-
-  private static String neverReceived(List<KafkaSteps.Message> lost) {
-    return "Nobody ever received %s of log %s"
-        .formatted(
-            ObjectHistory.some(lost.stream().map(KafkaSteps.Message::text).toList()),
-            lost.getFirst().log());
   }
 }

@@ -83,13 +83,19 @@ final class KafkaLog {
     return byOffset.higherEntry(offset).getValue();
   }
 
-  boolean isEmpty() {
-    return byOffset.isEmpty();
+  /** The known message with the lowest offset; there must be one. */
+  KafkaSteps.Message first() {
+    return byOffset.firstEntry().getValue();
   }
 
-  /** The acknowledged messages that no poll returned, by offset. */
-  List<KafkaSteps.Message> unseen() {
-    return byOffset.values().stream().filter(message -> !polled.contains(message.text())).toList();
+  /** The messages that were acknowledged or polled, by offset. */
+  List<KafkaSteps.Message> messages() {
+    return List.copyOf(byOffset.values());
+  }
+
+  /** Whether a successful poll returned this message. */
+  boolean isPolled(KafkaSteps.Message message) {
+    return polled.contains(message.text());
   }
 
   /** Whether some poll returned a message after this one. */

@@ -37,6 +37,11 @@ record KafkaSteps(ObjectHistory part) {
         || IndependentTuples.isTransaction(part.argument(operation));
   }
 
+  /** Whether the client reads its logs from their beginning after the operation. */
+  boolean rewinds(int operation) {
+    return Boolean.TRUE.equals(part.field(operation, KafkaCheck.REWINDS));
+  }
+
   /** The messages in the order in which the operation sent and received them. */
   List<Message> of(int operation) {
     List<Message> messages = new ArrayList<>();
