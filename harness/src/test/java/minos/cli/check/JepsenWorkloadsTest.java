@@ -60,6 +60,22 @@ class JepsenWorkloadsTest {
             + " 1 poll [[:poll]] > ok [[:poll {7 [[0 1]]}]]",
         "| 0 | it is open whether the last 1 | 0 send [[:send 7 1]] > ok [[:send 7 [0 1]]]; 1"
             + " assign [7] + :seek-to-beginning? true; 1 poll [[:poll]]",
+        // A transaction of unknown outcome has committed if one of its messages was polled.
+        "| 1 | Nobody ever received 1 element (2) of log 8 | 0 txn [[:send 7 1] [:send 8 2]] > info"
+            + " [[:send 7 [0 1]] [:send 8 [0 2]]]; 1 send [[:send 8 3]] > ok [[:send 8 [1 3]]]; 1"
+            + " poll [[:poll]] > ok [[:poll {7 [[0 1]] 8 [[1 3]]}]]",
+        "| 0 | kafka | 0 txn [[:send 7 1] [:send 8 2]] > info [[:send 7 [0 1]] [:send 8 [0 2]]]; 1"
+            + " send [[:send 8 3]] > ok [[:send 8 [1 3]]]; 1 poll [[:poll]] > ok [[:poll {8 [[1"
+            + " 3]]}]]",
+        // The final polls do not wait for its other messages.
+        "| 0 | kafka | 0 txn [[:send 7 1] [:send 8 2]] > info [[:send 7 [0 1]] [:send 8 [0 2]]]; 1"
+            + " assign [7 8] + :seek-to-beginning? true; 1 poll [[:poll]] > ok [[:poll {7 [[0"
+            + " 1]]}]]",
+        "| 1 | Offset 0 of log 7 has two messages | 0 send [[:send 7 1]] > ok [[:send 7 [0 1]]]; 2"
+            + " send [[:send 7 2]] > info; 1 txn [[:poll]] > fail [[:poll {7 [[0 2]]}]]",
+        "| 0 | kafka | 0 send [[:send 7 1]] > ok [[:send 7 [0 1]]]; 1 txn [[:poll]] > fail [[:poll"
+            + " {7 [[0 1]]}]]; 1 poll [[:poll]] > ok [[:poll {7 [[0 1]]}]]; 1 txn [[:poll]] > fail"
+            + " :timeout",
         "| 1 | not yet committed | 0 txn [[:send 7 1] [:poll]] > ok [[:send 7 [0 1]] [:poll {7 [[0"
             + " 1]]}]]",
         "| 1 | (G1c) | 0 txn [[:send 7 1] [:poll]] > ok [[:send 7 [0 1]] [:poll {8 [[0 2]]}]]; 1"

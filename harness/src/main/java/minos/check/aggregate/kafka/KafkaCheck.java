@@ -75,6 +75,8 @@ public final class KafkaCheck {
         "kafka",
         OPERATIONS,
         operation -> check.steps.of(operation).forEach(message -> check.log(message).add(message)));
+    part.operations().filter(part::isUnknown).forEach(check::placeIfCommitted);
+    part.operations().forEach(check::placeAbortedPolls);
     part.operations().filter(part::isOk).forEach(check::follow);
     check.checkCycles();
     part.operations().filter(part::isOk).forEach(check::checkNotEarly);
@@ -84,6 +86,22 @@ public final class KafkaCheck {
 
   private KafkaLog log(KafkaSteps.Message message) {
     return logs.computeIfAbsent(message.log(), name -> new KafkaLog(part, findings));
+  }
+
+  /** A transaction of unknown outcome has committed if one of its messages was polled. */
+  private void placeIfCommitted(int operation) {
+    if (steps.of(operation).stream().anyMatch(message -> log(message).isPolled(message))) {
+      steps.beforeError(operation).stream()
+          .filter(KafkaSteps.Message::isSent)
+          .forEach(message -> log(message).place(message));
+    }
+  }
+
+  /** A poll must return committed messages even if its own transaction does not commit. */
+  private void placeAbortedPolls(int operation) {
+    steps.beforeError(operation).stream()
+        .filter(message -> !message.isSent())
+        .forEach(message -> log(message).place(message));
   }
 
   /** Follows the position of an operation's client in each log. */

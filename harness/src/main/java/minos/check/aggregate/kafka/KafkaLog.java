@@ -43,7 +43,7 @@ final class KafkaLog {
   }
 
   /** Checks that no two messages have the same offset, and that no message has two offsets. */
-  private void place(KafkaSteps.Message message) {
+  void place(KafkaSteps.Message message) {
     KafkaSteps.Message sameOffset = byOffset.putIfAbsent(message.at(), message);
     if (sameOffset != null && !sameOffset.text().equals(message.text())) {
       findings.wrong(
@@ -88,9 +88,11 @@ final class KafkaLog {
     return byOffset.firstEntry().getValue();
   }
 
-  /** The messages that were acknowledged or polled, by offset. */
+  /** The messages that have committed, by offset. */
   List<KafkaSteps.Message> messages() {
-    return List.copyOf(byOffset.values());
+    return byOffset.values().stream()
+        .filter(message -> message.isSent() || part.isOk(message.operation()))
+        .toList();
   }
 
   /** Whether a successful poll returned this message. */

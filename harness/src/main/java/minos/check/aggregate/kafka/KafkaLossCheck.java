@@ -34,6 +34,11 @@ final class KafkaLossCheck {
       open += unseen.size();
       if (last.isPresent()) {
         checkReceived(unseen, last.getAsInt());
+        // The final polls wait only for the messages of successful operations.
+        checkPassed(
+            unseen.stream()
+                .filter(one -> !part.isOk(one.operation()) && log.isPassed(one))
+                .toList());
       } else if (isOfJepsen) {
         checkPassed(unseen.stream().filter(log::isPassed).toList());
       }
@@ -118,7 +123,8 @@ final class KafkaLossCheck {
   }
 
   private boolean isKnownBefore(Message message, int finalRead) {
-    return part.completed(message.operation()) < part.invoked(finalRead);
+    return part.isOk(message.operation())
+        && part.completed(message.operation()) < part.invoked(finalRead);
   }
 
   private void reportLoss(String loss, Message example, int finalRead) {

@@ -44,58 +44,74 @@ record KafkaSteps(ObjectHistory part) {
 
   /** The messages in the order in which the operation sent and received them. */
   List<Message> of(int operation) {
-    List<Message> messages = new ArrayList<>();
     boolean isOk = part.isOk(operation);
-    String f = part.f(operation);
     if (isOfJepsen(operation)) {
-      Object steps = isOk ? part.result(operation) : part.argument(operation);
-      if (!(steps instanceof List<?> list)) {
-        throw part.wrong(operation, f + " has a list of sends and polls, not " + steps);
-      }
-      list.forEach(step -> addStep(operation, step, messages));
-    } else if (f.equals(SEND)) {
+      return listed(operation, isOk);
+    }
+    List<Message> messages = new ArrayList<>();
+    String f = part.f(operation);
+    if (f.equals(SEND)) {
       if (!(part.argument(operation) instanceof List<?> sent) || sent.size() != 2) {
         throw part.wrong(operation, "send takes a log and a message");
       }
-      messages.add(sent(operation, sent.getFirst(), part.result(operation), sent.getLast()));
+      OptionalLong offset = isOk ? offset(operation, part.result(operation)) : OptionalLong.empty();
+      messages.add(sent(operation, sent.getFirst(), offset, sent.getLast()));
     } else if (isOk && (f.equals(POLL) || f.equals(POLL_ALL))) {
       addPolled(operation, part.result(operation), messages);
     }
     return messages;
   }
 
-  private void addStep(int operation, @Nullable Object step, List<Message> messages) {
+  /** The messages with offsets that an operation of Jepsen got before it failed or timed out. */
+  List<Message> beforeError(int operation) {
+    if (part.isOk(operation) || !isOfJepsen(operation)) {
+      return List.of();
+    }
+    try {
+      return listed(operation, true).stream().filter(one -> one.offset().isPresent()).toList();
+    } catch (IllegalArgumentException e) {
+      return List.of(); // Such a completion may have any value, or none.
+    }
+  }
+
+  /**
+   * @param ofCompletion whether to read the completion, which has offsets, or the invocation
+   */
+  private List<Message> listed(int operation, boolean ofCompletion) {
+    Object steps = ofCompletion ? part.result(operation) : part.argument(operation);
+    if (!(steps instanceof List<?> list)) {
+      throw part.wrong(
+          operation, part.f(operation) + " has a list of sends and polls, not " + steps);
+    }
+    List<Message> messages = new ArrayList<>();
+    list.forEach(step -> addStep(operation, step, ofCompletion, messages));
+    return messages;
+  }
+
+  private void addStep(
+      int operation, @Nullable Object step, boolean ofCompletion, List<Message> messages) {
     List<?> parts = step instanceof List<?> list ? list : List.of();
     if (parts.size() == 3 && SEND.equals(parts.getFirst())) {
       List<?> placed =
           parts.getLast() instanceof List<?> pair && pair.size() == 2
               ? pair
               : Arrays.asList(null, parts.getLast());
-      messages.add(
-          placed.getFirst() == null
-              ? new Message(
-                  operation,
-                  true,
-                  String.valueOf(parts.get(1)),
-                  OptionalLong.empty(),
-                  String.valueOf(placed.getLast()))
-              : sent(operation, parts.get(1), placed.getFirst(), placed.getLast()));
+      OptionalLong offset =
+          ofCompletion && placed.getFirst() != null
+              ? offset(operation, placed.getFirst())
+              : OptionalLong.empty();
+      messages.add(sent(operation, parts.get(1), offset, placed.getLast()));
     } else if (parts.isEmpty() || parts.size() > 2 || !POLL.equals(parts.getFirst())) {
       throw part.wrong(
           operation, "a step is [send, log, message] or [poll, messages], not " + step);
-    } else if (part.isOk(operation) && parts.size() == 2 && parts.getLast() != null) {
+    } else if (ofCompletion && parts.size() == 2 && parts.getLast() != null) {
       addPolled(operation, parts.getLast(), messages);
     }
   }
 
-  private Message sent(
-      int operation, @Nullable Object log, @Nullable Object offset, @Nullable Object message) {
-    return new Message(
-        operation,
-        true,
-        String.valueOf(log),
-        part.isOk(operation) ? offset(operation, offset) : OptionalLong.empty(),
-        String.valueOf(message));
+  private static Message sent(
+      int operation, @Nullable Object log, OptionalLong offset, @Nullable Object message) {
+    return new Message(operation, true, String.valueOf(log), offset, String.valueOf(message));
   }
 
   private void addPolled(int operation, @Nullable Object polled, List<Message> messages) {
