@@ -1,9 +1,11 @@
 package minos.testcontainers;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import minos.cluster.ClusterFailed;
 import minos.host.ParallelTasks;
 import org.testcontainers.DockerClientFactory;
@@ -11,6 +13,8 @@ import org.testcontainers.containers.ComposeContainer;
 import org.testcontainers.containers.ContainerState;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
+import org.testcontainers.lifecycle.Startable;
+import org.testcontainers.lifecycle.Startables;
 
 /** The containers of a user's test. Minos stops only those that it has started. */
 sealed interface UserContainers {
@@ -35,16 +39,21 @@ sealed interface UserContainers {
     public List<String> start(List<Runnable> cleanUps) {
       List<GenericContainer<?>> idle =
           containers.stream().filter(it -> it.getContainerId() == null).toList();
-      cleanUps.add(() -> stop(idle));
-      // All at once: a server may not be ready before its peers are.
-      ParallelTasks.each(
-          idle,
-          RuntimeException.class,
-          it -> {
-            it.start();
-            return it;
-          });
+      Set<GenericContainer<?>> started = new LinkedHashSet<>();
+      idle.forEach(node -> addIdle(node, started));
+      cleanUps.add(() -> stop(List.copyOf(started)));
+      // In one call: a server may not be ready before its peers are, and each container's own
+      // start() would create another copy of a dependency that they share.
+      Startables.deepStart(idle.stream()).join();
       return containers.stream().map(GenericContainer::getContainerId).toList();
+    }
+
+    /** Adds the containers that a start would create. Only containers tell whether they run. */
+    private static void addIdle(Startable part, Set<GenericContainer<?>> idle) {
+      if (part instanceof GenericContainer<?> container && container.getContainerId() == null) {
+        idle.add(container);
+      }
+      part.getDependencies().forEach(dependency -> addIdle(dependency, idle));
     }
 
     private static void stop(List<GenericContainer<?>> started) {

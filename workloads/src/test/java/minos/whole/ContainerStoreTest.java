@@ -1,6 +1,7 @@
 package minos.whole;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import minos.cli.EmbeddedCommandLine;
 import minos.cli.ExitCode;
@@ -97,6 +99,23 @@ class ContainerStoreTest {
     assertEquals(ExitCode.INVALID, result.exitCode(), result.text());
     assertTrue(result.text().contains("fits no order"), result.text());
     assertTrue(nodes.stream().allMatch(node -> node.getContainerId() == null));
+  }
+
+  @Test
+  void starts_a_dependency_of_all_nodes_once_and_stops_it_unless_it_was_running() throws Exception {
+    try (GenericContainer<?> idle = node();
+        GenericContainer<?> running = node()) {
+      AtomicInteger created = new AtomicInteger();
+      idle.withCreateContainerCmdModifier(command -> created.incrementAndGet());
+      running.start();
+      nodes.forEach(node -> node.dependsOn(idle, running));
+
+      start(store()).close();
+
+      assertEquals(1, created.get());
+      assertNull(idle.getContainerId());
+      assertTrue(running.isRunning());
+    }
   }
 
   @Test
