@@ -26,31 +26,35 @@ def queue(key):
     return name
 
 
-def perform(name, request):
+def perform(request, result):
+    """Keeps in result what to answer if the next call raises an exception."""
+    name = queue(request["key"])
     if request["f"] == "enqueue":
+        result.update(type="info")
         channel.basic_publish("", name, str(request["value"]), pika.BasicProperties(delivery_mode=2), mandatory=True)
-        return None
+        result.update(type="ok", value=None)
+        return
+    # A message that was delivered but not acknowledged returns to its queue.
     delivery, _, body = channel.basic_get(name)
-    if delivery is None:
-        return None
-    channel.basic_ack(delivery.delivery_tag)
-    return int(body)
+    # The acknowledgement may arrive although sending it raises an exception. If it does not, the message only comes twice.
+    result.update(type="ok", value=None if delivery is None else int(body))
+    if delivery is not None:
+        channel.basic_ack(delivery.delivery_tag)
 
 
 signal.signal(signal.SIGALRM, give_up)
 for line in sys.stdin:
     request = json.loads(line)
-    outcome = "fail"
+    result, error = {"type": "fail"}, None
     signal.alarm(3)
     try:
-        name = queue(request["key"])
-        # A message that was delivered but not acknowledged returns to its queue.
-        outcome = "info" if request["f"] == "enqueue" else "fail"
-        result = {"type": "ok", "value": perform(name, request)}
+        perform(request, result)
     except Exception as e:
-        result = {"type": outcome, "error": repr(e)[:100]}
+        error = repr(e)[:100]
     signal.alarm(0)
-    print(json.dumps({"id": request["id"], **result}), flush=True)
     if result["type"] != "ok":
+        result["error"] = error
+    print(json.dumps({"id": request["id"], **result}), flush=True)
+    if error:
         # A clean close would wait for the server; a new program has no connection.
         os.execv(sys.executable, [sys.executable, *sys.argv])
