@@ -24,6 +24,7 @@ roles:
     leads: {http: "GET http://{address}:{api}/primary", value: /timeline}
 clients: db
 takeover: 45s # the key of the leader lives for 20 s
-client: {jdbc: "jdbc:postgresql://{address}:{client}/postgres", user: postgres}
+# Only the primary promises snapshot isolation: a standby may show commits in another order. A client tries its own server first.
+client: {jdbc: "jdbc:postgresql://{address}:{client},{client.all}/postgres?targetServerType=primary", user: postgres}
 promises: {txn: snapshot-isolation}
 logs-must-not: ['PANIC:']
