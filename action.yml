@@ -18,10 +18,10 @@ inputs:
     description: "More options of minos suite, such as: --nodes 5 --budget 20m"
     default: ""
   url:
-    description: "Address of minos-VERSION-linux-x64.tar.gz. Without it Minos is built from this repository, in two minutes."
+    description: "Address of minos-VERSION-linux-x64.tar.gz, or of the archive for the runner's architecture. Without it Minos is built from this repository, in two minutes."
     default: ""
   report:
-    description: "The folder of the report, and the name of the artifact that keeps it, with - for each /."
+    description: "The folder of the report, and the name of the artifact that keeps it, with - for each /. A name that is taken gets a suffix."
     default: minos-report
 runs:
   using: composite
@@ -35,6 +35,7 @@ runs:
       run: |
         name=$(printf %s "$MINOS_REPORT" | tr '/\\:<>|*?"\r\n' '[-*]')
         echo "name=$name" >> "$GITHUB_OUTPUT"
+        echo "suffix=$RANDOM" >> "$GITHUB_OUTPUT"
     - name: Install Minos
       shell: bash
       env:
@@ -46,7 +47,8 @@ runs:
           curl -fsSL "$MINOS_URL" | tar xz -C "$RUNNER_TEMP/minos" --strip-components=1
           echo "$RUNNER_TEMP/minos/bin" >> "$GITHUB_PATH"
         else
-          echo "MINOS_JAVA_HOME=${JAVA_HOME_25_X64:-${JAVA_HOME_21_X64:-$JAVA_HOME}}" >> "$GITHUB_ENV"
+          jdk25=JAVA_HOME_25_$RUNNER_ARCH jdk21=JAVA_HOME_21_$RUNNER_ARCH
+          echo "MINOS_JAVA_HOME=${!jdk25:-${!jdk21:-$JAVA_HOME}}" >> "$GITHUB_ENV"
           echo "$MINOS_SOURCE" >> "$GITHUB_PATH"
         fi
     - name: Test the store
@@ -63,8 +65,17 @@ runs:
         if [ -n "$MINOS_PROGRAM" ]; then options+=(--program "$MINOS_PROGRAM"); fi
         minos suite "$MINOS_SUITE" "${options[@]}" $MINOS_OPTIONS
     - name: Keep the report
+      id: keep
       if: always()
+      continue-on-error: true
       uses: actions/upload-artifact@v4
       with:
         name: ${{ steps.artifact.outputs.name }}
+        path: ${{ inputs.report }}
+    # GitHub accepts a name once in a run of a workflow, but a matrix uses this action several times.
+    - name: Keep the report under a name of its own
+      if: always() && steps.keep.outcome == 'failure'
+      uses: actions/upload-artifact@v4
+      with:
+        name: ${{ steps.artifact.outputs.name }}-${{ github.job }}-${{ strategy.job-index }}-${{ steps.artifact.outputs.suffix }}
         path: ${{ inputs.report }}

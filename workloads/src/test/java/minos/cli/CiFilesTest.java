@@ -33,6 +33,8 @@ import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** As far as can be told without the CI systems: their keys, what refers to what, and syntax. */
 @DisplayName("The files for CI systems in docs/ci")
@@ -199,10 +201,46 @@ class CiFilesTest {
     assertEquals(254, result.code(), result::output);
     assertTrue(result.output().contains("must be at least 1"), result::output);
     assertTrue(machine.has("build/minos-report/junit.xml"), result::output);
-    assertEquals("name=build-minos-report\n", Files.readString(folder.resolve("outputs")));
+    assertEquals(
+        "name=build-minos-report", Files.readAllLines(folder.resolve("outputs")).getFirst());
     assertEquals("artifact", action.at("/runs/steps/0/id").asText());
     assertEquals(
         "${{ steps.artifact.outputs.name }}", action.at("/runs/steps/3/with/name").asText());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"X64", "ARM64"})
+  void have_an_action_that_builds_with_the_JDK_of_the_architecture(
+      String architecture, @TempDir Path folder) throws Exception {
+    JsonNode action = new YAMLMapper().readTree(Path.of("..", "action.yml").toFile());
+    Path environment = folder.resolve("environment");
+    Map<String, String> variables = new HashMap<>();
+    variables.put("RUNNER_ARCH", architecture);
+    variables.put("JAVA_HOME", "/jdk-17");
+    variables.put("JAVA_HOME_21_" + architecture, "/jdk-21");
+    variables.put("JAVA_HOME_25_" + architecture, "");
+    variables.put("MINOS_URL", "");
+    variables.put("GITHUB_ENV", environment.toString());
+    variables.put("GITHUB_PATH", folder.resolve("path").toString());
+
+    CiMachine.Result result = CiMachine.in(folder).run(run(action.at("/runs/steps/1")), variables);
+
+    assertEquals(0, result.code(), result::output);
+    assertEquals("MINOS_JAVA_HOME=/jdk-21\n", Files.readString(environment));
+  }
+
+  @Test
+  void have_an_action_that_keeps_the_report_under_another_name_if_the_first_is_taken()
+      throws IOException {
+    JsonNode steps =
+        new YAMLMapper().readTree(Path.of("..", "action.yml").toFile()).at("/runs/steps");
+
+    assertTrue(steps.at("/3/continue-on-error").asBoolean());
+    assertEquals(
+        "always() && steps.%s.outcome == 'failure'".formatted(steps.at("/3/id").asText()),
+        steps.at("/4/if").asText());
+    assertEquals(steps.at("/3/with/path"), steps.at("/4/with/path"));
+    assertTrue(steps.at("/4/with/name").asText().endsWith("${{ steps.artifact.outputs.suffix }}"));
   }
 
   /** GitHub's expressions, as far as the action has any. */
