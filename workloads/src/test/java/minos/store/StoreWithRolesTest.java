@@ -110,6 +110,19 @@ class StoreWithRolesTest {
     assertEquals(1, Collections.frequency(trace(), "once"));
   }
 
+  @Test
+  void ends_a_step_at_its_first_failed_command_and_shows_the_error() throws Exception {
+    ClusterFailed failure =
+        assertThrows(
+            ClusterFailed.class,
+            () -> start(Map.of("step", "./no-such-ctl enable; echo later")).close());
+
+    assertTrue(
+        String.valueOf(failure.getMessage()).matches("(?s).*exit code 127: .*no-such-ctl.*"),
+        failure::toString);
+    assertEquals(0, Collections.frequency(trace(), "later"));
+  }
+
   private List<String> trace() throws IOException {
     return Files.readAllLines(folder.resolve("trace"));
   }

@@ -64,7 +64,10 @@ final class RequestDescriptionParser {
     return call(part, key, known, true, false);
   }
 
-  /** Parses a step of {@code setup}; its command is a script for the shell. */
+  /**
+   * Parses a step of {@code setup}. Its command is a script for the shell that ends at the first
+   * command that fails, since the exit code of the last one alone would hide that failure.
+   */
   static RequestDescription step(YamlFields part, List<String> known)
       throws MalformedYamlException {
     Optional<TextTemplate> script =
@@ -73,7 +76,8 @@ final class RequestDescriptionParser {
             : Placeholders.template(part, "command", known);
     RequestTemplate request =
         script.isPresent()
-            ? new RequestTemplate.Command(List.of(script.get().asScript()))
+            ? new RequestTemplate.Command(
+                List.of(new TextTemplate("set -e; " + script.get().text()).asScript()))
             : request(part, known, false);
     return new RequestDescription(
         request, true, false, conditions(part, "ok"), List.of(), List.of(), Optional.empty());
