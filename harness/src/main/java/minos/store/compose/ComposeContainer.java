@@ -58,7 +58,7 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
         .toList();
   }
 
-  private static boolean isEmpty(Path folder) {
+  static boolean isEmpty(Path folder) {
     if (!Files.exists(folder)) {
       return true;
     }

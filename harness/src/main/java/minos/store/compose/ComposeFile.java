@@ -229,8 +229,11 @@ public record ComposeFile(
 
   /** What Minos does not apply if it starts these services. */
   public List<String> ignored(List<ComposeService> started) {
-    return Stream.concat(
-            ignored.stream(), started.stream().flatMap(it -> it.ignored().stream()).sorted())
+    return Stream.of(
+            ignored.stream(),
+            started.stream().flatMap(it -> it.ignored().stream()).sorted(),
+            SharedMounts.among(started).stream())
+        .flatMap(some -> some)
         .distinct()
         .toList();
   }

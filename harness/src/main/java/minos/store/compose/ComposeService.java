@@ -78,9 +78,10 @@ public record ComposeService(
    * A file or folder that is mounted into the container.
    *
    * @param source file or folder of this machine; empty for a volume
+   * @param volume name of the volume; empty if it has none, or is no volume
    * @param target path in the container
    */
-  public record Mount(String source, String target, boolean readOnly) {}
+  public record Mount(String source, String volume, String target, boolean readOnly) {}
 
   /**
    * One copy for each of its containers; each has a host name of its own, besides those of the

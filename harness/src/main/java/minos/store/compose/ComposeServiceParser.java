@@ -289,26 +289,25 @@ record ComposeServiceParser(
         YamlFields mount = service.part("volumes", each);
         String type = mount.text("type").orElse("volume");
         String source = type.equals("bind") ? path(mount.required("source", "./config")) : "";
+        String volume = type.equals("volume") ? mount.text("source").orElse("") : "";
         if (!type.equals("tmpfs")) {
           mounts.add(
               new ComposeService.Mount(
-                  source, mount.required("target", "/data"), mount.flag("read_only")));
+                  source, volume, mount.required("target", "/data"), mount.flag("read_only")));
         }
         continue;
       }
       String[] words = text(each).split(":", 3);
       boolean readOnly = words.length == 3 && List.of(words[2].split(",")).contains("ro");
-      mounts.add(
-          words.length == 1
-              ? new ComposeService.Mount("", words[0], false)
-              : new ComposeService.Mount(source(words[0]), words[1], readOnly));
+      if (words.length == 1) {
+        mounts.add(new ComposeService.Mount("", "", words[0], false));
+      } else if (words[0].matches("[~./].*")) {
+        mounts.add(new ComposeService.Mount(path(words[0]), "", words[1], readOnly));
+      } else {
+        mounts.add(new ComposeService.Mount("", words[0], words[1], readOnly));
+      }
     }
     return mounts;
-  }
-
-  /** The path of a file or folder of this machine; empty for the name of a volume. */
-  private String source(String text) {
-    return text.matches("[~./].*") ? path(text) : "";
   }
 
   private String path(String text) {

@@ -123,6 +123,28 @@ class ComposeFileTest {
   }
 
   @Test
+  void names_the_volumes_that_its_containers_would_share() throws Exception {
+    ComposeFile file =
+        read(
+            """
+            services:
+              init: {image: a, volumes: ['certs:/out', './keys:/keys']}
+              db1: {image: b, volumes: ['one:/data', 'one:/again', /cache, './store.conf:/conf']}
+              db2: {image: b, volumes: ['two:/data', /cache, './store.conf:/conf', './keys:/keys:ro']}
+              db3: {image: b, volumes: [{type: volume, source: certs, target: /certs}]}
+              copies: {image: c, scale: 2, volumes: ['pool:/pool']}
+              debug: {image: c, profiles: [debug], volumes: ['one:/data']}
+            """);
+
+    assertEquals(
+        List.of(
+            "sharing of the folder " + folder.resolve("keys"),
+            "sharing of the volume certs",
+            "sharing of the volume pool"),
+        file.ignored(file.started(List.of())));
+  }
+
+  @Test
   void has_its_nodes_in_the_largest_group_with_the_same_image() throws Exception {
     ComposeFile file =
         read("services: {ui: {image: a}, db1: {image: b}, db2: {image: b}, job: {image: c}}");

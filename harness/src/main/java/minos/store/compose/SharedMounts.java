@@ -1,0 +1,44 @@
+package minos.store.compose;
+
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Finds the volumes and empty folders through which containers would pass files to one another.
+ * Minos gives each container its own instead, so that a disk fault hits one node.
+ */
+final class SharedMounts {
+  private SharedMounts() {}
+
+  /** Those that several containers mount and at least one may write to, in words. */
+  static List<String> among(List<ComposeService> services) {
+    Map<String, Integer> containers = new TreeMap<>();
+    Set<String> written = new HashSet<>();
+    for (ComposeService service : services) {
+      Set<String> mounted = new HashSet<>();
+      for (ComposeService.Mount mount : service.mounts()) {
+        name(mount).ifPresent(mounted::add);
+        name(mount).filter(any -> !mount.readOnly()).ifPresent(written::add);
+      }
+      mounted.forEach(name -> containers.merge(name, service.start().replicas(), Integer::sum));
+    }
+    return containers.entrySet().stream()
+        .filter(entry -> entry.getValue() > 1 && written.contains(entry.getKey()))
+        .map(entry -> "sharing of " + entry.getKey())
+        .toList();
+  }
+
+  private static Optional<String> name(ComposeService.Mount mount) {
+    if (!mount.volume().isEmpty()) {
+      return Optional.of("the volume " + mount.volume());
+    }
+    return !mount.source().isEmpty() && ComposeContainer.isEmpty(Path.of(mount.source()))
+        ? Optional.of("the folder " + mount.source())
+        : Optional.empty();
+  }
+}
