@@ -201,14 +201,15 @@ public record ComposeFile(
   }
 
   private static Map<String, String> variables(Path path, Map<String, String> chosen)
-      throws IOException {
+      throws IOException, MalformedYamlException {
+    Map<String, String> outer = new LinkedHashMap<>(System.getenv());
+    outer.putAll(chosen);
     Map<String, String> variables = new LinkedHashMap<>();
     Path defaults = folder(path).resolve(".env");
     if (Files.isRegularFile(defaults)) {
-      variables.putAll(EnvironmentFile.read(defaults));
+      EnvironmentFile.readInto(variables, defaults, outer);
     }
-    variables.putAll(System.getenv());
-    variables.putAll(chosen);
+    variables.putAll(outer);
     return variables;
   }
 

@@ -248,7 +248,11 @@ record ComposeServiceParser(
         continue;
       }
       try {
-        variables.putAll(EnvironmentFile.read(path));
+        if (isDetailed && details.text("format").orElse("").equals("raw")) {
+          EnvironmentFile.readRawInto(variables, path);
+        } else {
+          EnvironmentFile.readInto(variables, path, outer);
+        }
       } catch (IOException e) {
         throw service.error("env_file", "names " + path + ", which cannot be read");
       }

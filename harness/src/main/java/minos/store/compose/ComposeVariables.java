@@ -16,9 +16,9 @@ import minos.yaml.YamlNode;
  * @param file named in errors
  */
 record ComposeVariables(String file, Map<String, String> values) {
+  /** A whole variable, or its beginning up to the operator; what follows that may be nested. */
   private static final Pattern VARIABLE =
-      Pattern.compile(
-          "\\$(?:(\\$)|([A-Za-z_]\\w*)|\\{(\\w+)(?:(:?[-?+])((?:[^{}]|\\$\\{[^{}]*\\})*))?\\})");
+      Pattern.compile("\\$(?:(\\$)|([A-Za-z_]\\w*)|\\{(\\w+)(?:\\}|(:?[-?+])))");
 
   private static final String MERGE = "<<";
 
@@ -63,16 +63,43 @@ record ComposeVariables(String file, Map<String, String> values) {
     return keys;
   }
 
-  private String fill(String text, int line) throws MalformedYamlException {
+  /**
+   * @param line of the text, for errors
+   */
+  String fill(String text, int line) throws MalformedYamlException {
     Matcher variable = VARIABLE.matcher(text);
     StringBuilder filled = new StringBuilder();
-    while (variable.find()) {
-      variable.appendReplacement(filled, Matcher.quoteReplacement(value(variable, line)));
+    int done = 0;
+    while (variable.find(done)) {
+      boolean hasOperator = variable.group(4) != null;
+      int end = hasOperator ? closingBrace(text, variable.end()) : variable.end();
+      if (end < 0) {
+        break;
+      }
+      filled.append(text, done, variable.start());
+      filled.append(value(variable, text.substring(variable.end(), end), line));
+      done = hasOperator ? end + 1 : end;
     }
-    return variable.appendTail(filled).toString();
+    return filled.append(text, done, text.length()).toString();
   }
 
-  private String value(Matcher variable, int line) throws MalformedYamlException {
+  /** The index of the brace that closes one that is open at {@code from}; -1 if there is none. */
+  private static int closingBrace(String text, int from) {
+    int open = 1;
+    for (int at = from; at < text.length(); at++) {
+      if (text.charAt(at) == '{') {
+        open++;
+      } else if (text.charAt(at) == '}') {
+        open--;
+      }
+      if (open == 0) {
+        return at;
+      }
+    }
+    return -1;
+  }
+
+  private String value(Matcher variable, String operand, int line) throws MalformedYamlException {
     if (variable.group(1) != null) {
       return "$";
     }
@@ -82,7 +109,7 @@ record ComposeVariables(String file, Map<String, String> values) {
     if (operator == null) {
       return value;
     }
-    String other = fill(variable.group(5), line);
+    String other = fill(operand, line);
     boolean isSet = operator.startsWith(":") ? !value.isEmpty() : values.containsKey(name);
     return switch (operator.charAt(operator.length() - 1)) {
       case '-' -> isSet ? value : other;

@@ -3,35 +3,81 @@ package minos.store.compose;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import minos.yaml.MalformedYamlException;
 
-/** Reads a file with one environment variable per line: {@code NAME=value}. */
+/** Reads a file of environment variables, {@code NAME=value}, as Compose does. */
 final class EnvironmentFile {
+  /** A value in quotation marks may have several lines. */
+  private static final Pattern ENTRY =
+      Pattern.compile(
+          "^[ \\t]*(?:export[ \\t]+)?(?<name>[^\\s=:#]+)[ \\t]*(?:[=:][ \\t]*"
+              + "(?:\"(?<double>(?:[^\"\\\\]|\\\\[\\s\\S])*+)\""
+              + "|'(?<single>(?:[^'\\\\]|\\\\[\\s\\S])*+)')?(?<plain>.*))?$",
+          Pattern.MULTILINE);
+
+  private static final Pattern ESCAPE = Pattern.compile("\\\\([nrt\"\\\\$])");
+
   private EnvironmentFile() {}
 
-  static Map<String, String> read(Path file) throws IOException {
-    Map<String, String> variables = new LinkedHashMap<>();
-    for (String line : Files.readAllLines(file)) {
-      String text = line.strip().replaceFirst("^export\\s+", "");
-      int equals = text.indexOf('=');
-      if (!text.startsWith("#") && equals > 0) {
-        variables.put(text.substring(0, equals).strip(), value(text.substring(equals + 1).strip()));
+  /**
+   * Adds the variables of a file. Their values may refer to those that are there already.
+   *
+   * @param outer further variables for such references, which take precedence
+   */
+  static void readInto(Map<String, String> variables, Path file, Map<String, String> outer)
+      throws IOException, MalformedYamlException {
+    String text = Files.readString(file).replace("\r\n", "\n");
+    Matcher entry = ENTRY.matcher(text);
+    while (entry.find()) {
+      Map<String, String> known = new HashMap<>(variables);
+      known.putAll(outer);
+      String name = entry.group("name");
+      int line = (int) text.substring(0, entry.end("name")).lines().count();
+      String value =
+          entry.group("plain") == null
+              ? known.get(name)
+              : value(entry, new ComposeVariables(file.toString(), known), line);
+      if (value != null) {
+        variables.put(name, value);
       }
     }
-    return variables;
   }
 
-  /**
-   * Returns a value without its quotation marks or, if it has none, without the comment after it.
-   */
-  private static String value(String text) {
-    for (String quote : new String[] {"\"", "'"}) {
-      int end = text.indexOf(quote, 1);
-      if (text.startsWith(quote) && end > 0) {
-        return text.substring(1, end);
+  /** Adds the variables of a file with {@code format: raw}, whose values stay as they are. */
+  static void readRawInto(Map<String, String> variables, Path file) throws IOException {
+    for (String line : Files.readAllLines(file)) {
+      String[] parts = line.stripLeading().split("=", 2);
+      if (parts.length == 2 && !parts[0].startsWith("#")) {
+        variables.put(parts[0], parts[1]);
       }
     }
-    return text.replaceFirst("\\s+#.*$", "");
+  }
+
+  private static String value(Matcher entry, ComposeVariables known, int line)
+      throws MalformedYamlException {
+    if (entry.group("single") != null) {
+      return entry.group("single").replace("\\'", "'");
+    }
+    return known.fill(
+        entry.group("double") != null
+            ? ESCAPE
+                .matcher(entry.group("double"))
+                .replaceAll(escape -> Matcher.quoteReplacement(unescaped(escape.group(1))))
+            : entry.group("plain").replaceFirst("\\s+#.*$", "").strip(),
+        line);
+  }
+
+  private static String unescaped(String character) {
+    return switch (character) {
+      case "n" -> "\n";
+      case "r" -> "\r";
+      case "t" -> "\t";
+      case "$" -> "$$"; // Variables are replaced afterwards.
+      default -> character;
+    };
   }
 }

@@ -66,6 +66,52 @@ class ComposeFileTest {
   }
 
   @Test
+  void resolves_variables_and_escapes_in_env_files_as_Compose_does() throws Exception {
+    Files.writeString(folder.resolve(".env"), "MINOS_TEST_A=7\nMINOS_TEST_TAG=${MINOS_TEST_A}.2\n");
+    Files.writeString(
+        folder.resolve("store.env"),
+        """
+        # COMMENT=1
+        export PLAIN=v$MINOS_TEST_TAG # comment
+        DOUBLE="${PLAIN}\\t\\"\\$PLAIN\\\\" # comment
+        SINGLE='${PLAIN}\\t\\''
+        LINES="one
+        two=2"
+        COLON: a=b
+        MINOS_TEST_A
+        MINOS_TEST_NONE
+        """);
+
+    assertEquals(
+        Map.of(
+            "PLAIN", "v7.2",
+            "DOUBLE", "v7.2\t\"$PLAIN\\",
+            "SINGLE", "${PLAIN}\\t'",
+            "LINES", "one\ntwo=2",
+            "COLON", "a=b",
+            "MINOS_TEST_A", "7"),
+        container("env_file: store.env").service().program().environment());
+  }
+
+  @Test
+  void leaves_the_values_of_a_raw_env_file_as_they_are() throws Exception {
+    Files.writeString(folder.resolve("store.env"), "# A=1\nRAW=\"$MINOS_TEST_TAG\" # text\n");
+
+    assertEquals(
+        Map.of("RAW", "\"$MINOS_TEST_TAG\" # text"),
+        container("env_file: [{path: store.env, format: raw}]").service().program().environment());
+  }
+
+  @Test
+  void resolves_defaults_of_any_depth() throws Exception {
+    ComposeService db =
+        container("user: ${MINOS_TEST_A:-${MINOS_TEST_B:-${MINOS_TEST_C:-${MINOS_TEST_TAG}}}}!")
+            .service();
+
+    assertEquals(Optional.of("7.2!"), db.program().user());
+  }
+
+  @Test
   void names_ports_and_hosts_in_short_and_long_forms() throws Exception {
     ComposeService db =
         service(
