@@ -9,7 +9,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import minos.history.write.JsonLines;
 import minos.model.Call;
-import minos.model.Model;
+import minos.model.ExternalModel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>States are JSON with sorted keys, so that equal states are equal texts.
  */
-public final class ProgramModel implements Model<String> {
+public final class ProgramModel implements ExternalModel<String> {
   private static final Duration LIMIT = Duration.ofSeconds(5);
   private static final long IDLE_SECONDS = 3;
 
@@ -87,13 +87,13 @@ public final class ProgramModel implements Model<String> {
               }));
     } catch (IllegalArgumentException e) {
       failure = e.getMessage();
-      end();
+      finish();
       throw e;
     } finally {
       // On a thread of its own, since the timer must not wait for a step that it has to end.
       idle =
           RunningUserProgram.TIMERS.schedule(
-              () -> Thread.startVirtualThread(this::end), IDLE_SECONDS, TimeUnit.SECONDS);
+              () -> Thread.startVirtualThread(this::finish), IDLE_SECONDS, TimeUnit.SECONDS);
     }
   }
 
@@ -108,9 +108,28 @@ public final class ProgramModel implements Model<String> {
     return Optional.of(JsonLines.value(UserProgram.value(answer.get("state"))));
   }
 
-  private synchronized void end() {
-    if (running != null) {
-      running.close();
+  @Override
+  public synchronized Optional<String> failure() {
+    finish();
+    return Optional.ofNullable(failure);
+  }
+
+  /**
+   * Ends the program. Answers do not name their request, so only the end of its output shows
+   * whether it wrote a line too many, after which each answer was taken for that of another step.
+   */
+  private synchronized void finish() {
+    if (running == null) {
+      return;
+    }
+    try (RunningUserProgram ending = running) {
+      if (failure == null && ending.hasMoreLines(LIMIT)) {
+        failure =
+            program.title()
+                + " wrote more lines than it was asked for; answer each line with exactly one, and"
+                + " log to standard error";
+      }
+    } finally {
       running = null;
     }
   }

@@ -9,6 +9,7 @@ import minos.cluster.ClientContractViolationException;
 import minos.generate.Generator;
 import minos.generate.Generators;
 import minos.model.Call;
+import minos.model.ExternalModel;
 import minos.model.Model;
 import minos.run.Workload;
 
@@ -74,6 +75,10 @@ public final class ProgramWorkload implements Workload {
         throw new ClientContractViolationException(String.valueOf(e.getMessage()));
       }
       next = rest;
+    }
+    Optional<String> failure = ExternalModel.failureOf(model);
+    if (failure.isPresent()) {
+      throw new ClientContractViolationException(failure.get());
     }
   }
 }

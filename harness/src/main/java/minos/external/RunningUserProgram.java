@@ -132,6 +132,25 @@ final class RunningUserProgram implements AutoCloseable {
     return read().orElseThrow(EOFException::new);
   }
 
+  /** Ends its input, and returns whether it writes more than was read, within the limit. */
+  boolean hasMoreLines(Duration limit) {
+    return within(
+        limit,
+        "the end of its input",
+        it -> {
+          try {
+            endInput();
+            int next = output.read();
+            while (next >= 0 && Character.isWhitespace(next)) {
+              next = output.read();
+            }
+            return next >= 0;
+          } catch (IOException e) { // It was killed at the limit, which is no mistake here.
+            return false;
+          }
+        });
+  }
+
   /** Waits for its end. */
   void requireSuccess() throws IOException {
     if (process.onExit().join().exitValue() != 0) {

@@ -12,9 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.check.Budget;
+import minos.check.Checker;
 import minos.check.Validity;
 import minos.check.Verdict;
+import minos.check.linear.Linearizability;
+import minos.check.online.LinearizabilityMonitor;
+import minos.check.weaker.SequentialConsistency;
 import minos.cluster.Client;
+import minos.cluster.ClientContractViolationException;
 import minos.cluster.Cluster;
 import minos.cluster.Deployment;
 import minos.cluster.SystemUnderTest;
@@ -36,12 +41,35 @@ import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A workload of programs")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class ProgramWorkloadTest {
   private static final Path LEDGER = Path.of("..", "docs", "programs", "ledger.yaml");
   private static final Workload.Options OPTIONS = new Workload.Options(2, 2, 1);
+
+  /** A correct model of a register, if it were not for the line that it adds after a write. */
+  private static final String TALKATIVE_MODEL =
+      """
+      import json, sys, time
+      for line in sys.stdin:
+          step = json.loads(line)
+          if step['f'] == 'write':
+              print(json.dumps({'state': step['value']}), flush=True)
+              time.sleep(0.05)
+              print('EXTRA', flush=True)
+          else:
+              fits = step.get('result', step['state']) == step['state']
+              print(json.dumps({'state': step['state']} if fits else 'impossible'), flush=True)
+      """;
+
+  private static final List<Op> WRITE_AND_READ =
+      List.of(
+          new Op(0, 0, 0, Op.Type.INVOKE, "write", null, 1L, Map.of()),
+          new Op(1, 1, 0, Op.Type.OK, "write", null, 1L, Map.of()),
+          new Op(2, 2, 0, Op.Type.INVOKE, "read", null, null, Map.of()),
+          new Op(3, 3, 0, Op.Type.OK, "read", null, 1L, Map.of()));
 
   @BeforeEach
   void needsPython() {
@@ -141,6 +169,7 @@ class ProgramWorkloadTest {
         "`print(json.dumps({'valid': False, 'reason': 'No.', 'ops': [1]}))` | INVALID",
         "`print(json.dumps({'valid': 'yes'}))` | UNKNOWN",
         "`print(json.dumps({'valid': True})); exit('crashed')` | UNKNOWN",
+        "`print(json.dumps({'valid': False})); print(json.dumps({'valid': True}))` | UNKNOWN",
         "pass | UNKNOWN",
       })
   void takes_only_a_clear_verdict_from_a_checker(String code, Validity expected) {
@@ -156,6 +185,49 @@ class ProgramWorkloadTest {
 
     assertEquals(expected, verdict.validity(), verdict::toString);
     assertEquals(expected == Validity.INVALID, verdict.counterexample().isPresent());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\"impossible\"", "{\"state\": 1}"})
+  void gets_no_verdict_from_a_model_that_writes_a_line_too_many(String extra) {
+    for (Checker checker :
+        List.<Checker>of(
+            new Linearizability(talkative(extra)), new SequentialConsistency(talkative(extra)))) {
+      assertOutOfStep(
+          checker.check(
+              new History(WRITE_AND_READ), new Budget(Duration.ofSeconds(30), System::nanoTime)));
+    }
+  }
+
+  @Test
+  void gets_no_violation_from_such_a_model_during_the_run() {
+    LinearizabilityMonitor monitor = LinearizabilityMonitor.ofRun(talkative("\"impossible\""));
+
+    WRITE_AND_READ.forEach(op -> assertEquals(Optional.empty(), monitor.take(op)));
+
+    assertOutOfStep(monitor.close());
+    assertEquals(Optional.empty(), monitor.violation());
+  }
+
+  @Test
+  void refuses_such_a_model_before_the_run() {
+    UserProgram generator =
+        python(
+            "import json; print(json.dumps({'f': 'write', 'value': 1}));"
+                + " print(json.dumps({'f': 'read', 'final': True}))");
+    Workload workload =
+        new ProgramWorkload("own", generator, new Linearizability(talkative("\"impossible\"")));
+
+    assertThrows(ClientContractViolationException.class, () -> workload.checker(OPTIONS));
+  }
+
+  private static ProgramModel talkative(String extra) {
+    return new ProgramModel("own", python(TALKATIVE_MODEL.replace("EXTRA", extra)));
+  }
+
+  private static void assertOutOfStep(Verdict verdict) {
+    assertEquals(Validity.UNKNOWN, verdict.validity(), verdict::toString);
+    assertTrue(verdict.toString().contains("more lines than it was asked"), verdict::toString);
   }
 
   private static UserProgram python(String code) {

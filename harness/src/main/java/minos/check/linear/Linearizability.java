@@ -3,6 +3,7 @@ package minos.check.linear;
 import java.util.Optional;
 import minos.check.Budget;
 import minos.check.Checker;
+import minos.check.ModelTrust;
 import minos.check.Verdict;
 import minos.check.calls.CallsByObject;
 import minos.check.proof.Witness;
@@ -104,7 +105,8 @@ public final class Linearizability implements Checker {
       return Verdict.valid(NAME);
     }
     CallsByObject layout = new CallsByObject(model, columns);
-    return Verdict.of(NAME, new ObjectCheckScheduler(layout, budget, threads, manner).check());
+    return ModelTrust.confirm(
+        model, Verdict.of(NAME, new ObjectCheckScheduler(layout, budget, threads, manner).check()));
   }
 
   /**

@@ -13,10 +13,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import minos.check.Budget;
 import minos.check.Limits;
+import minos.check.ModelTrust;
 import minos.check.Verdict;
 import minos.check.linear.Linearizability;
 import minos.check.search.SearchBudget;
 import minos.history.Op;
+import minos.model.ExternalModel;
 import minos.model.Model;
 
 /**
@@ -180,7 +182,11 @@ public final class LinearizabilityMonitor {
     judged += object.judged() - before;
     settledBytes += settledBytes(object) - settledBefore;
     postponedBytes += postponedBytes(object) - postponedBefore;
-    violation = violation.or(() -> object.violation().map(found -> found.seenAt(now)));
+    if (violation.isEmpty()
+        && object.violation().isPresent()
+        && ExternalModel.failureOf(model).isEmpty()) {
+      violation = object.violation().map(found -> found.seenAt(now));
+    }
     if (object.unjudged().isPresent()) {
       givenUp.add(object);
     }
@@ -225,7 +231,7 @@ public final class LinearizabilityMonitor {
     });
     return parts.isEmpty() && vacuousIsValid && !isEmpty
         ? Verdict.valid(NAME)
-        : Verdict.of(NAME, parts);
+        : ModelTrust.confirm(model, Verdict.of(NAME, parts));
   }
 
   private Verdict verdict(String name, ObjectMonitor object) {

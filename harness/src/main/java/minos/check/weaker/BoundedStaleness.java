@@ -7,6 +7,7 @@ import java.util.function.IntPredicate;
 import minos.check.Budget;
 import minos.check.Checker;
 import minos.check.Counterexample;
+import minos.check.ModelTrust;
 import minos.check.Verdict;
 import minos.check.calls.CallsByObject;
 import minos.check.linear.Linearizability;
@@ -69,7 +70,7 @@ public final class BoundedStaleness implements Checker {
   @Override
   public Verdict check(Columns history, Budget budget) {
     if (age.isEmpty()) {
-      return renamed(linear.check(history, budget));
+      return renamed(ModelTrust.confirm(model, linear.check(history, budget)));
     }
     if (history.events() > 0 && history.time(0) == history.time(history.events() - 1)) {
       return Verdict.unknown(name, "Not checked: the history has no times.");

@@ -6,6 +6,7 @@ import java.util.OptionalInt;
 import minos.check.Budget;
 import minos.check.Checker;
 import minos.check.Limits;
+import minos.check.ModelTrust;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.linear.Linearizability;
@@ -38,7 +39,7 @@ public record SequentialConsistency(Model<?> model) implements Checker {
   @Override
   public Verdict check(Columns history, Budget budget) {
     try {
-      return check(model, history, budget);
+      return ModelTrust.confirm(model, check(model, history, budget));
     } catch (IllegalArgumentException | ArithmeticException e) {
       return Verdict.unknown(NAME, "Not checked: %s.".formatted(e.getMessage()));
     }
