@@ -12,6 +12,7 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
 import minos.local.CommandResult;
 import minos.local.LocalProgram;
+import minos.time.Polling;
 
 /**
  * A file system for one node, stored in a file on the Docker host, so that faults can affect it
@@ -136,10 +137,32 @@ public record LoopDisk(Path folder) {
       try {
         return access.with(folder);
       } finally {
-        ran("umount", folder.toString());
+        unmount();
       }
     } catch (ClusterFailed e) {
       throw new FaultNotInjected(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /**
+   * Waits while the file system is busy. A program that another thread starts inherits the files
+   * that are open here, and holds them until it is scheduled and closes them. A lazy unmount would
+   * not do: it returns before the changes have reached the disk.
+   */
+  private void unmount() throws ClusterFailed {
+    LocalProgram umount = LocalProgram.of("umount", folder.toString()).with("LC_ALL", "C");
+    CommandResult[] last = new CommandResult[1];
+    boolean unused =
+        Polling.until(
+            LIMIT,
+            () -> {
+              last[0] = umount.run(LIMIT);
+              return last[0].succeeded() || !last[0].output().contains("is busy");
+            });
+    if (!last[0].succeeded()) {
+      throw new ClusterFailed(
+          "cannot unmount the disk of a node: %s; 'fuser -vm %s' shows the processes that use it"
+              .formatted(last[0].output().strip(), folder));
     }
   }
 
