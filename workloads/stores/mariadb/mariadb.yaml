@@ -16,10 +16,12 @@ templates:
     CREATE USER IF NOT EXISTS minos IDENTIFIED BY 'minos';
     GRANT ALL ON minos.* TO minos;
 prepare: |
-  base=/usr; [ ! -d root/usr/share/mysql ] || base=$PWD/root/usr # unpacked, not installed
-  printf 'basedir=%s\nlc-messages-dir=%s/share/mysql\n' "$base" "$base" >>{data}/my.cnf
+  base=/usr; [ ! -d root/usr/share ] || base=$PWD/root/usr # unpacked, not installed
+  name=mysql; [ ! -f "$base"/share/mariadb/mariadb_system_tables.sql ] || name=mariadb # 11.8 has renamed these files
+  share=$base/share/$name
+  printf 'basedir=%s\nlc-messages-dir=%s\n' "$base" "$share" >>{data}/my.cnf
   mkdir {data}/db
-  { printf 'CREATE DATABASE mysql;\nUSE mysql;\n'; cat "$base"/share/mysql/mysql_system_tables.sql "$base"/share/mysql/mysql_system_tables_data.sql
+  { printf 'CREATE DATABASE mysql;\nUSE mysql;\n'; cat "$share/$name"_system_tables.sql "$share/$name"_system_tables_data.sql
   } | mariadbd --defaults-file={data}/my.cnf --bootstrap --enforce-storage-engine=
 command: mariadbd --defaults-file={data}/my.cnf --init-file={data}/init.sql
 ports: [client]
