@@ -11,4 +11,9 @@ public interface StartProgress {
    * @param share progress of the step, such as {@code 3 of 9}; empty if unknown
    */
   void at(String step, String share);
+
+  /** Receives a line that must stay visible, whereas the next step may replace a step. */
+  default void notice(String what) {
+    at(what, "");
+  }
 }

@@ -201,7 +201,7 @@ public final class RunExecution {
             .run()
             .setup(name(folder), request.keepsCluster(), request.checksInvariants())
             .leavingLogsIn(folder.nodes())
-            .telling(listener::progress);
+            .telling(listener);
     return request.system().start(setup, time);
   }
 

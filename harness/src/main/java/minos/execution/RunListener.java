@@ -1,22 +1,25 @@
 package minos.execution;
 
 import minos.check.online.LinearizabilityMonitor.Progress;
+import minos.cluster.StartProgress;
 import minos.run.RunStatus;
 
 /** Receives the progress of a run. Called on the run's thread; must return quickly. */
-public interface RunListener {
+public interface RunListener extends StartProgress {
   /** A listener that ignores all calls. */
   RunListener NONE = new RunListener() {};
 
   /** Called when a phase begins, with its description: {@code starting 5 nodes}. */
   default void phase(String what) {}
 
-  /**
-   * Called with the progress of a step that may take long; see {@link minos.cluster.StartProgress}.
-   * May be called often, from any thread.
-   */
+  /** Called with the progress of a step that may take long; often, and from any thread. */
   default void progress(String step, String share) {
     phase(step);
+  }
+
+  @Override
+  default void at(String step, String share) {
+    progress(step, share);
   }
 
   /** Called about once a second of the run's own time. */
@@ -26,6 +29,7 @@ public interface RunListener {
   default void checked(Progress progress) {}
 
   /** Called with information that the user asked for, in one line. */
+  @Override
   default void notice(String what) {}
 
   /** Called with a warning in one line; the run continues. */

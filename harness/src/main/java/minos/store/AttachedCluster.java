@@ -61,6 +61,10 @@ final class AttachedCluster extends ServerCluster {
     if (!places.store().clients().operations().contains("delete")) {
       return remains + "; add the operation 'delete' to remove them";
     }
+    Optional<String> obstacle = places.store().whyUnconfined(RunKeys.removal(0));
+    if (obstacle.isPresent()) {
+      return remains + "; " + obstacle.get();
+    }
     Deque<Op> left = new ArrayDeque<>(keys.removals());
     places.ofClients().forEach(server -> removeAt(server, left));
     return left.isEmpty()

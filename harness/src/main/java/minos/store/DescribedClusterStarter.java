@@ -8,6 +8,7 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.host.cluster.ServerCluster;
 import minos.host.cluster.StoreAdapter;
+import minos.log.MinosLog;
 import minos.process.ClientPrograms;
 import minos.store.adapter.DescribedStoreAdapter;
 import minos.store.client.RunKeys;
@@ -18,6 +19,8 @@ import minos.time.Time;
 
 /** Starts the servers and the client programs of a described store, in any {@link StoreWorld}. */
 final class DescribedClusterStarter {
+  private static final MinosLog LOG = MinosLog.of(DescribedClusterStarter.class);
+
   private DescribedClusterStarter() {}
 
   /**
@@ -36,6 +39,9 @@ final class DescribedClusterStarter {
     if (store.clients().driver().isPresent()) {
       store.clients().driver().get().requireAvailable();
     }
+    // Before the first request, since a run that is killed cannot name what it has left.
+    keys.notice().ifPresent(line -> LOG.info("{}", line));
+    keys.notice().ifPresent(setup.progress()::notice);
     StoreWorld world = StoreWorld.of(setup.deployment().world());
     Optional<ClientPrograms> programs =
         runsClientPrograms ? Optional.of(new ClientPrograms()) : Optional.empty();

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import minos.cluster.Client.Completion;
 import minos.history.Op;
+import minos.store.client.RunKeys;
 import minos.store.description.StoreWorkloads;
 import minos.store.request.ClientProgramProtocol;
 import minos.store.request.StoreOperations;
@@ -115,7 +116,10 @@ record StoreTrialStep(Op op, Set<Op.Type> expected, @Nullable Object result) {
       steps.add(new StoreTrialStep(op("", "cas", 1, List.of(7L, 9L)), Set.of(Op.Type.FAIL), null));
       steps.add(ok("", "read", 1, null, 8L));
     }
-    if (workloads.has("key-value") || workloads.store().clients().operations().contains("delete")) {
+    boolean deletes =
+        workloads.store().clients().operations().contains("delete")
+            && workloads.store().whyUnconfined(RunKeys.removal(1)).isEmpty();
+    if (workloads.has("key-value") || deletes) {
       steps.add(ok("", "delete", 1, null, null));
       steps.add(ok("", "read", 1, null, null));
     }

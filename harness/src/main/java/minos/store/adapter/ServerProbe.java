@@ -138,7 +138,8 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
   void sendAnyRequest(String node) {
     Optional<RequestDescription> read =
         Optional.ofNullable(cluster.store().clients().calls().get("read"))
-            .filter(any -> role(node).role().servesClients());
+            .filter(any -> role(node).role().servesClients())
+            .filter(any -> cluster.store().attached().isEmpty()); // Its key 0 is not the run's.
     role(node)
         .requests()
         .ready()

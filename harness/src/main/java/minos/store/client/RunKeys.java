@@ -1,41 +1,53 @@
 package minos.store.client;
 
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import minos.cluster.Client;
 import minos.cluster.Client.Completion;
 import minos.history.Op;
 import minos.local.UniqueNumber;
 import minos.store.description.StoreDescription;
+import minos.store.request.KeysInValues;
 import minos.store.request.StoreOperations;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the data of a run apart from all other data of an attached store. Built-in clients put a
  * prefix before their keys and tables; for other clients, whose stores may know only numbers, each
- * key is raised by a large number. The history has the plain keys.
+ * key is raised by a large number. The history has the plain keys. Operations that the store would
+ * get without such a key are refused.
  */
 public final class RunKeys {
   /** Keeps keys below 2^53, so that JavaScript reads them exactly. */
   private static final long KEYS_PER_RUN = 10_000_000;
 
-  private static final Set<String> HAVE_KEYS_IN_VALUE = Set.of("txn", "send", "poll");
+  /** Keys from 0 to below this one are raised; all others take the places after them in turn. */
+  private static final long RAISED_KEYS = KEYS_PER_RUN / 2;
 
+  private static final Set<String> GET_NO_KEY = Set.of("txn", "send", "poll");
+  private static final Pattern NUMBER = Pattern.compile("0|[1-9]\\d{0,17}");
+
+  private final StoreDescription store;
   private final String prefix;
   private final long offset;
 
   /** A removal for each register that may have been written. */
   private final Map<Long, Op> registers = new ConcurrentSkipListMap<>();
 
+  /** The place in the range of the run, by each key that is negative or too large to be raised. */
+  private final Map<Long, Long> places = new HashMap<>();
+
   private volatile boolean hasOtherObjects;
 
   public RunKeys(StoreDescription store) {
+    this.store = store;
     long number = store.attached().isPresent() ? UniqueNumber.next() : 0;
     this.prefix = number == 0 ? "" : "minos_" + number + "_";
     this.offset = store.clients().driver().isPresent() ? 0 : number * KEYS_PER_RUN;
@@ -48,6 +60,21 @@ public final class RunKeys {
 
   public long firstKey() {
     return offset;
+  }
+
+  /** Tells the user where the data of the run is; empty if the store is not attached. */
+  public Optional<String> notice() {
+    return store
+        .attached()
+        .map(any ->
+            offset == 0
+                ? "the keys and tables of this run begin with " + prefix
+                : "the keys of this run are " + offset + " to " + (offset + KEYS_PER_RUN - 1));
+  }
+
+  /** The operation that removes a register. */
+  public static Op removal(long key) {
+    return new Op(0, 0, 0, Op.Type.INVOKE, "delete", key, null, Map.of());
   }
 
   /** The operations that remove the registers of the run. */
@@ -81,11 +108,22 @@ public final class RunKeys {
         };
   }
 
-  /** The operation as the store gets it; one without a key, as those of a bank, gets the first. */
+  /**
+   * The operation as the store gets it; one without a key, as those of a bank, gets the first.
+   *
+   * @throws IllegalArgumentException if it could touch other data. Workloads are refused before the
+   *     run by a sample of their operations, which may miss a rare one
+   */
   public Op sent(Op op) {
     if (offset == 0) {
       return op;
     }
+    Optional<String> obstacle = store.whyUnconfined(op);
+    if (obstacle.isPresent()) {
+      throw new IllegalArgumentException(obstacle.get());
+    }
+    Object key = op.key();
+    Object usual = GET_NO_KEY.contains(op.f()) && KeysInValues.areIn(op) ? null : (Object) offset;
     Op sent =
         new Op(
             op.index(),
@@ -93,10 +131,8 @@ public final class RunKeys {
             op.process(),
             op.type(),
             op.f(),
-            op.key() == null && !HAVE_KEYS_IN_VALUE.contains(op.f())
-                ? (Object) offset
-                : shifted(op.key(), offset),
-            shiftedIn(op, op.value(), offset),
+            key == null ? usual : raised(key),
+            KeysInValues.replace(op, op.value(), this::raised),
             op.extra());
     if (StoreOperations.changes(op.f())) {
       remember(sent);
@@ -108,55 +144,65 @@ public final class RunKeys {
    * @param op as the history has it
    */
   public Client.Completion received(Op op, Client.Completion completion) {
-    return offset == 0
-        ? completion
-        : new Client.Completion(
-            completion.type(), shiftedIn(op, completion.value(), -offset), completion.extra());
+    if (offset == 0) {
+      return completion;
+    }
+    Object value =
+        KeysInValues.replace(
+            op, withoutOthers(op, completion.value()), key -> plain(key).orElse(key));
+    return new Client.Completion(completion.type(), value, completion.extra());
+  }
+
+  /** A read may return objects of others, too, which must neither count nor be recorded. */
+  private @Nullable Object withoutOthers(Op op, @Nullable Object result) {
+    boolean readsByKey =
+        KeysInValues.readsAllAccounts(op)
+            || (KeysInValues.areIn(op) && !StoreOperations.changes(op.f()));
+    if (!readsByKey || !(result instanceof Map<?, ?> byKey)) {
+      return result;
+    }
+    Map<String, @Nullable Object> own = new TreeMap<>();
+    byKey.forEach((key, value) -> own.put(String.valueOf(key), value));
+    own.keySet().removeIf(key -> plain(key).isEmpty());
+    return own;
   }
 
   private void remember(Op sent) {
     if (StoreOperations.object(sent).equals("register") && sent.key() instanceof Long key) {
-      registers.computeIfAbsent(
-          key, any -> new Op(0, 0, 0, Op.Type.INVOKE, "delete", key, null, Map.of()));
+      registers.computeIfAbsent(key, RunKeys::removal);
     } else {
       hasOtherObjects = true;
     }
   }
 
-  /** Transactions and logs have their keys in the value, in requests and in results. */
-  private static @Nullable Object shiftedIn(Op op, @Nullable Object value, long by) {
-    if (!StoreOperations.OBJECTS.contains(StoreOperations.object(op))) {
-      return value;
+  private synchronized Object raised(Object key) {
+    if (key instanceof Long number) {
+      return number >= 0 && number < RAISED_KEYS
+          ? offset + number
+          : offset + places.computeIfAbsent(number, any -> RAISED_KEYS + places.size());
     }
-    if (op.f().equals("txn") && value instanceof List<?> steps) {
-      return steps.stream().map(step -> shiftedAt(step, 1, by)).toList();
-    }
-    if (op.f().equals("poll") && value instanceof Map<?, ?> logs) {
-      Map<String, @Nullable Object> renamed = new TreeMap<>();
-      logs.forEach((log, messages) -> renamed.put(String.valueOf(shifted(log, by)), messages));
-      return renamed;
-    }
-    return op.f().equals("send") ? shiftedAt(value, 0, by) : value;
+    String name = key.toString();
+    return NUMBER.matcher(name).matches()
+        ? raised(Long.valueOf(name)).toString()
+        : offset + "-" + name;
   }
 
-  private static @Nullable Object shiftedAt(@Nullable Object list, int place, long by) {
-    if (!(list instanceof List<?> elements) || elements.size() <= place) {
-      return list;
+  /** The reverse of {@link #raised}; empty for a key that is not the run's. */
+  private synchronized Optional<Object> plain(Object key) {
+    if (key instanceof Long number) {
+      long place = number - offset;
+      return place >= 0 && place < RAISED_KEYS
+          ? Optional.<Object>of(place)
+          : places.entrySet().stream()
+              .filter(taken -> taken.getValue() == place)
+              .<Object>map(Map.Entry::getKey)
+              .findFirst();
     }
-    List<@Nullable Object> copy = new ArrayList<>(elements);
-    copy.set(place, shifted(copy.get(place), by));
-    return copy;
-  }
-
-  private static @Nullable Object shifted(@Nullable Object key, long by) {
-    if (key instanceof Number number) {
-      return number.longValue() + by;
+    String name = key.toString();
+    if (NUMBER.matcher(name).matches()) {
+      return plain(Long.valueOf(name)).map(Object::toString);
     }
-    if (key instanceof String name) {
-      return name.matches("\\d{1,17}")
-          ? String.valueOf(Long.parseLong(name) + by)
-          : Math.abs(by) + "-" + name;
-    }
-    return key;
+    String begin = offset + "-";
+    return name.startsWith(begin) ? Optional.of(name.substring(begin.length())) : Optional.empty();
   }
 }

@@ -7,6 +7,7 @@ import java.util.Set;
 import minos.history.Op;
 import minos.run.Workload;
 import minos.store.http.ConnectionSettings;
+import minos.store.request.KeysInValues;
 import minos.store.request.RequestDescription;
 import minos.store.request.RequestTemplate;
 import minos.store.request.StoreOperations;
@@ -50,6 +51,31 @@ public record StoreClients(
             new IllegalArgumentException(
                 "the description has no request for '%s'; add it below 'operations'"
                     .formatted(op.f())));
+  }
+
+  /** Why the store would not get the keys that Minos chooses for an operation; else empty. */
+  Optional<String> whyWithoutKey(Op op) {
+    if (driver.isPresent()) {
+      return Optional.empty(); // All its keys and tables have the prefix of the run.
+    }
+    String name = StoreOperations.name(op);
+    Object key = op.key();
+    if (key != null && !(key instanceof Long || key instanceof String)) {
+      return Optional.of("the key of '%s' is neither a whole number nor a text".formatted(name));
+    }
+    boolean isInValue = KeysInValues.areIn(op);
+    RequestDescription call = calls.get(name);
+    if (call == null) {
+      // A program expects no key for such an operation, and would ignore the one that it gets.
+      return key != null || isInValue || KeysInValues.readsAllAccounts(op)
+          ? Optional.empty()
+          : Optional.of("the operation '%s' has no key".formatted(name));
+    }
+    String needed = isInValue ? "value" : "key";
+    // A read may also ask for all objects from the first key of the run on.
+    return call.request().sends(needed) || (name.equals("read") && call.request().sends("key"))
+        ? Optional.empty()
+        : Optional.of("the request '%s' has no {%s}".formatted(name, needed));
   }
 
   /** Whether they can pipeline; a client program can, since each operation has an id. */

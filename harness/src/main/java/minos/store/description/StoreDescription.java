@@ -13,6 +13,7 @@ import minos.cluster.NodeRole;
 import minos.cluster.Roles;
 import minos.cluster.Secrets;
 import minos.cluster.ServerLogFormat;
+import minos.history.Op;
 import minos.untested.NotTested;
 
 /**
@@ -83,6 +84,13 @@ public record StoreDescription(
    */
   public Optional<Attachment> attached() {
     return roles.getFirst().start().attached();
+  }
+
+  /** Why an operation could touch data that is not the run's; empty if it cannot. */
+  public Optional<String> whyUnconfined(Op op) {
+    return attached()
+        .flatMap(any -> clients.whyWithoutKey(op))
+        .map(why -> why + ", so it could touch the data of others in the attached store");
   }
 
   /** A copy that knows its nodes; one with roles has known them from the beginning. */

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.cluster.ClientContractViolationException;
 import minos.generate.Generator;
 import minos.history.Op;
 import minos.run.Workload;
@@ -45,12 +46,40 @@ public record StoreWorkloads(StoreDescription store) {
 
   /** The names of all; the store's own come first. */
   public Stream<String> names() {
+    return candidates().filter(this::has);
+  }
+
+  private Stream<String> candidates() {
     return Stream.concat(
-        store.clients().ownWorkloads().stream().map(Workload::name),
-        Installed.BY_NAME.keySet().stream().filter(this::has));
+            store.clients().ownWorkloads().stream().map(Workload::name),
+            Installed.BY_NAME.keySet().stream())
+        .distinct();
   }
 
   public boolean has(String workload) {
+    return isSupported(workload) && whyUnconfined(workload).isEmpty();
+  }
+
+  /** Why workloads are refused only because the store is attached; each reason once. */
+  public Stream<String> unconfined() {
+    return candidates()
+        .filter(this::isSupported)
+        .flatMap(workload -> whyUnconfined(workload).stream())
+        .distinct();
+  }
+
+  private Optional<String> whyUnconfined(String workload) {
+    try {
+      return store.attached().stream()
+          .flatMap(any -> operations(workload).stream())
+          .flatMap(op -> store.whyUnconfined(op).stream())
+          .findFirst();
+    } catch (ClientContractViolationException e) {
+      return Optional.empty(); // The generator has failed, which its first use reports.
+    }
+  }
+
+  private boolean isSupported(String workload) {
     return own(workload).isPresent()
         || (hasOperations(workload)
             && Objects.requireNonNull(Installed.BY_NAME.get(workload))
@@ -79,6 +108,9 @@ public record StoreWorkloads(StoreDescription store) {
   /** Why it does not have a workload, as the end of a sentence. */
   public String whyNot(String workload) {
     String file = store.source().file();
+    if (isSupported(workload)) {
+      return whyUnconfined(workload).orElseThrow();
+    }
     if (hasOperations(workload)) {
       return "%s promises only %s".formatted(file, store.isolation().name());
     }

@@ -212,6 +212,13 @@ public final class StoreDescriptionParser {
     if (workloads.has("read-write") || workloads.names().findAny().isPresent()) {
       return;
     }
+    Optional<String> unconfined = workloads.unconfined().findFirst();
+    if (unconfined.isPresent()) {
+      throw new MalformedYamlException(
+          root.file(),
+          root.mapping().line(),
+          unconfined.get() + "; add it, or let Minos start the servers");
+    }
     if (root.node(ClientDescriptionParser.OPERATIONS).isPresent()) {
       throw root.error(
           ClientDescriptionParser.OPERATIONS,

@@ -23,6 +23,13 @@ public sealed interface RequestTemplate {
     return texts().stream().anyMatch(text -> text.placeholders().contains(placeholder));
   }
 
+  /** Whether the server gets this argument of an operation; headers have none. */
+  default boolean sends(String argument) {
+    Stream<TextTemplate> body = this instanceof Http http ? http.body().stream() : Stream.empty();
+    return Stream.concat(destination().stream(), body)
+        .anyMatch(text -> text.placeholders().contains(argument));
+  }
+
   /** All texts of the request that may have placeholders. */
   List<TextTemplate> texts();
 

@@ -1,0 +1,77 @@
+package minos.store.request;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import minos.history.Op;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the keys of operations that have them in their value, such as transactions. Pure. */
+public final class KeysInValues {
+  private KeysInValues() {}
+
+  /** Whether the value of an invocation names all objects that it touches. */
+  public static boolean areIn(Op op) {
+    String object = StoreOperations.object(op);
+    return switch (op.f()) {
+      case "txn", "send", "poll" -> StoreOperations.OBJECTS.contains(object);
+      case "transfer" -> object.equals("bank");
+      case "inc", "read" -> object.equals("monotonic");
+      default -> false;
+    };
+  }
+
+  /** Whether it reads all accounts of a bank, which only its result names. */
+  public static boolean readsAllAccounts(Op op) {
+    return op.f().equals("read") && StoreOperations.object(op).equals("bank");
+  }
+
+  /** Replaces each key in the value or in the result of an operation. */
+  public static @Nullable Object replace(
+      Op op, @Nullable Object value, UnaryOperator<Object> replacement) {
+    if (value == null || !(areIn(op) || readsAllAccounts(op))) {
+      return value;
+    }
+    if (value instanceof Map<?, ?> fields) {
+      return replaceInMap(op, fields, replacement);
+    }
+    if (value instanceof List<?> elements) {
+      return switch (op.f()) {
+        case "txn" -> elements.stream().map(step -> replaceAt(step, 1, replacement)).toList();
+        case "send" -> replaceAt(elements, 0, replacement);
+        default -> elements.stream().map(key -> replaceOne(key, replacement)).toList();
+      };
+    }
+    return op.f().equals("inc") ? replacement.apply(value) : value;
+  }
+
+  private static Object replaceInMap(Op op, Map<?, ?> fields, UnaryOperator<Object> replacement) {
+    Map<String, @Nullable Object> replaced = new TreeMap<>();
+    fields.forEach((name, value) -> {
+      String field = String.valueOf(name);
+      if (op.f().equals("transfer")) {
+        replaced.put(field, field.equals("amount") ? value : replaceOne(value, replacement));
+      } else {
+        replaced.put(replacement.apply(field).toString(), value);
+      }
+    });
+    return replaced;
+  }
+
+  private static @Nullable Object replaceAt(
+      @Nullable Object list, int place, UnaryOperator<Object> replacement) {
+    if (!(list instanceof List<?> elements) || elements.size() <= place) {
+      return list;
+    }
+    List<@Nullable Object> copy = new ArrayList<>(elements);
+    copy.set(place, replaceOne(copy.get(place), replacement));
+    return copy;
+  }
+
+  private static @Nullable Object replaceOne(
+      @Nullable Object key, UnaryOperator<Object> replacement) {
+    return key == null ? null : replacement.apply(key);
+  }
+}
