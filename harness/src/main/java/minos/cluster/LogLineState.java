@@ -30,11 +30,25 @@ public final class LogLineState {
             });
       }
     }
-    int begin = line.indexOf('{');
-    if (!format.fields().isEmpty() && begin >= 0) {
-      addFields(format, line.substring(begin), state);
+    if (mayHaveField(format, line)) {
+      addFields(format, line.substring(line.indexOf('{')), state);
     }
     return state;
+  }
+
+  /** Whether a line is worth parsing as JSON, which is slow. Escapes may hide a name. */
+  public static boolean mayHaveField(ServerLogFormat format, String line) {
+    if (format.fields().isEmpty() || line.indexOf('{') < 0) {
+      return false;
+    }
+    for (String path : format.fields().values()) {
+      int slash = path.indexOf('/', 1);
+      String name = path.substring(path.startsWith("/") ? 1 : 0, slash < 0 ? path.length() : slash);
+      if (line.contains(name) || name.contains("~")) {
+        return true;
+      }
+    }
+    return line.contains("\\u");
   }
 
   private static void addFields(ServerLogFormat format, String json, Map<String, String> state) {

@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,6 +30,10 @@ public final class Secrets {
   private static final int CUT_OFF_LENGTH = 5;
 
   private final List<String> forms;
+
+  /** The same in UTF-8, with a character for each byte. */
+  private final List<String> byteForms;
+
   private final Optional<Pattern> inTexts;
   private final Optional<Pattern> inBytes;
 
@@ -42,12 +46,12 @@ public final class Secrets {
             .sorted(Comparator.comparingInt(String::length).reversed())
             .toList();
     this.inTexts = pattern(forms.stream());
-    this.inBytes =
-        pattern(
-            forms.stream()
-                .map(form ->
-                    new String(
-                        form.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1)));
+    this.byteForms =
+        forms.stream()
+            .map(form ->
+                new String(form.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1))
+            .toList();
+    this.inBytes = pattern(byteForms.stream());
   }
 
   /** The ways in which servers, URLs, JSON and YAML write a value. */
@@ -111,12 +115,18 @@ public final class Secrets {
    * @return whether there was one
    */
   public boolean maskInPlace(byte[] bytes, int length) {
-    List<MatchResult> found =
-        inBytes.stream()
-            .flatMap(secret ->
-                secret.matcher(new String(bytes, 0, length, StandardCharsets.ISO_8859_1)).results())
-            .toList();
-    found.forEach(match -> Arrays.fill(bytes, match.start(), match.end(), (byte) '*'));
-    return !found.isEmpty();
+    String text = new String(bytes, 0, length, StandardCharsets.ISO_8859_1);
+    boolean hasFound = false;
+    for (String form : byteForms) {
+      // The pattern only confirms a place, since searching with it is slow.
+      Matcher secret = inBytes.orElseThrow().matcher(text).useTransparentBounds(true);
+      for (int at = text.indexOf(form); at >= 0; at = text.indexOf(form, at + 1)) {
+        if (secret.region(at, length).lookingAt()) {
+          Arrays.fill(bytes, at, secret.end(), (byte) '*');
+          hasFound = true;
+        }
+      }
+    }
+    return hasFound;
   }
 }

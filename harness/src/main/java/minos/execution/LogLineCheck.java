@@ -1,8 +1,11 @@
 package minos.execution;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import minos.check.Validity;
@@ -18,6 +21,7 @@ import minos.results.RunInfo;
 import minos.results.RunVerdicts;
 import minos.results.logs.ClockOffsetCorrection;
 import minos.results.logs.NodeLogMerger;
+import minos.text.KeywordFilter;
 
 /**
  * Checks that the logs of the servers have the lines that they must have, and none that they must
@@ -41,16 +45,32 @@ record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
             folder,
             info,
             ClockOffsetCorrection.of(history),
-            line -> all.stream().anyMatch(pattern -> has(line, pattern)));
+            new NodeLogMerger.Selection(KeywordFilter.before(all), decisiveLines()));
     return RunVerdicts.and(ofRun, check(logs.stream().flatMap(List::stream).toList()));
+  }
+
+  /** Keeps only the lines that may change the verdict, since millions may match. */
+  private Predicate<NodeLogMerger.Line> decisiveLines() {
+    List<Pattern> missing = new ArrayList<>(rules.required());
+    AtomicLong earliest = new AtomicLong(Long.MAX_VALUE);
+    return line -> {
+      boolean isRequired = missing.removeIf(pattern -> has(line, pattern));
+      boolean isEarliest = line.nanos() < earliest.get() && isForbidden(line);
+      if (isEarliest) {
+        earliest.set(line.nanos());
+      }
+      return isRequired || isEarliest;
+    };
+  }
+
+  private boolean isForbidden(NodeLogMerger.Line line) {
+    return rules.forbidden().stream().anyMatch(pattern -> has(line, pattern)) && !isExcused(line);
   }
 
   Verdict check(List<NodeLogMerger.Line> lines) {
     Optional<NodeLogMerger.Line> forbidden =
         lines.stream()
-            .filter(line ->
-                !isExcused(line)
-                    && rules.forbidden().stream().anyMatch(pattern -> has(line, pattern)))
+            .filter(this::isForbidden)
             .min(Comparator.comparingLong(NodeLogMerger.Line::nanos));
     if (forbidden.isPresent()) {
       return Verdict.invalid(

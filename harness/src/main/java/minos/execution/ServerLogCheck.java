@@ -22,6 +22,7 @@ import minos.results.RunInfo;
 import minos.results.RunVerdicts;
 import minos.results.logs.ClockOffsetCorrection;
 import minos.results.logs.NodeLogMerger;
+import minos.text.KeywordFilter;
 
 /**
  * Checks two properties of Raft in the logs of any store: each term has at most one leader, and the
@@ -73,16 +74,17 @@ final class ServerLogCheck {
                     .nodes()
                     .contains(node);
     ServerLogCheck check = new ServerLogCheck(format, faults, StoreFailure.in(ofRun).isPresent());
+    NodeLogMerger.Selection wanted =
+        new NodeLogMerger.Selection(
+            KeywordFilter.before(format.lines())
+                .or(text -> LogLineState.mayHaveField(format, text)),
+            line ->
+                isOfClientRole.test(line.node())
+                    && !LogLineState.of(format, line.text()).isEmpty());
     return RunVerdicts.and(
         ofRun,
         check.check(
-            NodeLogMerger.wholeLogs(
-                folder,
-                info,
-                ClockOffsetCorrection.of(history),
-                line ->
-                    isOfClientRole.test(line.node())
-                        && !LogLineState.of(format, line.text()).isEmpty())));
+            NodeLogMerger.wholeLogs(folder, info, ClockOffsetCorrection.of(history), wanted)));
   }
 
   /**

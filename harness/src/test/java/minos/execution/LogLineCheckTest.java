@@ -3,15 +3,22 @@ package minos.execution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.cluster.LogLines;
+import minos.history.History;
+import minos.report.run.SampleReports;
+import minos.results.RunFolder;
 import minos.results.logs.NodeLogMerger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,5 +42,25 @@ class LogLineCheckTest {
 
     assertEquals(expected, verdict.validity());
     assertTrue(String.join("", verdict.reasons()).contains(reason), verdict::toString);
+  }
+
+  @Test
+  void find_the_earliest_forbidden_line_of_long_logs(@TempDir Path folder) throws Exception {
+    Files.writeString(
+        Files.createDirectories(folder.resolve("nodes/n1")).resolve("log"), "3.0 late panic\n");
+    Files.writeString(
+        Files.createDirectories(folder.resolve("nodes/n2")).resolve("log"),
+        "1.0 snapshot\n".repeat(30_000) + "2.0 failed\n" + "x".repeat(1_000) + " panic\n4.0 panic");
+
+    Verdict verdict =
+        CHECK.extend(
+            Verdict.valid("run"),
+            new RunFolder(folder),
+            SampleReports.INFO,
+            new History(List.of()));
+
+    assertEquals(Validity.INVALID, verdict.validity());
+    assertTrue(
+        verdict.reasons().getFirst().matches(".* n2 logged .* at 2\\.000 s\\."), verdict::toString);
   }
 }

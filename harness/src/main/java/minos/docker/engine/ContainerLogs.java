@@ -65,7 +65,10 @@ public final class ContainerLogs {
 
   /** The last error in the output, or the end of the output, in one line. */
   public static String lastWords(Engine engine, String container) {
-    String text = text(engine, container);
+    ByteArrayOutputStream end = new ByteArrayOutputStream();
+    // Each line has at least one character.
+    copy(engine.client().logContainerCmd(container).withTail(LAST_CHARACTERS), end::writeBytes);
+    String text = end.toString(StandardCharsets.UTF_8);
     String last =
         CrashReasonFinder.in(text.substring(Math.max(0, text.length() - LAST_CHARACTERS)));
     return last.isEmpty() ? "none" : last;

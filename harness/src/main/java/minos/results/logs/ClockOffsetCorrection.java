@@ -1,10 +1,10 @@
 package minos.results.logs;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 import minos.history.History;
 import minos.history.Op;
 
@@ -24,7 +24,7 @@ public final class ClockOffsetCorrection {
   /** Answers of a busy node may be this late, which looks like an offset. */
   private static final long TOLERANCE_NANOS = 100 * NANOS_PER_MILLI;
 
-  /** Offsets in nanoseconds, by node and time of the run. */
+  /** Offsets beyond the tolerance in nanoseconds, by node and time of the run. */
   private final Map<String, NavigableMap<Long, Long>> offsets = new HashMap<>();
 
   private ClockOffsetCorrection() {}
@@ -36,7 +36,8 @@ public final class ClockOffsetCorrection {
           && op.f().equals(Op.CLOCK_OFFSETS)
           && op.value() instanceof Map<?, ?> measured) {
         measured.forEach((node, offset) -> {
-          if (offset instanceof Number millis) {
+          if (offset instanceof Number millis
+              && Math.abs(millis.doubleValue() * NANOS_PER_MILLI) > TOLERANCE_NANOS) {
             clocks
                 .offsets
                 .computeIfAbsent(String.valueOf(node), name -> new TreeMap<>())
@@ -50,12 +51,12 @@ public final class ClockOffsetCorrection {
 
   /** Whether a node's clock was right at a time, given in nanoseconds since the run began. */
   boolean isRight(String node, long nanos) {
-    return offsets
-        .getOrDefault(node, new TreeMap<>())
-        .subMap(nanos - MEASURED_EVERY_NANOS, true, nanos + MEASURED_EVERY_NANOS, true)
-        .values()
-        .stream()
-        .allMatch(offset -> Math.abs(offset) <= TOLERANCE_NANOS);
+    Long measured = offsetsOf(node).ceilingKey(nanos - MEASURED_EVERY_NANOS);
+    return measured == null || measured > nanos + MEASURED_EVERY_NANOS;
+  }
+
+  private NavigableMap<Long, Long> offsetsOf(String node) {
+    return offsets.getOrDefault(node, Collections.emptyNavigableMap());
   }
 
   /**
@@ -66,17 +67,15 @@ public final class ClockOffsetCorrection {
    * @param earliest time of the line before
    */
   long corrected(String node, long shown, long earliest) {
-    LongStream whileChanged =
-        offsets.getOrDefault(node, new TreeMap<>()).entrySet().stream()
-            .filter(measured -> Math.abs(measured.getValue()) > TOLERANCE_NANOS)
-            .filter(measured ->
-                Math.abs(shown - measured.getValue() - measured.getKey())
-                    <= MEASURED_EVERY_NANOS / 2)
-            .mapToLong(measured -> shown - measured.getValue());
-    return LongStream.concat(
-            isRight(node, shown) ? LongStream.of(shown) : LongStream.empty(), whileChanged)
-        .filter(nanos -> nanos >= earliest - TOLERANCE_NANOS)
-        .min()
-        .orElse(Math.max(shown, earliest));
+    // No streams, since this runs for each line of a log.
+    long least = earliest - TOLERANCE_NANOS;
+    long best = shown >= least && isRight(node, shown) ? shown : Long.MAX_VALUE;
+    for (Map.Entry<Long, Long> measured : offsetsOf(node).entrySet()) {
+      long nanos = shown - measured.getValue();
+      if (nanos >= least && Math.abs(nanos - measured.getKey()) <= MEASURED_EVERY_NANOS / 2) {
+        best = Math.min(best, nanos);
+      }
+    }
+    return best == Long.MAX_VALUE ? Math.max(shown, earliest) : best;
   }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import minos.cluster.Traced;
@@ -13,6 +14,7 @@ import minos.history.Op;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
+import minos.text.KeywordFilter;
 
 /**
  * Finds out who led when: from the nodes' events, else from their answers during the run, else from
@@ -39,6 +41,32 @@ public final class LeadershipReader {
               + " (?:\\w+ ){0,3}to) (?:the |a )?(?:follower|candidate)\\b"
               + "|(?:->|=>|→) ?(?:follower|candidate)\\b|\\bstep(?:ped|ping|s)?[ -]?down\\b"
               + "|\\bno longer (?:the |a )?leader\\b|\\blost (?:the )?leadership\\b");
+
+  /** Passes all lines that {@link #BEGINS} or {@link #ENDS} finds, which are slow. */
+  private static final Predicate<String> CANDIDATES =
+      new KeywordFilter("leader", "election", "follower", "candidate", "down")
+          .and(
+              new KeywordFilter(
+                  "became",
+                  "becom",
+                  "entering",
+                  "i am",
+                  "i'm",
+                  "elected as",
+                  "transition",
+                  "chang",
+                  "switch",
+                  "convert",
+                  "->",
+                  "=>",
+                  "→ ",
+                  "→l",
+                  "→f",
+                  "→c",
+                  "won",
+                  "step",
+                  "longer",
+                  "lost"));
 
   private static final Pattern TERM = Pattern.compile("(?i)\\bterm\\W{0,3}(\\d{1,15})\\b");
 
@@ -86,8 +114,9 @@ public final class LeadershipReader {
       throws FileAccessException {
     List<String> nodes = info.test().nodeNames();
     List<Traced> events = new ArrayList<>();
-    for (NodeLogMerger.Line line :
-        NodeLogMerger.lines(folder, info, clocks, line -> isAboutItself(line, nodes))) {
+    NodeLogMerger.Selection wanted =
+        new NodeLogMerger.Selection(CANDIDATES, line -> isAboutItself(line, nodes));
+    for (NodeLogMerger.Line line : NodeLogMerger.lines(folder, info, clocks, wanted)) {
       Matcher term = TERM.matcher(line.text());
       events.add(
           event(

@@ -1,12 +1,11 @@
 package minos.results.logs;
 
-import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a log line by line, and knows where each line ends. What is no UTF-8 is replaced. */
@@ -14,27 +13,56 @@ final class LogLineReader implements AutoCloseable {
   private static final int BUFFER_BYTES = 1 << 16;
 
   private final InputStream in;
-  private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+  private byte[] buffer = new byte[BUFFER_BYTES];
+
+  /** The part of the buffer that was read from the file, and not yet returned. */
+  private int start;
+
+  private int end;
   private long position;
 
   LogLineReader(Path file) throws IOException {
-    in = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES);
+    in = Files.newInputStream(file);
   }
 
   /** The next line without its end; null after the last one. */
   @Nullable String next() throws IOException {
-    line.reset();
-    int next = in.read();
-    if (next < 0) {
+    int length = lineEnd(start) - start;
+    while (start + length == end && fill()) {
+      length = lineEnd(start + length) - start;
+    }
+    if (start == end) {
       return null;
     }
-    for (; next >= 0 && next != '\n'; next = in.read()) {
-      line.write(next);
-      position++;
+    boolean hasReturn = length > 0 && buffer[start + length - 1] == '\r';
+    String line =
+        new String(buffer, start, hasReturn ? length - 1 : length, StandardCharsets.UTF_8);
+    int taken = Math.min(length + 1, end - start);
+    start += taken;
+    position += taken;
+    return line;
+  }
+
+  private int lineEnd(int from) {
+    int at = from;
+    while (at < end && buffer[at] != '\n') {
+      at++;
     }
-    position += next < 0 ? 0 : 1;
-    String text = line.toString(StandardCharsets.UTF_8);
-    return text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
+    return at;
+  }
+
+  /** Reads more after the beginning of a line; returns false at the end of the file. */
+  private boolean fill() throws IOException {
+    if (start > 0) {
+      System.arraycopy(buffer, start, buffer, 0, end - start);
+      end -= start;
+      start = 0;
+    } else if (end == buffer.length) {
+      buffer = Arrays.copyOf(buffer, 2 * buffer.length);
+    }
+    int count = in.read(buffer, end, Math.min(BUFFER_BYTES, buffer.length - end));
+    end += Math.max(0, count);
+    return count > 0;
   }
 
   /** The number of bytes up to the end of the last line. */

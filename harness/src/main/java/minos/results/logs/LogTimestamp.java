@@ -3,6 +3,8 @@ package minos.results.logs;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,12 +18,17 @@ import java.util.regex.Pattern;
  */
 record LogTimestamp(long nanos, boolean exact, String text) {
   private static final Pattern SECONDS = Pattern.compile("^\\s*(\\d{1,9}\\.\\d{1,9})\\s+");
+
+  /** Of the form {@code 2026-11-21T07:00:02.250Z}; all numbers but the last have fixed places. */
   private static final Pattern TIME_OF_DAY =
       Pattern.compile(
-          "(\\d{4})([-/])(\\d\\d)\\2(\\d\\d)[T"
-              + " ](\\d\\d:\\d\\d:\\d\\d)([.,]\\d{1,9})?(?:Z|\\+00:?00)?\\s*");
+          "\\d{4}([-/])\\d\\d\\1\\d\\d[T"
+              + " ]\\d\\d:\\d\\d:\\d\\d(?:[.,](\\d{1,9}))?(?:Z|\\+00:?00)?\\s*");
+
+  private static final int FIRST_COLON = "2026-11-21T07".length();
   private static final int EARLY = 60;
-  private static final int MILLIS = 4;
+  private static final int MILLI_DIGITS = 3;
+  private static final int NANO_DIGITS = 9;
 
   /** Reads seconds since the run began, which simulated nodes write. */
   static Optional<LogTimestamp> ofSimulation(String line) {
@@ -41,21 +48,43 @@ record LogTimestamp(long nanos, boolean exact, String text) {
    * @param began when the run began
    */
   static Optional<LogTimestamp> of(String line, Instant began) {
-    Matcher time = TIME_OF_DAY.matcher(line);
-    if (!time.find() || time.start() > EARLY) {
-      return Optional.empty();
+    // Searching the whole of each line with the pattern would take most of the time of a long log.
+    for (int at = 0; at <= EARLY && at + FIRST_COLON < line.length(); at++) {
+      if (line.charAt(at + FIRST_COLON) == ':') {
+        Matcher time = TIME_OF_DAY.matcher(line).region(at, line.length());
+        if (time.lookingAt()) {
+          return parse(line, time, began);
+        }
+      }
     }
-    String fraction = time.group(6) == null ? "" : time.group(6).replace(',', '.');
-    String day = time.group(1) + "-" + time.group(3) + "-" + time.group(4);
+    return Optional.empty();
+  }
+
+  private static Optional<LogTimestamp> parse(String line, Matcher time, Instant began) {
+    int at = time.start();
+    String fraction = time.group(2) == null ? "" : time.group(2);
     try {
-      Instant shown = Instant.parse(day + "T" + time.group(5) + fraction + "Z");
+      Instant shown =
+          LocalDateTime.of(
+                  number(line, at, 4),
+                  number(line, at + 5, 2),
+                  number(line, at + 8, 2),
+                  number(line, at + 11, 2),
+                  number(line, at + 14, 2),
+                  number(line, at + 17, 2),
+                  number(fraction + "000000000", 0, NANO_DIGITS))
+              .toInstant(ZoneOffset.UTC);
       return Optional.of(
           new LogTimestamp(
               Duration.between(began, shown).toNanos(),
-              fraction.length() >= MILLIS,
-              time.start() == 0 ? line.substring(time.end()) : line));
+              fraction.length() >= MILLI_DIGITS,
+              at == 0 ? line.substring(time.end()) : line));
     } catch (DateTimeException | ArithmeticException e) {
       return Optional.empty();
     }
+  }
+
+  private static int number(String text, int from, int digits) {
+    return Integer.parseInt(text, from, from + digits, 10);
   }
 }

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -46,6 +45,15 @@ public final class NodeLogMerger {
   public record Line(long nanos, String node, String text) {}
 
   /**
+   * The lines that are wanted.
+   *
+   * @param candidates a quick test of the text as it is in the file. Times are computed only for
+   *     logs that have such a line
+   * @param lines decides about each candidate, once and in the order of its log
+   */
+  public record Selection(Predicate<String> candidates, Predicate<Line> lines) {}
+
+  /**
    * All lines with timestamps in this period.
    *
    * @param clocks of the nodes, where faults changed them
@@ -55,12 +63,16 @@ public final class NodeLogMerger {
   public static List<Line> between(
       RunFolder folder, RunInfo info, ClockOffsetCorrection clocks, long from, long to)
       throws FileAccessException {
-    return lines(folder, info, clocks, line -> line.nanos() >= from && line.nanos() <= to);
+    return lines(
+        folder,
+        info,
+        clocks,
+        new Selection(text -> true, line -> line.nanos() >= from && line.nanos() <= to));
   }
 
   /** All lines that are wanted; see {@link #between}. */
   static List<Line> lines(
-      RunFolder folder, RunInfo info, ClockOffsetCorrection clocks, Predicate<Line> wanted)
+      RunFolder folder, RunInfo info, ClockOffsetCorrection clocks, Selection wanted)
       throws FileAccessException {
     return read(folder, info, clocks, wanted, false).stream()
         .flatMap(List::stream)
@@ -73,7 +85,7 @@ public final class NodeLogMerger {
    * in their order; empty if the start of the run is unknown.
    */
   public static List<List<Line>> wholeLogs(
-      RunFolder folder, RunInfo info, ClockOffsetCorrection clocks, Predicate<Line> wanted)
+      RunFolder folder, RunInfo info, ClockOffsetCorrection clocks, Selection wanted)
       throws FileAccessException {
     return read(folder, info, clocks, wanted, true);
   }
@@ -82,7 +94,7 @@ public final class NodeLogMerger {
       RunFolder folder,
       RunInfo info,
       ClockOffsetCorrection clocks,
-      Predicate<Line> wanted,
+      Selection wanted,
       boolean isWhole)
       throws FileAccessException {
     Optional<Instant> began = NodeEventReader.began(info);
@@ -130,11 +142,14 @@ public final class NodeLogMerger {
   private static final class Log {
     private final String node;
     private final boolean simulated;
-    private final Instant began;
-    private final Duration offset;
+    private final long beganNanos;
+
+    /** The start of the run by the clock of the node's machine. */
+    private final Instant beganThere;
+
     private final ClockOffsetCorrection clocks;
 
-    private final Predicate<Line> wanted;
+    private final Selection wanted;
     private final boolean isWhole;
     private final List<Line> found = new ArrayList<>();
 
@@ -149,12 +164,12 @@ public final class NodeLogMerger {
         Instant began,
         Duration offset,
         ClockOffsetCorrection clocks,
-        Predicate<Line> wanted,
+        Selection wanted,
         boolean isWhole) {
       this.node = node;
       this.simulated = simulated;
-      this.began = began;
-      this.offset = offset;
+      this.beganNanos = Duration.between(Instant.EPOCH, began).toNanos();
+      this.beganThere = began.plus(offset);
       this.clocks = clocks;
 
       this.wanted = wanted;
@@ -162,34 +177,48 @@ public final class NodeLogMerger {
     }
 
     List<Line> read(Path file) throws IOException {
+      if (!hasCandidate(file)) {
+        return found;
+      }
       LogArrivalTimes arrivals = LogArrivalTimes.of(file);
       try (LogLineReader in = new LogLineReader(file)) {
-        for (String line = in.next(); line != null; line = in.next()) {
+        for (String line = in.next(); line != null && !isFull(); line = in.next()) {
           Optional<LogTimestamp> written =
-              simulated
-                  ? LogTimestamp.ofSimulation(line)
-                  : LogTimestamp.of(line, began.plus(offset));
+              simulated ? LogTimestamp.ofSimulation(line) : LogTimestamp.of(line, beganThere);
           OptionalLong arrival = arrival(arrivals.microsAt(in.position()));
+          String text = line;
           if (written.isPresent() && isRight(written.get(), arrival)) {
             last = clocks.corrected(node, written.get().nanos(), last);
-            add(isWhole ? line : written.get().text());
+            text = isWhole ? line : written.get().text();
           } else {
             // The lines of a stack trace arrive together, and after the time of the first one.
             last = arrival.equals(lastArrival) ? last : arrival.orElse(last);
-            add(line);
           }
           lastArrival = arrival;
+          if (wanted.candidates().test(line)) {
+            add(text);
+          }
         }
       }
       return found;
     }
 
+    private boolean hasCandidate(Path file) throws IOException {
+      try (LogLineReader in = new LogLineReader(file)) {
+        String line = in.next();
+        while (line != null && !wanted.candidates().test(line)) {
+          line = in.next();
+        }
+        return line != null;
+      }
+    }
+
+    private boolean isFull() {
+      return !isWhole && found.size() >= KEPT_MAX;
+    }
+
     private OptionalLong arrival(OptionalLong micros) {
-      return micros.isEmpty()
-          ? micros
-          : OptionalLong.of(
-              Duration.between(began, Instant.EPOCH.plus(micros.getAsLong(), ChronoUnit.MICROS))
-                  .toNanos());
+      return micros.isEmpty() ? micros : OptionalLong.of(micros.getAsLong() * 1_000 - beganNanos);
     }
 
     /**
@@ -210,7 +239,7 @@ public final class NodeLogMerger {
       String shown =
           !isWhole && text.length() > LENGTH_MAX ? text.substring(0, LENGTH_MAX) + "…" : text;
       Line line = new Line(last, node, shown);
-      if ((isWhole || found.size() < KEPT_MAX) && wanted.test(line)) {
+      if (wanted.lines().test(line)) {
         found.add(line);
       }
     }

@@ -7,22 +7,25 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.LogLineState;
 import minos.cluster.Node;
 import minos.cluster.ServerLogFormat;
 import minos.cluster.StoreEvent;
+import minos.text.KeywordFilter;
 
 /**
  * Reads the output of the servers while they write it: who leads, who votes, and the lines that the
  * description names.
  */
 final class ServerOutputWatch implements LeaderWatch.Question {
-  private static final Pattern VOTE = Pattern.compile("(?i)vote|voting|candidate");
+  private static final Predicate<String> VOTE = new KeywordFilter("vote", "voting", "candidate");
 
   private final Optional<ServerLogFormat> format;
-  private final List<Pattern> triggers;
+  private final Predicate<String> mayHaveState;
+  private final Predicate<String> isTrigger;
   private final List<Node> nodes;
 
   /** The term that each server leads, according to its latest line about its role. */
@@ -36,8 +39,15 @@ final class ServerOutputWatch implements LeaderWatch.Question {
    */
   ServerOutputWatch(Optional<ServerLogFormat> format, List<Pattern> triggers, List<Node> nodes) {
     this.format = format;
-    this.triggers = triggers;
+    this.mayHaveState = format.map(ServerOutputWatch::candidates).orElse(line -> false);
+    this.isTrigger =
+        KeywordFilter.before(triggers)
+            .and(line -> triggers.stream().anyMatch(trigger -> trigger.matcher(line).find()));
     this.nodes = nodes;
+  }
+
+  private static Predicate<String> candidates(ServerLogFormat format) {
+    return KeywordFilter.before(format.lines()).or(line -> LogLineState.mayHaveField(format, line));
   }
 
   /** Whether the lines show who leads. */
@@ -61,7 +71,8 @@ final class ServerOutputWatch implements LeaderWatch.Question {
   }
 
   private void read(String node, String line) {
-    Map<String, String> state = format.map(it -> LogLineState.of(it, line)).orElse(Map.of());
+    Map<String, String> state =
+        mayHaveState.test(line) ? LogLineState.of(format.orElseThrow(), line) : Map.of();
     String role = state.get(ServerLogFormat.ROLE);
     if (role != null && state.getOrDefault(ServerLogFormat.NODE, node).equals(node)) {
       if (format.orElseThrow().leader().matcher(role).find()) {
@@ -71,10 +82,10 @@ final class ServerOutputWatch implements LeaderWatch.Question {
       }
       listener.accept(new StoreEvent(StoreEvent.Kind.LEADER, node));
     }
-    if (VOTE.matcher(line).find()) {
+    if (VOTE.test(line)) {
       listener.accept(new StoreEvent(StoreEvent.Kind.VOTE, node));
     }
-    if (triggers.stream().anyMatch(trigger -> trigger.matcher(line).find())) {
+    if (isTrigger.test(line)) {
       listener.accept(new StoreEvent(StoreEvent.Kind.LOG_LINE, node));
     }
   }

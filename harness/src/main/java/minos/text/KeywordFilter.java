@@ -1,0 +1,107 @@
+package minos.text;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * Tests whether a line has one of some words, in any case. It takes a fraction of the time of a
+ * regular expression, so it goes before those that are applied to each line of a log.
+ */
+public final class KeywordFilter implements Predicate<String> {
+  /** Escapes of one character; others, such as <code>\x41</code>, go on after it. */
+  private static final Pattern ESCAPE = Pattern.compile("\\\\[bBdDsSwW\\W]");
+
+  private static final Pattern CHARACTER_CLASS = Pattern.compile("\\[[^\\[\\]]+]");
+  private static final Pattern GROUP = Pattern.compile("\\([^()]*\\)");
+  private static final Pattern OPTIONAL = Pattern.compile("[^|](?:[?*]|\\{[^}]*})+");
+  private static final Pattern NO_LITERAL = Pattern.compile("[^\\w :=-]");
+
+  /** What is left of nested character classes, and flags that change the meaning of literals. */
+  private static final Pattern UNKNOWN = Pattern.compile("[\\[\\]]|\\(\\?[\\w-]*[xuU]");
+
+  /** The bits of an ASCII letter that are the same in both cases. */
+  private static final int LETTER_BITS = 5;
+
+  private static final int LETTER_MASK = (1 << LETTER_BITS) - 1;
+
+  private final String[] words;
+
+  /** By these bits of two characters, whether a word may begin with them. */
+  private final boolean[] beginnings = new boolean[1 << (2 * LETTER_BITS)];
+
+  /**
+   * @param words of at least two characters
+   */
+  public KeywordFilter(String... words) {
+    this.words = words.clone();
+    for (String word : words) {
+      beginnings[pair(word.charAt(0), word.charAt(1))] = true;
+    }
+  }
+
+  /**
+   * Returns a filter that passes at least the lines in which one of the patterns is found; all
+   * lines, if a pattern needs no literal text.
+   */
+  public static Predicate<String> before(List<Pattern> patterns) {
+    List<String> words = patterns.stream().flatMap(it -> keywords(it).stream()).toList();
+    if (words.stream().anyMatch(word -> word.length() < 2)) {
+      return line -> true;
+    }
+    return new KeywordFilter(words.toArray(String[]::new));
+  }
+
+  /** The longest text that each alternative needs, outside its groups; it is empty if unknown. */
+  private static List<String> keywords(Pattern pattern) {
+    String rest = ESCAPE.matcher(pattern.pattern()).replaceAll(".");
+    boolean hasOtherEscape = rest.contains("\\");
+    rest = CHARACTER_CLASS.matcher(rest).replaceAll(".");
+    if (hasOtherEscape
+        || UNKNOWN.matcher(rest).find()
+        || (pattern.flags() & ~Pattern.CASE_INSENSITIVE) != 0) {
+      return List.of("");
+    }
+    while (GROUP.matcher(rest).find()) {
+      rest = GROUP.matcher(rest).replaceAll(".");
+    }
+    List<String> words = new ArrayList<>();
+    for (String alternative : OPTIONAL.matcher(rest).replaceAll(".").split("\\|", -1)) {
+      words.add(
+          NO_LITERAL
+              .splitAsStream(alternative.contains("{") ? "" : alternative)
+              .max(Comparator.comparingInt(String::length))
+              .orElse(""));
+    }
+    return words;
+  }
+
+  private static int pair(char first, char second) {
+    return ((first & LETTER_MASK) << LETTER_BITS) | (second & LETTER_MASK);
+  }
+
+  @Override
+  public boolean test(String line) {
+    int length = words.length == 0 ? 0 : line.length();
+    char before = 0;
+    for (int at = 0; at < length; at++) {
+      char next = line.charAt(at);
+      if (beginnings[pair(before, next)] && hasWordAt(line, at - 1)) {
+        return true;
+      }
+      before = next;
+    }
+    return false;
+  }
+
+  private boolean hasWordAt(String line, int at) {
+    for (String word : words) {
+      if (line.regionMatches(true, at, word, 0, word.length())) {
+        return true;
+      }
+    }
+    return false;
+  }
+}
