@@ -1,14 +1,14 @@
 package minos.process;
 
-import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import minos.cluster.AnswerBuffer;
+import minos.cluster.UnreadableAnswerException;
 
 /** A running client program: reads a line for each request, and writes a line for each result. */
 public final class ClientProgram implements AutoCloseable {
-  private static final int LINE_BYTES_MAX = 1 << 20;
+  private static final int PART_BYTES = 1 << 13;
 
   private final ProcessTree process;
   private final Listener listener;
@@ -24,6 +24,9 @@ public final class ClientProgram implements AutoCloseable {
      * @param how such as {@code exited with code 1}
      */
     void ended(String how);
+
+    /** Called before {@link #ended} if the program is ended for a line that is too long. */
+    default void overflowed(String how) {}
   }
 
   ClientProgram(String name, ProcessTree process, Listener listener) {
@@ -46,20 +49,25 @@ public final class ClientProgram implements AutoCloseable {
   }
 
   private void read() {
-    try (InputStream output = new BufferedInputStream(process.output())) {
-      ByteArrayOutputStream line = new ByteArrayOutputStream();
-      for (int next = output.read(); next >= 0; next = output.read()) {
-        if (next != '\n') {
-          line.write(next);
-        } else if (!closed) {
-          listener.received(line.toString(StandardCharsets.UTF_8));
-          line.reset();
+    try (InputStream output = process.output();
+        AnswerBuffer line = new AnswerBuffer()) {
+      byte[] part = new byte[PART_BYTES];
+      for (int length = output.read(part); length >= 0 && !closed; length = output.read(part)) {
+        int from = 0;
+        for (int at = 0; at < length; at++) {
+          if (part[at] == '\n') {
+            line.add(part, from, at - from);
+            listener.received(line.take());
+            from = at + 1;
+          }
         }
-        if (line.size() > LINE_BYTES_MAX) {
-          end("wrote a line of more than %,d bytes".formatted(LINE_BYTES_MAX));
-          return;
-        }
+        line.add(part, from, length - from);
       }
+    } catch (UnreadableAnswerException e) {
+      String how = "wrote a line that Minos cannot check: " + e.getMessage();
+      listener.overflowed(how);
+      end(how);
+      return;
     } catch (IOException e) {
       // As if it had ended its output.
     }

@@ -28,6 +28,7 @@ import minos.host.cluster.ClusterReadiness;
 import minos.host.cluster.Servers;
 import minos.host.cluster.StoreAdapter;
 import minos.process.ClientPrograms;
+import minos.store.client.AnswerGuard;
 import minos.store.client.ClientProgramPool;
 import minos.store.client.DescribedStoreClient;
 import minos.store.client.ExternalProgramClient;
@@ -68,6 +69,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   private final Optional<ClientProgramPool> clients;
   private final UnaryOperator<Client> positions;
+  private final UnaryOperator<Client> guard = AnswerGuard.ofRun();
   private final RunKeys keys;
 
   /** A spare that has joined is a node of that role. */
@@ -212,13 +214,13 @@ public final class DescribedStoreAdapter implements StoreAdapter {
                 .clients()
                 .driver()
                 .map(it -> it.connect(cluster, cluster.ofClients(), keys.prefix(), time)));
-    return positions.apply(
-        keys.around(
-            driver
-                .map(it -> it.open(process))
-                .or(() -> clients.map(pool -> new ExternalProgramClient(pool, process)))
-                .orElseGet(() ->
-                    new DescribedStoreClient(store, cluster.ofClients(), sender, process, time))));
+    Client client =
+        driver
+            .map(it -> it.open(process))
+            .or(() -> clients.map(pool -> new ExternalProgramClient(pool, process)))
+            .orElseGet(
+                () -> new DescribedStoreClient(store, cluster.ofClients(), sender, process, time));
+    return positions.apply(guard.apply(keys.around(client)));
   }
 
   @Override

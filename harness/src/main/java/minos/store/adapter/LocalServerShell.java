@@ -28,6 +28,7 @@ record LocalServerShell(RequestSender sender, List<ServerLocation> servers) impl
               text, exit == 0 ? "" : "exit code " + exit, Finished.quoted(out + " " + errors));
       case RequestResult.NotSent(String why) -> new Finished(text, why, "");
       case RequestResult.NoAnswer(String why) -> new Finished(text, why, "");
+      case RequestResult.TooLarge(String why) -> new Finished(text, why, "");
     };
   }
 

@@ -134,6 +134,11 @@ final class ClientProgramSession implements ClientProgram.Listener {
   }
 
   @Override
+  public void overflowed(String how) {
+    time.after(0, () -> pool.reject(how));
+  }
+
+  @Override
   public void ended(String how) {
     time.after(0, () -> end(how));
   }

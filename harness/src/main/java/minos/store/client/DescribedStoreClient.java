@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import minos.cluster.Client;
+import minos.cluster.UnreadableAnswerException;
 import minos.history.Op;
 import minos.host.cluster.ServerLocation;
 import minos.store.description.StoreDescription;
@@ -67,22 +68,12 @@ public final class DescribedStoreClient implements Client {
     ServerLocation site = sites.get(current);
     RequestDescription call = store.clients().call(op);
     Map<String, String> places = values(site, call.request(), op);
+    Duration patience =
+        store.clients().connection().timeout().orElse(call.changes() ? PATIENCE : READ_PATIENCE);
+    // Interprets the answer beside the loop, since a large one takes long.
     time.offload(
-        () ->
-            asker.askWhole(
-                call,
-                places,
-                store
-                    .clients()
-                    .connection()
-                    .timeout()
-                    .orElse(call.changes() ? PATIENCE : READ_PATIENCE)),
-        said -> {
-          Completion completion =
-              call.completion(op, said.orThrow(RuntimeException.class), site.node());
-
-          end(op, call.request(), attempt, completion, done);
-        });
+        () -> call.completion(op, asker.askWhole(call, places, patience), site.node()),
+        ended -> end(op, call.request(), attempt, ended.orThrow(RuntimeException.class), done));
   }
 
   /**
@@ -99,7 +90,8 @@ public final class DescribedStoreClient implements Client {
     boolean isInDoubt = attempt > 1 || completion.type() == Op.Type.INFO;
     if (completion.type() == Op.Type.OK || !isInDoubt || !request.isRepeatable()) {
       done.accept(completion);
-    } else if (attempt < ATTEMPTS_MAX) {
+    } else if (attempt < ATTEMPTS_MAX
+        && !completion.extra().containsKey(UnreadableAnswerException.FIELD)) {
       current = (current + 1) % sites.size();
       ask(op, attempt + 1, done);
     } else {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import minos.cluster.Client;
 import minos.cluster.OperationArguments;
+import minos.cluster.UnreadableAnswerException;
 import minos.history.Op;
 import minos.time.Attempt;
 import minos.time.Time;
@@ -58,6 +59,8 @@ final class EtcdClient implements Client {
           call.completion(answer.status(), answer.body(), node);
       case Attempt.Failed<EtcdGateway.Answer>(ConnectException unsent) ->
           call.unsent(String.valueOf(unsent.getMessage()), node);
+      case Attempt.Failed<EtcdGateway.Answer>(UnreadableAnswerException large) ->
+          call.unreadable(String.valueOf(large.getMessage()), node);
       case Attempt.Failed<EtcdGateway.Answer>(Exception other) ->
           call.doubtful(other.toString(), node);
     };

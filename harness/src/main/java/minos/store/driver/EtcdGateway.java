@@ -121,7 +121,11 @@ final class EtcdGateway implements AutoCloseable {
   private Answer post(DriverSettings.Server server, String path, String body, String token)
       throws IOException {
     HttpClientPool.Response response = http.send(request(server, path, body, token), timeout);
-    return new Answer(response.status(), json(response.text()));
+    JsonNode json = json(response.text());
+    if (json.isMissingNode() && !response.isFramed() && response.status() == OK) {
+      throw new IOException("the response states no length, and may have been cut off");
+    }
+    return new Answer(response.status(), json);
   }
 
   private static HttpClientPool.Request request(

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import minos.cluster.Client.Completion;
 import minos.cluster.OperationArguments;
+import minos.cluster.UnreadableAnswerException;
 import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
@@ -144,13 +145,18 @@ record EtcdOperationTranslator(
    * Returns the outcome that a response shows. After an error, the outcome of a change is unknown.
    */
   Completion completion(int status, JsonNode body, String node) {
-    if (status != OK) {
+    if (status != OK || body.has("error")) {
       return doubtful(error(status, body), node);
     }
-    if (!body.isObject() || body.has("error")) {
-      return doubtful(body.isObject() ? error(status, body) : "HTTP 200, but no JSON object", node);
+    if (!body.isObject()) {
+      return unreadable("HTTP 200, but no JSON object", node);
     }
-    Answer answer = read.apply(body);
+    Answer answer;
+    try {
+      answer = read.apply(body);
+    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+      return unreadable("HTTP 200 with a key or value that no client wrote: " + body, node);
+    }
     return answer.error().isEmpty()
         ? new Completion(answer.type(), answer.value(), Map.of("node", node))
         : ended(answer.type(), answer.error(), node);
@@ -170,6 +176,10 @@ record EtcdOperationTranslator(
    */
   Completion doubtful(String why, String node) {
     return ended(mayTakeEffect ? Op.Type.INFO : Op.Type.FAIL, why, node);
+  }
+
+  Completion unreadable(String why, String node) {
+    return UnreadableAnswerException.mark(doubtful(why, node));
   }
 
   /** Returns the outcome of an operation whose request was never sent. */

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import minos.cluster.OperationArguments;
+import minos.cluster.UnreadableAnswerException;
 import minos.history.Op;
 import minos.store.request.StoreOperations;
 import org.jspecify.annotations.Nullable;
@@ -294,7 +295,7 @@ final class RedisConnection implements StoreConnection {
       return Optional.empty();
     }
     if (!(result instanceof List<?> replies) || replies.size() != commands.size()) {
-      throw new IOException("EXEC did not return a reply for each command");
+      throw new UnreadableAnswerException("EXEC did not return a reply for each command");
     }
     for (Object reply : replies) {
       if (reply instanceof RespConnection.ErrorReply error) {
@@ -341,7 +342,7 @@ final class RedisConnection implements StoreConnection {
     if (reply instanceof List<?> elements) {
       elements.forEach(element -> values.add(value(element)));
     } else if (reply != null) {
-      throw new IOException("not a list: " + reply);
+      throw new UnreadableAnswerException("not a list: " + reply);
     }
     return values;
   }

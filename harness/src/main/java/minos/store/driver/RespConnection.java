@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import minos.cluster.AnswerBuffer;
+import minos.cluster.UnreadableAnswerException;
 import minos.store.http.TlsSettings;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  * and the threads read their replies in the order in which they have sent.
  */
 final class RespConnection implements AutoCloseable {
-  private static final int BYTES_MAX = 1 << 26;
-
   private final Socket socket;
   private final InputStream in;
   private final OutputStream out;
@@ -124,11 +124,12 @@ final class RespConnection implements AutoCloseable {
     if (size < 0) {
       return null;
     }
-    byte[] bytes = in.readNBytes(size);
-    if (bytes.length < size || !line().isEmpty()) {
-      throw new EOFException("the reply is incomplete");
+    try (AnswerBuffer text = new AnswerBuffer()) {
+      if (!text.addFrom(in, size) || !line().isEmpty()) {
+        throw new EOFException("the reply is incomplete");
+      }
+      return text.take();
     }
-    return new String(bytes, StandardCharsets.UTF_8);
   }
 
   private @Nullable List<@Nullable Object> list(int size) throws IOException {
@@ -144,8 +145,8 @@ final class RespConnection implements AutoCloseable {
 
   private static int size(String text) throws IOException {
     long size = number(text);
-    if (size > BYTES_MAX) {
-      throw new IOException("a reply of %,d bytes or elements".formatted(size));
+    if (size > AnswerBuffer.BYTES_MAX) {
+      throw new UnreadableAnswerException(AnswerBuffer.TOO_LARGE);
     }
     return (int) size;
   }

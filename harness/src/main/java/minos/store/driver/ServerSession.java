@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import minos.cluster.Client.Completion;
+import minos.cluster.UnreadableAnswerException;
 import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
@@ -82,10 +83,16 @@ final class ServerSession {
 
   private Completion ended(Op.Type type, Op op, Exception why) {
     String words =
-        why instanceof DefiniteFailureException ? String.valueOf(why.getMessage()) : why.toString();
+        why instanceof DefiniteFailureException || why instanceof UnreadableAnswerException
+            ? String.valueOf(why.getMessage())
+            : why.toString();
     String error = words.lines().findFirst().orElse("");
-    return new Completion(
-        type, op.value(), new TreeMap<>(Map.of("error", error, "node", server.node())));
+    Completion completion =
+        new Completion(
+            type, op.value(), new TreeMap<>(Map.of("error", error, "node", server.node())));
+    return why instanceof UnreadableAnswerException
+        ? UnreadableAnswerException.mark(completion)
+        : completion;
   }
 
   private synchronized StoreConnection connection() throws Exception {

@@ -21,9 +21,6 @@ import java.util.concurrent.ConcurrentLinkedDeque;
  * then lack.
  */
 public final class HttpClientPool implements AutoCloseable {
-  /** The maximum size of a response. */
-  public static final int BYTES_MAX = 1 << 20;
-
   private final Map<String, Deque<HttpServerConnection>> idle = new ConcurrentHashMap<>();
   private final Set<HttpServerConnection> open = ConcurrentHashMap.newKeySet();
   private final Optional<TlsSettings> tls;
@@ -48,6 +45,7 @@ public final class HttpClientPool implements AutoCloseable {
   /**
    * @throws ConnectException if the request was not sent
    * @throws SocketTimeoutException if the whole response did not arrive in time
+   * @throws minos.cluster.UnreadableAnswerException if the response is too large
    */
   public Response send(Request request, Duration patience) throws IOException {
     Deque<HttpServerConnection> ofServer =

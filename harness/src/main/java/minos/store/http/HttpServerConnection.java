@@ -10,6 +10,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
+import minos.cluster.AnswerBuffer;
 import minos.store.http.HttpClientPool.Request;
 import minos.store.http.HttpClientPool.Response;
 import org.apache.hc.core5.http.ClassicHttpRequest;
@@ -102,18 +103,11 @@ final class HttpServerConnection implements AutoCloseable {
       ClassicHttpResponse response = EXECUTOR.execute(sent, http, context);
       in.expectBody();
       HttpEntity entity = response.getEntity();
-      byte[] body =
-          entity == null
-              ? new byte[0]
-              : entity.getContent().readNBytes(HttpClientPool.BYTES_MAX + 1);
-      if (body.length > HttpClientPool.BYTES_MAX) {
-        throw new IOException(
-            "the response has more than %,d bytes".formatted(HttpClientPool.BYTES_MAX));
-      }
+      String body = entity == null ? "" : AnswerBuffer.readAll(entity.getContent());
       isReusable = DefaultConnectionReuseStrategy.INSTANCE.keepAlive(sent, response, context);
       return new Response(
           response.getCode(),
-          new String(body, StandardCharsets.UTF_8),
+          body,
           entity == null || entity.isChunked() || entity.getContentLength() >= 0,
           Optional.ofNullable(response.getFirstHeader(HttpHeaders.LOCATION)).map(Header::getValue));
     } catch (HttpException e) {

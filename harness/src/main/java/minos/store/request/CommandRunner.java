@@ -2,15 +2,17 @@ package minos.store.request;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import minos.cluster.AnswerBuffer;
+import minos.cluster.UnreadableAnswerException;
 import minos.local.LocalProgram;
 import minos.process.OrphanProcessKiller;
 
@@ -37,10 +39,13 @@ record CommandRunner(Path folder) {
       CompletableFuture<String> text = reading(process.getInputStream());
       CompletableFuture<String> errors = reading(process.getErrorStream());
       if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (text.isCompletedExceptionally()) {
+          return failure(text.exceptionNow()); // It has ignored that its output was closed.
+        }
         return new RequestResult.NoAnswer(RequestSender.silence(limit));
       }
       long millis = OUTPUT_LIMIT.toMillis();
-      return answer(
+      return new RequestResult.Answer(
           process.exitValue(),
           text.get(millis, TimeUnit.MILLISECONDS),
           errors.get(millis, TimeUnit.MILLISECONDS));
@@ -48,8 +53,10 @@ record CommandRunner(Path folder) {
       return new RequestResult.NoAnswer(
           "it has ended, but left a program that keeps its output open; redirect the output of that"
               + " program");
-    } catch (IOException | ExecutionException e) {
-      return new RequestResult.NoAnswer(e.toString());
+    } catch (ExecutionException e) {
+      return failure(Objects.requireNonNullElse(e.getCause(), e));
+    } catch (IOException e) {
+      return failure(e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return new RequestResult.NoAnswer("interrupted");
@@ -58,22 +65,19 @@ record CommandRunner(Path folder) {
     }
   }
 
-  private static RequestResult answer(int exit, String text, String errors) {
-    return text.length() > RequestSender.ANSWER_MAX
-        ? new RequestResult.NoAnswer(
-            "the output has more than %,d bytes".formatted(RequestSender.ANSWER_MAX))
-        : new RequestResult.Answer(exit, text, errors);
+  private static RequestResult failure(Throwable cause) {
+    return cause instanceof UnreadableAnswerException
+        ? new RequestResult.TooLarge(String.valueOf(cause.getMessage()))
+        : new RequestResult.NoAnswer(cause.toString());
   }
 
-  /** Reads the output of a command, but only a little more than an answer may have. */
   private static CompletableFuture<String> reading(InputStream stream) {
     return CompletableFuture.supplyAsync(
         () -> {
           try (stream) {
-            return new String(
-                stream.readNBytes(RequestSender.ANSWER_MAX + 1), StandardCharsets.UTF_8);
+            return AnswerBuffer.readAll(stream);
           } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new CompletionException(e);
           }
         },
         task -> Thread.ofVirtual().start(task));

@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import minos.cluster.Client.Completion;
+import minos.cluster.UnreadableAnswerException;
 import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
@@ -78,6 +79,8 @@ public record RequestDescription(
     return switch (said) {
       case RequestResult.NotSent(String why) -> ended(Op.Type.FAIL, op, why, node);
       case RequestResult.NoAnswer(String why) -> doubtful(op, why, node);
+      case RequestResult.TooLarge(String why) ->
+          UnreadableAnswerException.mark(doubtful(op, why, node));
       case RequestResult.Answer answer -> understood(op, answer, node);
     };
   }
@@ -98,7 +101,7 @@ public record RequestDescription(
     try {
       return new Completion(Op.Type.OK, result(op, answer.text()), Map.of("node", node));
     } catch (JsonProcessingException | IllegalArgumentException e) {
-      return doubtful(op, answer + ", " + missing(), node);
+      return UnreadableAnswerException.mark(doubtful(op, answer + ", " + missing(), node));
     }
   }
 
@@ -107,14 +110,14 @@ public record RequestDescription(
         .map(place ->
             "which has no value at %s: correct 'value', or describe answers for missing keys with 'absent'"
                 .formatted(place.pointer()))
-        .orElse("which has no value");
+        .orElse("which has no value: describe such answers with 'ok', 'fail' or 'absent'");
   }
 
   private @Nullable Object result(Op op, String text) throws JsonProcessingException {
     return switch (StoreOperations.result(op)) {
       case NONE -> op.value();
       case NUMBER -> read(text);
-      case LIST -> list(text);
+      case LIST -> list(op, text);
       case JSON -> json(text);
       case OPTIONAL -> text.isBlank() ? op.value() : json(text);
     };
@@ -143,9 +146,12 @@ public record RequestDescription(
         : ClientProgramProtocol.exact(found);
   }
 
-  private Object list(String text) throws JsonProcessingException {
+  private Object list(Op op, String text) throws JsonProcessingException {
     JsonNode whole = JSON.readTree(text);
     JsonNode found = value.map(place -> whole.at(place.pointer())).orElse(whole);
+    if (op.f().equals("read") && (text.isBlank() || whole.isNull() || found.isNull())) {
+      return List.of(); // The key is absent.
+    }
     if (!found.isArray()) {
       throw new IllegalArgumentException("no list");
     }

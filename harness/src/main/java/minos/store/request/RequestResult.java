@@ -1,7 +1,6 @@
 package minos.store.request;
 
 import java.net.URI;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -13,6 +12,7 @@ public sealed interface RequestResult {
     return switch (this) {
       case NotSent(String why) -> why;
       case NoAnswer(String why) -> why;
+      case TooLarge(String why) -> why;
       case Answer answer -> answer.toString();
     };
   }
@@ -35,11 +35,12 @@ public sealed interface RequestResult {
 
     @Override
     public String toString() {
-      List<String> lines = (text + " " + errors).strip().lines().toList();
-      String first = lines.isEmpty() ? "" : lines.getFirst();
+      String whole = (text + " " + errors).strip();
       // Python names the error in its last line.
       String words =
-          first.startsWith("Traceback (most recent call last)") ? lines.getLast() : first;
+          whole.startsWith("Traceback (most recent call last)")
+              ? whole.substring(whole.lastIndexOf('\n') + 1)
+              : whole.lines().findFirst().orElse("");
       String quoted = words.length() > QUOTED_MAX ? words.substring(0, QUOTED_MAX) : words;
       return "answered " + status + (quoted.isEmpty() ? "" : ": " + quoted);
     }
@@ -50,4 +51,7 @@ public sealed interface RequestResult {
 
   /** There was no answer, so the request may have taken effect. */
   record NoAnswer(String why) implements RequestResult {}
+
+  /** There was an answer, which Minos has not read to its end. */
+  record TooLarge(String why) implements RequestResult {}
 }

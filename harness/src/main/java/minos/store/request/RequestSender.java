@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import minos.cluster.UnreadableAnswerException;
 import minos.store.http.HttpClientPool;
 import minos.store.http.TlsSettings;
 import minos.time.Polling;
@@ -30,7 +31,6 @@ public final class RequestSender implements AutoCloseable {
    */
   private static final Duration COMMAND_LIMIT = Duration.ofSeconds(5);
 
-  static final int ANSWER_MAX = HttpClientPool.BYTES_MAX;
   private static final int HOPS_MAX = 3;
 
   /** The time in which a dying server closes all its sockets, once it has closed one. */
@@ -121,6 +121,8 @@ public final class RequestSender implements AutoCloseable {
       }
     } catch (ConnectException e) {
       return new RequestResult.NotSent(words(e));
+    } catch (UnreadableAnswerException e) {
+      return new RequestResult.TooLarge(words(e));
     } catch (SocketTimeoutException e) {
       return new RequestResult.NoAnswer(silence(patience));
     } catch (IOException | IllegalArgumentException e) {

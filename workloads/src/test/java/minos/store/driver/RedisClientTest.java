@@ -47,6 +47,17 @@ class RedisClientTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"$67108865, true", ":7, true", "-ERR busy, false"})
+  void tells_a_reply_that_it_cannot_check_from_an_error(String reply, boolean isUnreadable)
+      throws Exception {
+    try (ScriptedRedisServer server = new ScriptedRedisServer(reply);
+        DriverRun run = new DriverRun(StoreProtocol.REDIS, server.address())) {
+      assertEquals(
+          isUnreadable, run.perform("set", "read", null).extra().containsKey("unreadable"));
+    }
+  }
+
   @Test
   void does_not_know_the_outcome_of_a_write_without_a_reply() throws Exception {
     try (ScriptedRedisServer server = new ScriptedRedisServer();

@@ -1,0 +1,25 @@
+package minos.cluster;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Thrown if a server has answered, but the answer is too large or shows no result. It may hide a
+ * violation, so it must not count as an ordinary failure.
+ */
+public final class UnreadableAnswerException extends IOException {
+  /** The field of a completion that follows such an answer. */
+  public static final String FIELD = "unreadable";
+
+  public UnreadableAnswerException(String message) {
+    super(message);
+  }
+
+  /** A copy of a completion with {@link #FIELD}. */
+  public static Client.Completion mark(Client.Completion completion) {
+    Map<String, Object> extra = new TreeMap<>(completion.extra());
+    extra.put(FIELD, true);
+    return new Client.Completion(completion.type(), completion.value(), extra);
+  }
+}
