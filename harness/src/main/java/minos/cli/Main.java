@@ -210,6 +210,7 @@ public final class Main {
     UsageMessageSpec usage = line.getCommandSpec().usageMessage();
     usage.sortOptions(false);
     usage.synopsisHeading("%nUsage: ");
+    OptionSections.applyTo(line.getCommandSpec());
     if (usage.exitCodeListHeading().isEmpty() && !usage.exitCodeList().isEmpty()) {
       usage.exitCodeListHeading("%nExit codes:%n");
     }

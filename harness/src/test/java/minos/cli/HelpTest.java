@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import minos.fault.NamedFaults;
 import minos.model.Models;
 import org.junit.jupiter.api.DisplayName;
@@ -12,6 +14,7 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
@@ -19,6 +22,8 @@ import picocli.CommandLine.Model.OptionSpec;
 @DisplayName("Help")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class HelpTest {
+  /** The long name in the first line of an option; its description is indented further. */
+  private static final Pattern OPTION = Pattern.compile("(?m)^ {2}(?:-\\w, | {4})--([a-z-]+)");
 
   @Test
   void of_minos_fits_on_one_screen_with_every_command_on_a_line() {
@@ -50,6 +55,43 @@ class HelpTest {
     }
     assertTrue(result.out().contains("Examples:"), result.out());
     assertEquals("", result.err());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "run, system program in nodes workload faults time seed runs report",
+    "suite, system program in nodes report budget night shard fail-fast list",
+    "check, model consistency checks initial fields explain html json lenient check-budget",
+    "hunt, system flaw workload faults nodes time budget runs seed json"
+  })
+  void shows_the_ten_main_options_before_the_others(String command, String main) {
+    String help = TestCommandLine.withDocker().run(command, "--help").out();
+
+    assertTrue(help.contains("Usage: minos " + command + " [OPTIONS]"), help);
+    String section = help.substring(help.indexOf("Main options:"), help.indexOf("Other options:"));
+    assertEquals(main, String.join(" ", optionsIn(section).toList()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"run", "suite", "check", "hunt"})
+  void shows_each_option_once_unless_it_has_no_effect(String command) {
+    CommandLine root = TestCommandLine.withDocker().commands();
+    List<String> effective =
+        root.getSubcommands().values().stream()
+            .filter(line -> line.getCommandName().equals(command))
+            .flatMap(line -> line.getCommandSpec().options().stream())
+            .map(option -> option.longestName().substring("--".length()))
+            .filter(name -> !name.equals("search"))
+            .sorted()
+            .toList();
+
+    String help = TestCommandLine.withDocker().run(command, "--help").out();
+
+    assertEquals(effective, optionsIn(help).sorted().toList());
+  }
+
+  private static Stream<String> optionsIn(String help) {
+    return OPTION.matcher(help).results().map(match -> match.group(1));
   }
 
   /** An option described in several lines has these breaks beside those of the terminal. */

@@ -84,6 +84,7 @@ public final class CheckBenchCommand implements Callable<Integer> {
   @Option(
       names = "--porcupine",
       paramLabel = "DIR",
+      hidden = true,
       description = "Replaced by --peer: measures only Minos, on the histories of --peer.")
   private @Nullable Path porcupine;
 

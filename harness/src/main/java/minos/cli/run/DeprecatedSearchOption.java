@@ -13,6 +13,7 @@ final class DeprecatedSearchOption {
   @Option(
       names = "--search",
       paramLabel = "random|feedback",
+      hidden = true,
       description = "Deprecated; has no effect.")
   private String search = "random";
 
