@@ -19,7 +19,7 @@ final class BugPage {
       The first use of a store takes up to two minutes more. A run can miss the bug, above all on a busy machine; the suite tries up to
       three times.
 
-      What Minos found in current versions, and nobody had reported, is on [a page of its own](../workloads/stores/findings/README.md).
+      Bugs in current versions, unreported as far as we know, are on [a page of their own](../workloads/stores/findings/README.md).
 
       """;
   private static final String TABLE =
