@@ -103,7 +103,7 @@ class LargeAnswerTest {
                 "--seed=1"));
 
     assertEquals(exitCode, result.exitCode(), result.text());
-    assertTrue(result.text().contains(message), result.text());
+    assertTrue(result.text().replaceAll("\\s+", " ").contains(message), result.text());
   }
 
   @ParameterizedTest

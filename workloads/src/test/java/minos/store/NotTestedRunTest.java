@@ -146,6 +146,21 @@ class NotTestedRunTest {
     assertEquals(ExitCode.INVALID, run.exitCode(), run.text());
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({"set, add", "counter, add", "list-append, append"})
+  void finds_an_object_that_is_absent_after_it_was_changed(String workload, String change)
+      throws IOException {
+    String store =
+        "command: sleep 100\n"
+            + "read: {command: 'false {key}', absent: 1}\n"
+            + "%s: {command: 'true {key} {value}'}";
+
+    EmbeddedCommandLine.Result run =
+        run(store.formatted(change), "--workload=" + workload, "--faults=none", "--fail-fast");
+
+    assertEquals(ExitCode.INVALID, run.exitCode(), run.text());
+  }
+
   @Test
   void names_the_workload_for_other_operations_and_is_unknown_if_there_is_none()
       throws IOException {

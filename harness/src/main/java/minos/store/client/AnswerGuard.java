@@ -53,7 +53,11 @@ public final class AnswerGuard implements Client {
     // The answers that arrive after the first must not interrupt the healing of the faults.
     boolean endsRun = extra.remove(UnreadableAnswerException.FIELD) != null && !closed;
     extra.computeIfPresent("error", (name, error) -> shortened(error.toString()));
-    Object value = mayShorten(op) ? shortenedIn(completion.value()) : completion.value();
+    Object result =
+        completion.type() == Op.Type.OK && completion.value() == null
+            ? ofAbsentKey(op)
+            : completion.value();
+    Object value = mayShorten(op) ? shortenedIn(result) : result;
     done.accept(new Completion(completion.type(), value, extra));
     if (endsRun) {
       throw new ClientContractViolationException(
@@ -64,6 +68,19 @@ public final class AnswerGuard implements Client {
                   op.key() == null ? "" : " " + op.key(),
                   extra.get("error")));
     }
+  }
+
+  /**
+   * What a read means that has found nothing. The models of sets, lists and counters take null for
+   * an unknown result, so a store that had lost such an object would pass.
+   */
+  private static @Nullable Object ofAbsentKey(Op op) {
+    return switch (op.f() + " " + StoreOperations.object(op)) {
+      case "read set", "read list", "read rows" -> List.of();
+      case "read counter" -> 0L;
+      case "read bank", "read monotonic" -> Map.of();
+      default -> null;
+    };
   }
 
   /** Whether a long text is wrong in its result, so that its end cannot change the verdict. */
