@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The default run of a described store")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("docker") // needs the packaged jar
 class ProvingGroundTest {
 
   private static final Path STORE = Path.of("proving-ground/python").toAbsolutePath();
@@ -63,9 +64,10 @@ class ProvingGroundTest {
 
   @Test
   @Tag("long")
+  @Tag("alone")
   void finds_no_violation_without_a_bug_and_lets_faults_follow_events() throws Exception {
     try (MinosProcess run = run("", "--time=30s")) {
-      assertTrue(Set.of(0, 2).contains(run.exit()), run.said());
+      assertEquals(0, run.exit(), run.said());
       List<String> events = run.json("faults.json").findValuesAsText("after");
       assertTrue(
           events.contains("write")
