@@ -96,7 +96,7 @@ record UntestedFaults(
           "add it to 'faults' there if the store should survive it");
     }
     if (topic.types().stream().noneMatch(support::canHit)) {
-      return entry(topic, "it may hit only a minority of the nodes", "use --nodes 3");
+      return entry(topic, "Minos does that only to a minority of the nodes", "use --nodes 3");
     }
     Optional<FaultType> usable =
         topic.types().stream().filter(type -> support.lacking(type).isEmpty()).findFirst();
