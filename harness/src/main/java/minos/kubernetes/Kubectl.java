@@ -47,7 +47,8 @@ public record Kubectl(String context, String namespace) {
     return LocalProgram.of("kubectl")
         .and(context.isEmpty() ? List.of() : List.of("--context", context))
         .and(namespace.isEmpty() ? List.of() : List.of("--namespace", namespace))
-        .and(words);
+        .and(words)
+        .detached();
   }
 
   /** Runs a command that must succeed, and returns its output with its warnings. */

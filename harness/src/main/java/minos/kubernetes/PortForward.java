@@ -86,7 +86,8 @@ final class PortForward implements AutoCloseable {
             Optional.of(
                 new ProgramDialogue(
                     LocalProgram.of("sh", "-c", TIED, "sh")
-                        .and(pod.portForward().and(pairs).words())));
+                        .and(pod.portForward().and(pairs).words())
+                        .detached()));
       }
     } catch (FaultNotInjected e) {
       // Clients are refused until the next attempt.

@@ -24,6 +24,16 @@ import java.util.stream.Stream;
  * @param environment variables in addition to those of Minos
  */
 public record LocalProgram(List<String> words, Path folder, Map<String, String> environment) {
+  /** The words before a program that give it a new session; macOS has perl, but no setsid. */
+  private static final List<String> NEW_SESSION =
+      find("setsid")
+          .map(setsid -> List.of(setsid.toString()))
+          .or(() ->
+              find("perl")
+                  .map(perl ->
+                      List.of(perl.toString(), "-MPOSIX", "-e", "setsid; exec @ARGV; exit 127")))
+          .orElse(List.of());
+
   public static LocalProgram of(String... words) {
     return of(List.of(words));
   }
@@ -73,6 +83,15 @@ public record LocalProgram(List<String> words, Path folder, Map<String, String> 
   public LocalProgram and(List<String> more) {
     return new LocalProgram(
         Stream.concat(words.stream(), more.stream()).toList(), folder, environment);
+  }
+
+  /**
+   * The same program in a session of its own, so that Ctrl-C in a terminal does not reach it and
+   * Minos can still use it to clean up. Ignoring the signal is not enough: ssh and kubectl install
+   * handlers of their own.
+   */
+  public LocalProgram detached() {
+    return new LocalProgram(NEW_SESSION, folder, environment).and(words);
   }
 
   /** For callers that choose where its streams go. */

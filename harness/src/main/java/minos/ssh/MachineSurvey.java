@@ -27,7 +27,7 @@ record MachineSurvey(Map<String, String> facts) {
 
   private static final Duration LIMIT = Duration.ofSeconds(15);
   private static final List<String> BASICS =
-      List.of("flock", "setsid", "setpriv", "timeout", "tar", "gzip", "find");
+      List.of("flock", "setsid", "setpriv", "timeout", "tar", "gzip", "find", "base64", "chroot");
 
   /**
    * For sh, since the machine may have no bash. Process 1 tells one boot of a container from the

@@ -1,7 +1,9 @@
 package minos.ssh;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,6 +20,7 @@ import minos.local.ShellText;
 final class SshConnection implements AutoCloseable {
   private static final Duration LOGIN_LIMIT = Duration.ofSeconds(15);
   private static final String CONNECTED = "minos: connected";
+  private static final int WORD_LENGTH_MAX = 1000;
 
   private final String destination;
   private final Path socket;
@@ -63,7 +66,23 @@ final class SshConnection implements AutoCloseable {
    */
   LocalProgram command(List<String> words) {
     return ssh("ControlMaster=no", "ProxyCommand=false", "ClearAllForwardings=yes")
-        .and("--", destination, ShellText.words(words));
+        .and("--", destination, forAnyShell(words));
+  }
+
+  /**
+   * A command line that means the same in sh, csh and fish, since sshd passes it to the login
+   * shell. They differ on newlines, backslashes and exclamation marks in quotes, and csh limits the
+   * length of a word.
+   */
+  static String forAnyShell(List<String> words) {
+    String line = ShellText.words(words);
+    if (line.length() <= WORD_LENGTH_MAX && !line.matches("(?s).*[\n\\\\!].*")) {
+      return line;
+    }
+    String encoded =
+        Base64.getMimeEncoder(WORD_LENGTH_MAX, new byte[] {' '})
+            .encodeToString(line.getBytes(StandardCharsets.UTF_8));
+    return "exec sh -c 'eval \"exec $(printf %s \"$@\" | base64 -d)\"' sh " + encoded;
   }
 
   /** Makes a port of the machine reachable at one of this machine. */
@@ -95,7 +114,8 @@ final class SshConnection implements AutoCloseable {
             "LogLevel=ERROR",
             "-o",
             "RemoteCommand=none")
-        .and(Stream.of(options).flatMap(option -> Stream.of("-o", option)).toList());
+        .and(Stream.of(options).flatMap(option -> Stream.of("-o", option)).toList())
+        .detached();
   }
 
   @Override

@@ -51,7 +51,7 @@ public record SshTunnel(Process ssh, URI socket, String host) {
     Path socket = folder.resolve("docker.sock");
     folder.toFile().deleteOnExit();
     socket.toFile().deleteOnExit(); // the last one named goes first
-    Process ssh = LocalProgram.of(words(engine, socket)).start();
+    Process ssh = LocalProgram.of(words(engine, socket)).detached().start();
     List<String> said = new ArrayList<>();
     BufferedReader output = ssh.inputReader();
     for (String line = output.readLine(); line != null; line = output.readLine()) {
