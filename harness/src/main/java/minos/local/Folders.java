@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -47,5 +48,12 @@ public final class Folders {
     } catch (IOException e) {
       // Others empty the folder of temporary files, too.
     }
+  }
+
+  /** The folder of Minos in the cache of this user, as the XDG specification has it. */
+  public static Path userCache(Map<String, String> environment) {
+    String cache = environment.getOrDefault("XDG_CACHE_HOME", "");
+    return (cache.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(cache))
+        .resolve("minos");
   }
 }

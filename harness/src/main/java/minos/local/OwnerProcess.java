@@ -13,6 +13,7 @@ import java.util.Optional;
  *
  * @param started start time in units of the operating system: on Linux clock ticks since boot,
  *     which do not change when a clock is set
+ * @param machine see {@link MachineIdentity#name}
  */
 public record OwnerProcess(long pid, long started, String machine) {
   private static final int START_FIELD = 22;
@@ -20,7 +21,7 @@ public record OwnerProcess(long pid, long started, String machine) {
   /** Returns this process. */
   public static OwnerProcess self() {
     long pid = ProcessHandle.current().pid();
-    return new OwnerProcess(pid, started(pid).orElse(0L), machineName());
+    return new OwnerProcess(pid, started(pid).orElse(0L), MachineIdentity.CURRENT.name());
   }
 
   /** Parses a {@link #label()}; empty for anything else. */
@@ -42,8 +43,9 @@ public record OwnerProcess(long pid, long started, String machine) {
 
   /** Whether the process has certainly ended; always false for another machine. */
   public boolean isGone() {
-    return machine.equals(machineName())
-        && started(pid).filter(start -> start == started).isEmpty();
+    return machine.equals(MachineIdentity.CURRENT.name())
+        ? started(pid).filter(start -> start == started).isEmpty()
+        : MachineIdentity.CURRENT.hasRebootedSince(machine);
   }
 
   private static Optional<Long> started(long pid) {
@@ -57,14 +59,6 @@ public record OwnerProcess(long pid, long started, String machine) {
           .filter(ProcessHandle::isAlive)
           .flatMap(process -> process.info().startInstant())
           .map(start -> start.getEpochSecond());
-    }
-  }
-
-  private static String machineName() {
-    try {
-      return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
-    } catch (IOException e) {
-      return System.getenv().getOrDefault("HOSTNAME", "localhost");
     }
   }
 }

@@ -31,10 +31,7 @@ public record KnossosInstaller(Path folder) {
 
   /** Creates an installer for a folder in the user's cache. */
   public static KnossosInstaller inCache(Map<String, String> environment) {
-    String cache = environment.getOrDefault("XDG_CACHE_HOME", "");
-    Path root =
-        cache.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(cache);
-    return new KnossosInstaller(root.resolve("minos").resolve("knossos"));
+    return new KnossosInstaller(Folders.userCache(environment).resolve("knossos"));
   }
 
   /** The class path of Knossos; empty if it was not fetched. */

@@ -37,11 +37,9 @@ public record StoreCache(Path root, String path) {
 
   /** The cache of this user, as the XDG specification has it. */
   public static StoreCache ofUser(Map<String, String> environment) {
-    String cache = environment.getOrDefault("XDG_CACHE_HOME", "");
-    Path folder =
-        cache.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(cache);
     return new StoreCache(
-        folder.toAbsolutePath().resolve("minos/stores"), environment.getOrDefault("PATH", ""));
+        Folders.userCache(environment).toAbsolutePath().resolve("stores"),
+        environment.getOrDefault("PATH", ""));
   }
 
   /** Why the packages cannot be fetched on this machine; empty if they can, or already were. */
