@@ -95,6 +95,16 @@ class FaultsInHistoryTest {
   }
 
   @Test
+  void stays_unproven_if_its_heal_has_disproven_it() {
+    runs.faults = "kill-one";
+    runs.system.disprovesKills = true;
+
+    FaultRecord first = runs.run().faults().getFirst();
+
+    assertEquals(List.of(false, true), List.of(first.proven(), first.healed()));
+  }
+
+  @Test
   void is_healed_after_the_load_if_it_is_still_in_force() {
     runs.faults = "pause-minority";
     runs.length = Duration.ofSeconds(3);

@@ -17,6 +17,7 @@ import minos.cluster.Client;
 import minos.cluster.Client.Completion;
 import minos.cluster.Cluster;
 import minos.cluster.Evidence;
+import minos.cluster.FaultDisproven;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Grudge;
 import minos.cluster.Network;
@@ -60,6 +61,7 @@ public final class MapSystem implements Cluster {
   boolean servesWhileDown;
   public boolean isUnkillable;
   public boolean isUnresumable;
+  boolean disprovesKills;
   public boolean isUnhealable;
   public boolean isSilentOnCuts;
   public int healsAsked;
@@ -270,8 +272,11 @@ public final class MapSystem implements Cluster {
     }
 
     @Override
-    public void start() {
+    public void start() throws FaultDisproven {
       state = State.RUNNING;
+      if (disprovesKills) {
+        throw new FaultDisproven(name + " has kept its writes");
+      }
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import minos.cluster.FaultDisproven;
 import minos.cluster.Roles;
 import minos.fault.Fault;
 import minos.fault.FaultExposure;
@@ -206,7 +207,9 @@ final class FaultLog {
                   was.fault(),
                   was.value(),
                   was.askedNanos(),
-                  was.injection(),
+                  outcome.errors().stream().anyMatch(FaultDisproven::isIn)
+                      ? was.injection().with(null, was.injection().evidence())
+                      : was.injection(),
                   new FaultRecord.Proof(
                       outcome.isWhole() ? witness.nanos() : null, outcome.evidence()),
                   Stream.concat(was.errors().stream(), outcome.errors().stream())
