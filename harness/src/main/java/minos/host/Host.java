@@ -26,6 +26,14 @@ public interface Host {
     return Set.of();
   }
 
+  /**
+   * The IPv4 addresses to which other nodes may send in order to reach it: its own, and those that
+   * are translated to that on the way.
+   */
+  default List<String> destinations() {
+    return List.of(address());
+  }
+
   /** The address from which it receives the packets of clients. */
   String clientAddress();
 
@@ -34,6 +42,15 @@ public interface Host {
 
   /** Runs a program with the files and the tools of the server, which may be very few. */
   CommandResult runBesideServer(Duration limit, String... words);
+
+  /**
+   * Leaves a script of sh with the host, which runs it like {@link #runBesideServer} if Minos is
+   * killed or cut off. Does nothing on a host without a guard.
+   */
+  default void addPendingHeal(String script) throws FaultNotInjected {}
+
+  /** Takes back {@link #addPendingHeal}. */
+  default void removePendingHeal(String script) throws FaultNotInjected {}
 
   /** Starts a program like {@link #run}, without waiting; it ends with the host at the latest. */
   void launch(List<String> words) throws FaultNotInjected;

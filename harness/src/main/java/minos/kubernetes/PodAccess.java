@@ -47,11 +47,14 @@ final class PodAccess implements RemoteAccess {
   }
 
   @Override
+  public boolean hasServerContainer() {
+    return true;
+  }
+
+  @Override
   public String pathOf(Path file) {
-    return "/proc/$(<"
-        + PodManifests.RUN_FOLDER
-        + "/supervisor)/root"
-        + ShellText.word(file.toString());
+    return "\"$(bash %1$s/node resolve /proc/$(<%1$s/supervisor)/root %2$s)\""
+        .formatted(PodManifests.RUN_FOLDER, ShellText.word(file.toString()));
   }
 
   LocalProgram portForward() {

@@ -3,6 +3,7 @@ package minos.ssh;
 import java.util.Optional;
 import minos.cluster.ClockSetting;
 import minos.cluster.Evidence;
+import minos.cluster.FaultDisproven;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.NodeClock;
 import minos.host.clock.PeriodicShift;
@@ -19,6 +20,9 @@ final class MachineClock implements NodeClock {
 
   private Optional<PeriodicShift> strobe = Optional.empty();
 
+  /** The offset of the jump that is in force, or 0. */
+  private long jump;
+
   MachineClock(RemoteHost host) throws FaultNotInjected {
     this.host = host;
     this.usual = host.clockOffsetMillis();
@@ -28,6 +32,7 @@ final class MachineClock implements NodeClock {
   public synchronized Evidence set(ClockSetting setting) throws FaultNotInjected {
     strobe.ifPresent(PeriodicShift::end);
     strobe = Optional.empty();
+    requireJumpHeld();
     return switch (setting) {
       case ClockSetting.Right() -> {
         String unused = host.control("restore_clock");
@@ -35,7 +40,9 @@ final class MachineClock implements NodeClock {
       }
       case ClockSetting.Jump(long millis) -> {
         shift(millis);
-        yield Evidence.of(verified(millis));
+        String seen = verified(millis);
+        jump = millis;
+        yield Evidence.of(seen);
       }
       case ClockSetting.Strobe(long millis, long period) -> {
         shift(millis);
@@ -46,6 +53,23 @@ final class MachineClock implements NodeClock {
       case ClockSetting.Rate any ->
           throw new FaultNotInjected(host.name() + ": the rate of its clocks cannot be changed");
     };
+  }
+
+  /** Guest tools and daemons that Minos does not know may set the clock back at any time. */
+  private void requireJumpHeld() throws FaultNotInjected {
+    long wanted = jump;
+    jump = 0;
+    // A new boot has the right time, and no such file.
+    if (wanted == 0 || !host.run("test -e " + host.folder() + "/boot-time").succeeded()) {
+      return;
+    }
+    long offset = offsetMillis();
+    if (Math.abs(offset - wanted) > Math.max(TOLERANCE_MILLIS, Math.abs(wanted) / 2)) {
+      String unused = host.control("restore_clock");
+      throw new FaultDisproven(
+          "%s: another program changed the clock offset from %+d ms to %+d ms during the fault; stop what sets the time there, such as the guest tools of a virtual machine"
+              .formatted(host.name(), wanted, offset));
+    }
   }
 
   private void shift(long millis) throws FaultNotInjected {

@@ -3,21 +3,18 @@ package minos.ssh;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import minos.cluster.ClockSetting;
+import minos.cluster.Evidence;
+import minos.cluster.FaultDisproven;
 import minos.cluster.FaultNotInjected;
-import minos.host.remote.RemoteAccess;
 import minos.host.remote.RemoteHost;
-import minos.local.CommandResult;
-import minos.local.LocalProgram;
+import minos.host.remote.StandInHost;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -28,45 +25,32 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class MachineClockTest {
   /**
-   * Stand-ins that keep the offset and the calls in files. The real date gets no -s, and has no
-   * right to it in a user namespace.
+   * Stand-ins that keep the offset and the calls in files. Like that of uutils 0.8, this date
+   * prints nanoseconds for %3N. The real one has no right to set the clock in a user namespace.
    */
   private static final String STAND_INS =
       """
+      real=${EPOCHREALTIME/[.,]/}
+      unset EPOCHREALTIME
+      EPOCHREALTIME=$((real / 1000 + $(<FOLDER/offset))).000
       date() {
-        local now=$(command date +%s%3N)
-        if [ "$1" = -s ]; then echo $((${2//[@.]/} - now)) >FOLDER/offset; else echo $((now + $(<FOLDER/offset))); fi
+        [ "$1" = -s ] || { command date +%s%N; return; }
+        [ ! -e FOLDER/refuses ] && echo $((${2//[@.]/} - real / 1000)) >FOLDER/offset
       }
       systemctl() { if [ $1 = is-active ]; then [ $3 = chrony ]; else echo "$@" >>FOLDER/calls; fi; }
-      export -f date systemctl
       """;
 
-  private static final LocalProgram ALONE = LocalProgram.of("unshare", "--map-root-user", "--net");
   private static final double USUAL_OFFSET = 5_000;
 
   @TempDir private Path folder = Path.of(".");
 
   private RemoteHost connect() throws Exception {
-    assumeTrue(ALONE.and("true").run(Duration.ofSeconds(10)).succeeded(), "needs user namespaces");
-    Files.writeString(folder.resolve("offset"), String.valueOf((long) USUAL_OFFSET));
-    RemoteHost host =
-        new RemoteHost(
-            "n1",
-            folder + "/run",
-            new RemoteAccess() {
-              @Override
-              public LocalProgram asRoot(String script) {
-                return ALONE.and(
-                    "bash", "-c", STAND_INS.replace("FOLDER", folder.toString()) + script);
-              }
+    return connect("");
+  }
 
-              @Override
-              public CommandResult runBesideServer(Duration limit, List<String> words) {
-                return ALONE.and(words).run(limit);
-              }
-            });
-    host.connect(new RemoteHost.Addresses("127.0.0.1", "127.0.0.1", OptionalInt.empty()));
-    return host;
+  private RemoteHost connect(String moreStandIns) throws Exception {
+    Files.writeString(folder.resolve("offset"), String.valueOf((long) USUAL_OFFSET));
+    return new StandInHost(folder, STAND_INS + moreStandIns).connect();
   }
 
   private double offset() throws IOException {
@@ -84,6 +68,34 @@ class MachineClockTest {
     assertEquals(USUAL_OFFSET, offset(), 2_000);
     assertEquals(
         List.of("stop chrony", "start chrony"), Files.readAllLines(folder.resolve("calls")));
+  }
+
+  @Test
+  void is_synchronised_again_even_if_it_cannot_be_set() throws Exception {
+    RemoteHost host = connect();
+    Files.createFile(folder.resolve("refuses"));
+
+    assertThrows(FaultNotInjected.class, () -> host.control("clock 60000"));
+    assertEquals(Optional.of("it is not healed: minos: the clock is not restored"), host.release());
+    assertEquals(
+        List.of("stop chrony", "start chrony"), Files.readAllLines(folder.resolve("calls")));
+  }
+
+  @Test
+  void fails_the_fault_if_another_program_has_undone_the_jump() throws Exception {
+    // This date is exact, since the jump must be proven within 100 ms on a busy machine, too.
+    RemoteHost host = connect("[ \"$1\" != clock ] || date() { echo 65000 >FOLDER/offset; }");
+    MachineClock clock = new MachineClock(host);
+    Evidence unused = clock.set(new ClockSetting.Jump(60_000));
+    Files.writeString(folder.resolve("offset"), "5000");
+
+    assertTrue(
+        assertThrows(FaultDisproven.class, () -> clock.set(new ClockSetting.Right()))
+            .toString()
+            .contains("another program changed the clock offset from +60000 ms"));
+    assertEquals(
+        List.of("stop chrony", "start chrony"), Files.readAllLines(folder.resolve("calls")));
+    assertEquals(Optional.empty(), host.release());
   }
 
   @Test

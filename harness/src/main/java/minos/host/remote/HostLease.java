@@ -6,6 +6,7 @@ import minos.cluster.FaultNotInjected;
 import minos.host.net.HostNetwork;
 import minos.local.ShellText;
 import minos.local.UniqueNumber;
+import minos.log.MinosLog;
 import minos.text.BundledText;
 import minos.time.Polling;
 
@@ -16,6 +17,7 @@ import minos.time.Polling;
 final class HostLease {
   static final Duration SILENCE_MAX = Duration.ofSeconds(20);
 
+  private static final MinosLog LOG = MinosLog.of(HostLease.class);
   private static final Duration BEAT = Duration.ofSeconds(1);
   private static final Duration LIMIT = Duration.ofSeconds(40);
 
@@ -36,21 +38,20 @@ final class HostLease {
       guard.close();
       throw new FaultNotInjected(answer.lastLine());
     }
+    unhealed(answer).ifPresent(line -> LOG.warn("an earlier run has left this: {}", line));
     Thread.ofPlatform().daemon().name("minos-lease").start(this::beat);
   }
 
   /** The guard gets a session of its own, so that it outlives the shell and keeps the lock. */
   private String script(boolean keepsData) {
     return """
+    umask 022
     mkdir -p %1$s && exec 8>%1$s.lock || exit
     flock -w 3 8 || { echo "another run of Minos uses it; wait for its end"; exit; }
     cd %1$s && printf %%s %2$s >node.new && printf %%s %3$s >heal || exit
     mv node.new node
-    rm -f first exit attached boot-time lease-*
+    bash %1$s/node recover %4$s
     echo %7$d >mark
-    bash ./node restore_clock
-    %4$s
-    bash heal >/dev/null 2>&1
     : >output && chmod 666 output && cd /
     setsid bash %1$s/node guard %5$s %6$d <&0 &
     wait
@@ -59,7 +60,7 @@ final class HostLease {
             folder,
             ShellText.word(BundledText.of(HostLease.class, "node.sh")),
             ShellText.word(HostNetwork.removal()),
-            keepsData ? "" : "rm -rf data",
+            keepsData ? "same-run" : "new-run",
             name,
             SILENCE_MAX.toSeconds(),
             UniqueNumber.next());
@@ -95,19 +96,22 @@ final class HostLease {
   Optional<String> end() {
     isOver = true;
     guard.endInput();
-    ProgramDialogue.Answer answer = guard.await("minos: ended", SILENCE_MAX);
+    ProgramDialogue.Answer answer = guard.await("minos: ended", LIMIT);
     guard.close();
     if (answer.line().isEmpty()) {
       return Optional.of(
           "it does not answer; it heals itself %d s after it last heard from Minos"
               .formatted(SILENCE_MAX.toSeconds()));
     }
+    return unhealed(answer).map(line -> "it is not healed: " + line);
+  }
+
+  private static Optional<String> unhealed(ProgramDialogue.Answer answer) {
     return answer
         .before()
         .lines()
         .filter(line -> HostNetwork.isLeft(line) || line.startsWith("minos: "))
-        .findFirst()
-        .map(line -> "it is not healed: " + line);
+        .findFirst();
   }
 
   /** Forgets a host that is gone. */

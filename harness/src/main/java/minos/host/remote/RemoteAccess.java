@@ -18,6 +18,11 @@ public interface RemoteAccess {
   /** See {@link minos.host.Host#runBesideServer}. */
   CommandResult runBesideServer(Duration limit, List<String> words);
 
+  /** Whether the server has other files and programs than the scripts of {@link #asRoot}. */
+  default boolean hasServerContainer() {
+    return false;
+  }
+
   /** The path under which scripts find a file that the server has under this one. */
   default String pathOf(Path file) {
     return ShellText.word(file.toString());

@@ -35,7 +35,16 @@ public final class RemoteHost implements Host {
   private volatile Set<String> allAddresses = Set.of();
 
   /** See the methods of {@link Host} with these names. */
-  public record Addresses(String address, String clientAddress, OptionalInt controlPort) {}
+  public record Addresses(
+      List<String> destinations, String clientAddress, OptionalInt controlPort) {
+    public Addresses(String address, String clientAddress, OptionalInt controlPort) {
+      this(List.of(address), clientAddress, controlPort);
+    }
+
+    public String address() {
+      return destinations.getFirst();
+    }
+  }
 
   private record Connection(HostLease lease, RemoteShells shells) {}
 
@@ -103,7 +112,12 @@ public final class RemoteHost implements Host {
 
   @Override
   public String address() {
-    return addresses.orElseThrow().address;
+    return addresses.orElseThrow().address();
+  }
+
+  @Override
+  public List<String> destinations() {
+    return addresses.orElseThrow().destinations;
   }
 
   @Override
@@ -163,7 +177,17 @@ public final class RemoteHost implements Host {
 
   /** Calls a function of {@code node.sh}. */
   public String control(String call) throws FaultNotInjected {
-    return output("exec bash " + folder + "/node " + call);
+    return output(controlCommand(call));
+  }
+
+  /** The command that calls a function of {@code node.sh}. */
+  String controlCommand(String call) {
+    return "exec bash " + folder + "/node " + call;
+  }
+
+  /** See {@link HostLease#guarded}. */
+  String guarded(String script) throws FaultNotInjected {
+    return connection().lease.guarded(script);
   }
 
   /** Runs a script with a file of this machine as its input. */
@@ -178,11 +202,7 @@ public final class RemoteHost implements Host {
 
   private void transfer(String script, Optional<Path> input, Optional<Path> output)
       throws FaultNotInjected {
-    String unused =
-        require(
-            access
-                .asRoot(connection().lease.guarded(script))
-                .transfer(TRANSFER_LIMIT, input, output));
+    String unused = require(access.asRoot(guarded(script)).transfer(TRANSFER_LIMIT, input, output));
   }
 
   /** The program that prints the output of the server until the lease ends. */
@@ -194,7 +214,17 @@ public final class RemoteHost implements Host {
 
   @Override
   public CommandResult runBesideServer(Duration limit, String... words) {
-    return access.runBesideServer(limit, List.of(words));
+    return new ServerCommands(this).run(limit, List.of(words));
+  }
+
+  @Override
+  public void addPendingHeal(String script) throws FaultNotInjected {
+    new ServerCommands(this).addPendingHeal(script);
+  }
+
+  @Override
+  public void removePendingHeal(String script) throws FaultNotInjected {
+    new ServerCommands(this).removePendingHeal(script);
   }
 
   @Override
@@ -235,7 +265,7 @@ public final class RemoteHost implements Host {
     long offset = 0;
     for (int reading = 0; reading < CLOCK_READINGS; reading++) {
       long before = WallClock.system().now().toEpochMilli();
-      long there = Long.parseLong(output("date +%s%3N"));
+      long there = Long.parseLong(output("echo ${EPOCHREALTIME/[.,]/}")) / 1000;
       long took = WallClock.system().now().toEpochMilli() - before;
       if (took < quickest) {
         quickest = took;

@@ -8,7 +8,6 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Node.State;
 import minos.cluster.StoredFiles;
 import minos.host.HostNode;
-import minos.local.CommandResult;
 
 /** A node on a {@link RemoteHost}. It is attached unless it is given a {@link ServerLaunch}. */
 public class RemoteNode extends HostNode {
@@ -17,7 +16,7 @@ public class RemoteNode extends HostNode {
   private final RemoteOutput output;
   private final Path scratch;
   private volatile boolean isNewHost;
-  private volatile int attachedPort;
+  private volatile Optional<AttachedServer> attached = Optional.empty();
 
   /**
    * @param local a folder of this machine for its temporary files
@@ -62,8 +61,10 @@ public class RemoteNode extends HostNode {
   /** Whoever runs an attached server may have restarted it. */
   @Override
   public void pause() throws FaultNotInjected {
-    if (isAttached() && !findProcess(attachedPort)) {
-      throw new FaultNotInjected(name() + " has no process at port " + attachedPort);
+    Optional<String> obstacle =
+        attached.isPresent() ? attached.get().pauseObstacle() : Optional.empty();
+    if (obstacle.isPresent()) {
+      throw new FaultNotInjected(obstacle.get());
     }
     super.pause();
   }
@@ -77,14 +78,12 @@ public class RemoteNode extends HostNode {
     return process.launch().isEmpty();
   }
 
-  /**
-   * Finds the process of an attached server; returns whether Minos can pause it. Process 1 ignores
-   * that signal.
-   */
-  public boolean findProcess(int port) throws FaultNotInjected {
-    attachedPort = port;
-    CommandResult found = remote.run("bash " + remote.folder() + "/node attach " + port);
-    return found.succeeded() && !found.output().strip().equals("1");
+  /** Sets where its server, which somebody else runs, listens. */
+  AttachedServer attach(String address, int port) {
+    // The address of a pod changes when that is deleted.
+    Optional<String> fixed = Optional.of(address).filter(it -> !it.equals(remote.address()));
+    attached = Optional.of(new AttachedServer(remote, fixed, port));
+    return attached.get();
   }
 
   @Override

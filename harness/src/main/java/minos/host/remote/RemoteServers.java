@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -120,16 +121,19 @@ public abstract class RemoteServers extends HostServers<RemoteNode> {
         inside.node(), inside.number(), address, inside.data(), ports, ports, inside.optional());
   }
 
-  /** Finds the processes of attached servers, so that they can be paused. */
+  /** Finds the processes of attached servers, and leaves out the faults that would miss them. */
   public void findProcesses(List<ServerLocation> servers) throws ClusterFailed {
     try {
       for (ServerLocation server : servers) {
-        int port = server.ports().values().iterator().next();
-        if (!node(server.node()).findProcess(port)) {
-          lack(
-              "Minos does not see the process at port %d of %s, or that is process 1; a pod needs shareProcessNamespace"
-                  .formatted(port, server.node()),
-              Capability.PAUSE);
+        RemoteNode node = node(server.node());
+        Collection<Integer> ports = server.ports().values();
+        AttachedServer attached = node.attach(server.address(), ports.iterator().next());
+        attached.pauseObstacle().ifPresent(why -> lack(why, Capability.PAUSE));
+        // The containers of a pod share its network.
+        if (!node.host().access().hasServerContainer()) {
+          attached
+              .networkObstacle(ports)
+              .ifPresent(why -> NETWORK_FAULTS.forEach(fault -> lack(why, fault)));
         }
       }
     } catch (FaultNotInjected e) {

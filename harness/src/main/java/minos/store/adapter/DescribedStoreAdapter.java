@@ -296,7 +296,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   @Override
   public void close() {
-    if (store.attached().isPresent()) {
+    if (store.attached().isPresent() || !setup.keep()) {
       ownFaults.healRest();
     }
     leaders.values().forEach(LeaderWatch::close);

@@ -27,6 +27,8 @@ final class FaultCommandInjector implements CustomFaults {
    */
   private static final Duration PROOF_LIMIT = Duration.ofSeconds(10);
 
+  private static final MinosLog LOG = MinosLog.of(FaultCommandInjector.class);
+
   private final StoreDescription store;
   private final ServerShell shell;
   private final Set<Unhealed> unhealed = ConcurrentHashMap.newKeySet();
@@ -38,25 +40,39 @@ final class FaultCommandInjector implements CustomFaults {
     this.shell = shell;
   }
 
-  /** Heals what an aborted run has left, for servers that outlive it. */
+  /** Heals what an aborted run has left, since a command may have changed more than the server. */
   void healRest() {
     for (Unhealed each : List.copyOf(unhealed)) {
-      if (unhealed.remove(each)) {
-        MinosLog.of(FaultCommandInjector.class)
-            .warn("{}: {}", each.node, shell.run(each.heal, each.node));
+      try {
+        if (unhealed.remove(each)) {
+          LOG.warn("{}", runHeal(each));
+        }
+      } catch (FaultNotInjected e) {
+        LOG.warn("not healed: {}", e.getMessage());
       }
     }
+  }
+
+  private String runHeal(Unhealed fault) throws FaultNotInjected {
+    String seen = evidence(shell.run(fault.heal, fault.node), fault.node);
+    unhealed.remove(fault);
+    shell.removePendingHeal(fault.heal, fault.node);
+    return seen;
   }
 
   @Override
   public Evidence inject(String fault, Node node) throws FaultNotInjected {
     FaultCommand described = described(fault, node);
-    described.heal().ifPresent(heal -> unhealed.add(new Unhealed(heal, node.name())));
+    if (described.heal().isPresent()) {
+      shell.addPendingHeal(described.heal().get(), node.name());
+      unhealed.add(new Unhealed(described.heal().get(), node.name()));
+    }
     if (described.crashes()) {
       node.mayEnd(true);
     }
     List<String> seen =
-        new ArrayList<>(List.of(evidence(shell.run(described.command(), node.name()), node)));
+        new ArrayList<>(
+            List.of(evidence(shell.run(described.command(), node.name()), node.name())));
     if (described.proof().isPresent()) {
       seen.add(proven(described.proof().get(), node));
     }
@@ -75,9 +91,8 @@ final class FaultCommandInjector implements CustomFaults {
     Optional<TextTemplate> heal = described.heal();
     seen.add(
         heal.isPresent()
-            ? evidence(shell.run(heal.get(), node.name()), node)
+            ? runHeal(new Unhealed(heal.get(), node.name()))
             : node.name() + ": " + fault + " has ended");
-    heal.ifPresent(command -> unhealed.remove(new Unhealed(command, node.name())));
     return new Evidence(seen);
   }
 
@@ -98,13 +113,14 @@ final class FaultCommandInjector implements CustomFaults {
               }
               return last[0].succeeded();
             });
-    return "proof: " + evidence(last[0], node);
+    return "proof: " + evidence(last[0], node.name());
   }
 
-  private static String evidence(ServerShell.Finished command, Node node) throws FaultNotInjected {
+  private static String evidence(ServerShell.Finished command, String node)
+      throws FaultNotInjected {
     if (!command.succeeded()) {
-      throw new FaultNotInjected(node.name() + ": " + command);
+      throw new FaultNotInjected(node + ": " + command);
     }
-    return node.name() + ": " + command;
+    return node + ": " + command;
   }
 }

@@ -3,6 +3,7 @@ package minos.store.adapter;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import minos.cluster.FaultNotInjected;
 import minos.host.Host;
 import minos.host.cluster.ServerLocation;
 import minos.local.CommandResult;
@@ -24,8 +25,7 @@ record HostShell(
     if (host.isEmpty()) {
       return machine.run(command, node);
     }
-    String text =
-        command.asScript().fill(Placeholders.values(LocalServerShell.server(servers, node)));
+    String text = script(command, node);
     // A command may fail like a missing shell, so that is found out first.
     if (host.get().runBesideServer(LocalServerShell.LIMIT, "sh", "-c", ":").lacksProgram()) {
       return command.placeholders().contains(Placeholders.DATA)
@@ -38,5 +38,25 @@ record HostShell(
         text,
         result.succeeded() ? "" : "exit code " + result.exit(),
         Finished.quoted(result.output()));
+  }
+
+  @Override
+  public void addPendingHeal(TextTemplate heal, String node) throws FaultNotInjected {
+    Optional<Host> host = hosts.apply(node);
+    if (host.isPresent()) {
+      host.get().addPendingHeal(script(heal, node));
+    }
+  }
+
+  @Override
+  public void removePendingHeal(TextTemplate heal, String node) throws FaultNotInjected {
+    Optional<Host> host = hosts.apply(node);
+    if (host.isPresent()) {
+      host.get().removePendingHeal(script(heal, node));
+    }
+  }
+
+  private String script(TextTemplate command, String node) {
+    return command.asScript().fill(Placeholders.values(LocalServerShell.server(servers, node)));
   }
 }

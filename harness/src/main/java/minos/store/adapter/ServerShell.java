@@ -1,5 +1,6 @@
 package minos.store.adapter;
 
+import minos.cluster.FaultNotInjected;
 import minos.store.request.TextTemplate;
 
 /** Runs the shell commands of a store description for one of the servers. */
@@ -11,6 +12,12 @@ interface ServerShell {
    * @param node name of the server
    */
   Finished run(TextTemplate command, String node);
+
+  /** See {@link minos.host.Host#addPendingHeal}. */
+  default void addPendingHeal(TextTemplate heal, String node) throws FaultNotInjected {}
+
+  /** See {@link minos.host.Host#removePendingHeal}. */
+  default void removePendingHeal(TextTemplate heal, String node) throws FaultNotInjected {}
 
   /**
    * A command that has ended.

@@ -1,0 +1,104 @@
+package minos.host.remote;
+
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+import minos.cluster.FaultNotInjected;
+import minos.local.CommandResult;
+import minos.local.ShellText;
+import minos.log.MinosLog;
+import minos.text.Sha256;
+
+/** Runs the commands of a store description on a host, and hands their heals to its guard. */
+record ServerCommands(RemoteHost host) {
+  private static final MinosLog LOG = MinosLog.of(ServerCommands.class);
+  private static final Duration LIMIT = Duration.ofSeconds(15);
+
+  /** Lets the host end a command first; killing ssh or kubectl would leave it running. */
+  private static final Duration ANSWER_DELAY_MAX = Duration.ofSeconds(3);
+
+  /** As {@link HostLease#guarded} exits. */
+  private static final int NOT_LEASED = 125;
+
+  private static final String CONTEXT_MARK = "minos: context\n";
+
+  /** Prints how a command runs: its container, user, groups and variables. Needs only sh. */
+  private static final String CONTEXT =
+      """
+      printf %%s '%s'
+      read -r line </proc/self/mountinfo && printf '%%s\\n' "$line"
+      while read -r key first rest; do
+        case $key in Uid:) printf %%s: "$first" ;; Gid:) echo "$first" ;; Groups:) echo $first $rest ;; esac
+      done </proc/self/status
+      export PWD && export -p
+      """
+          .formatted(CONTEXT_MARK);
+
+  /** See {@link minos.host.Host#runBesideServer}. */
+  CommandResult run(Duration limit, List<String> words) {
+    try {
+      return host.access()
+          .runBesideServer(
+              limit.plus(ANSWER_DELAY_MAX),
+              limited("timeout -k 1 " + Math.max(1, limit.toSeconds()), words));
+    } catch (FaultNotInjected e) {
+      return new CommandResult(NOT_LEASED, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private List<String> limited(String timeout, List<String> words) throws FaultNotInjected {
+    if (!host.access().hasServerContainer()) {
+      // The guard waits for it, so it cannot take effect after its heal.
+      return shell("bash", host.guarded(timeout + " \"$@\" 9<&-; exit"), words);
+    }
+    // An image may have neither timeout nor sh.
+    return words.getFirst().equals("sh")
+        ? shell(
+            "sh",
+            "%1$s sh -c : 2>/dev/null && exec %1$s \"$@\"; exec \"$@\"".formatted(timeout),
+            words)
+        : words;
+  }
+
+  private static List<String> shell(String shell, String script, List<String> arguments) {
+    return Stream.concat(Stream.of(shell, "-c", script, shell), arguments.stream()).toList();
+  }
+
+  /** See {@link minos.host.Host#addPendingHeal}, and {@code run_heal} of {@code node.sh}. */
+  void addPendingHeal(String script) throws FaultNotInjected {
+    CommandResult context = run(LIMIT, List.of("sh", "-c", CONTEXT));
+    if (context.lacksProgram()) {
+      return; // Without a shell there, the commands run on this machine.
+    }
+    int mark = context.output().indexOf(CONTEXT_MARK);
+    if (!context.succeeded() || mark < 0) {
+      throw new FaultNotInjected(host.name() + ": its shell " + context.failure());
+    }
+    String[] lines = context.output().substring(mark + CONTEXT_MARK.length()).split("\n", 4);
+    String container = host.access().hasServerContainer() ? lines[0] : "";
+    if (!host.run(host.controlCommand("root_of " + ShellText.word(container))).succeeded()) {
+      LOG.warn(
+          "{}: the pod has no shareProcessNamespace, so if Minos is killed now, run this there: {}",
+          host.name(),
+          script);
+      return;
+    }
+    String text =
+        "%s\n%s\n%s\ncommand eval %s 2>/dev/null; cd \"$PWD\" || exit\n%s\n"
+            .formatted(container, lines[1], lines[2], ShellText.word(lines[3]), script);
+    // The variables may have passwords.
+    String unused =
+        host.output(
+            "umask 077; mkdir -p %s/heals && printf %%s %s >%s && sync %3$s %1$s/heals"
+                .formatted(host.folder(), ShellText.word(text), file(script)));
+  }
+
+  void removePendingHeal(String script) throws FaultNotInjected {
+    String unused = host.output("rm -f " + file(script));
+  }
+
+  private String file(String script) {
+    return host.folder() + "/heals/" + HexFormat.of().formatHex(Sha256.of(script));
+  }
+}
