@@ -4,48 +4,41 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import minos.cluster.FaultDisproven;
 import minos.cluster.FaultNotInjected;
 import minos.host.remote.RemoteHost;
 import minos.host.remote.RemoteNode;
-import minos.local.CommandResult;
 import minos.time.Polling;
 
 /** A node on a machine, which may lose its power. */
 final class MachineNode extends RemoteNode {
-  private static final Duration COMMAND_LIMIT = Duration.ofMinutes(1);
-  private static final Duration OFF_LIMIT = Duration.ofSeconds(30);
-  private static final Duration BOOT_LIMIT = Duration.ofMinutes(5);
-
   /** Between logins, since many in a short time set off guards against intruders. */
   private static final Duration LOGIN_PAUSE = Duration.ofSeconds(2);
 
   private final Machine machine;
-  private volatile Optional<PowerSwitch> power = Optional.empty();
-  private boolean isOff;
+  private final UnsyncedFiles unsynced;
+  private volatile Optional<PowerCycle> power = Optional.empty();
 
   MachineNode(String name, Machine machine, Path local) throws IOException {
     super(new RemoteHost(name, Machines.RUN_FOLDER, machine), local);
     this.machine = machine;
+    this.unsynced = new UnsyncedFiles(super.host());
   }
 
   void use(PowerSwitch commands) {
-    power = Optional.of(commands);
+    power = Optional.of(new PowerCycle(name(), commands, this::answers, PowerCycle.Limits.USUAL));
   }
 
-  /** The machine must fall silent now, and return with a new boot later. */
+  /** The machine must fall silent now, and return later without what it had not synced. */
   @Override
   public synchronized void losePower() throws FaultNotInjected {
-    PowerSwitch commands =
-        power.orElseThrow(() -> new FaultNotInjected(name() + " has no 'power'"));
-    expectEnd();
-    CommandResult result = commands.off().run(COMMAND_LIMIT);
-    // Its exit code says little: a reboot through ssh breaks its own connection.
-    if (!Polling.until(OFF_LIMIT, () -> !answers())) {
-      throw new FaultNotInjected(
-          "%s still answers after the command 'off', which %s"
-              .formatted(name(), result.succeeded() ? "succeeded" : result.failure()));
+    PowerCycle cycle = power.orElseThrow(() -> new FaultNotInjected(name() + " has no 'power'"));
+    if (cycle.isOff()) {
+      return;
     }
-    isOff = true;
+    expectEnd();
+    unsynced.startWriting();
+    cycle.switchOff();
     host().forget();
   }
 
@@ -55,32 +48,25 @@ final class MachineNode extends RemoteNode {
 
   @Override
   public synchronized void start() throws FaultNotInjected {
-    if (isOff) {
-      String before = machine.survey().boot();
+    boolean wasOff = power.filter(PowerCycle::isOff).isPresent();
+    String before = machine.survey().boot();
+    if (wasOff) {
       switchOn();
-      isOff = false;
-      connect(machine.addresses());
-      if (machine.survey().boot().equals(before)) {
-        throw new FaultNotInjected(
-            name() + " has not booted since the command 'off', so it has not lost its power");
-      }
     }
     super.start();
+    if (wasOff) {
+      if (machine.survey().boot().equals(before)) {
+        throw new FaultDisproven(
+            name() + " has not booted since the command 'off', so it has not lost its power");
+      }
+      unsynced.requireLoss();
+    }
   }
 
   private void switchOn() throws FaultNotInjected {
-    Optional<CommandResult> failed =
-        power
-            .flatMap(PowerSwitch::on)
-            .map(on -> on.run(COMMAND_LIMIT))
-            .filter(result -> !result.succeeded());
-    if (failed.isPresent()) {
-      throw new FaultNotInjected(name() + ": the command 'on' " + failed.get().failure());
-    }
-    if (!Polling.until(BOOT_LIMIT, this::logsIn)) {
-      throw new FaultNotInjected(
-          name() + " has not returned within " + BOOT_LIMIT.toMinutes() + " minutes");
-    }
+    host().forget();
+    power.orElseThrow().switchOn(this::logsIn);
+    connect(machine.addresses());
   }
 
   private boolean logsIn() {
@@ -97,9 +83,11 @@ final class MachineNode extends RemoteNode {
   @Override
   public synchronized Optional<String> release() {
     try {
-      if (isOff) {
+      if (power.filter(PowerCycle::isOffInTheEnd).isPresent()) {
         switchOn();
-        connect(machine.addresses());
+      }
+      if (power.isPresent() && host().isConnected()) {
+        unsynced.remove();
       }
     } catch (FaultNotInjected e) {
       return super.release().or(() -> Optional.ofNullable(e.getMessage()));

@@ -260,15 +260,17 @@ class MachinesRunTest {
     }
   }
 
+  /** A container that is killed keeps its page cache, so 'off' has to imitate the loss. */
   @ParameterizedTest
   @Tag("nightly")
-  @CsvSource({"docker kill, 0, 1 proven", "true, 2, still answers"})
-  void proves_a_power_loss(String off, int exit, String said) throws Exception {
+  @CsvSource({"truncate -s 0, 0, 1 proven", "sync, 2, has kept all writes"})
+  void proves_a_power_loss(String loss, int exit, String said) throws Exception {
+    String off = "docker exec %2$s %1$s /var/lib/minos/run/unsynced/1; docker kill %2$s";
     MinosProcess.Ended run =
         run(
             separateServers(
-                    "power: {off: '%s %s', on: 'docker start %2$s'}\n"
-                        .formatted(off, machines.container("{host}")))
+                    ("power: {off: '" + off + "', on: 'docker start %2$s'}\n")
+                        .formatted(loss, machines.container("{host}")))
                 + " --hosts m1 --time 8s --faults power-loss-one");
 
     assertEquals(exit, run.exit(), run.said());

@@ -9,7 +9,7 @@ import minos.store.request.TextTemplate;
  *
  * @param copy files and folders beside the description; empty if the file names none
  * @param install script that runs once on each machine, as root
- * @param off command that switches a machine off, or reboots it
+ * @param off command that cuts the power of a machine, or resets it
  * @param on command that switches it on again
  */
 public record MachineSetup(

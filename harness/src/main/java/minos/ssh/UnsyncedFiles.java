@@ -1,0 +1,41 @@
+package minos.ssh;
+
+import java.util.List;
+import minos.cluster.FaultDisproven;
+import minos.cluster.FaultNotInjected;
+import minos.host.remote.RemoteHost;
+
+/**
+ * Proves a power loss by files that were not synced. A new boot alone does not: a reboot or a
+ * shutdown flushes the disks, and so hides a missing fsync.
+ */
+record UnsyncedFiles(RemoteHost host) {
+  private String folder() {
+    return host.folder() + "/unsynced";
+  }
+
+  /** They are written until the machine goes down, so that one is new however long that takes. */
+  void startWriting() throws FaultNotInjected {
+    String unused = host.output("mkdir -p %1$s && sync %1$s/..".formatted(folder()));
+    host.launch(List.of("bash", host.folder() + "/node", "write_unsynced"));
+    unused = host.output("until [ -e %s/2 ]; do sleep 0.02; done".formatted(folder()));
+  }
+
+  /** Requires that one of them has lost its content, and removes them. */
+  void requireLoss() throws FaultNotInjected {
+    boolean isLost = !host.output("grep -rLx x " + folder() + " 2>/dev/null; true").isEmpty();
+    remove();
+    if (!isLost) {
+      throw new FaultDisproven(
+          host.name()
+              + " has kept all writes that were not synced, so a missing fsync cannot show; 'off'"
+              + " must cut the power, as virsh destroy does, and not reboot or shut down");
+    }
+  }
+
+  void remove() throws FaultNotInjected {
+    // The writer may add a file to a folder that is being emptied, but not to one that has moved.
+    String unused =
+        host.output("! mv %1$s %1$s.old 2>/dev/null || rm -r %1$s.old".formatted(folder()));
+  }
+}
