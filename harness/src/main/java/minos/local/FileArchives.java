@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Packs files of this machine for another one, with tar. */
@@ -54,10 +55,9 @@ public final class FileArchives {
    */
   public static void pack(Path folder, List<String> files, Path archive) throws IOException {
     require(
-        LocalProgram.of("tar", "-cf", archive.toString(), "-T", "/dev/null", "--")
-            .and(files)
+        LocalProgram.of("tar", "-cf", archive.toString(), "--null", "-T", "-")
             .in(folder)
-            .run(LIMIT));
+            .run(LIMIT, files.stream().map(file -> file + "\0").collect(Collectors.joining())));
   }
 
   public static void unpack(Path archive, Path folder) throws IOException {

@@ -153,17 +153,33 @@ public final class Machines extends RemoteServers {
     }
   }
 
-  /** Puts the files of a store on the machines of some nodes. */
-  public void install(MachineInstallation installation, List<String> names, StartProgress progress)
+  /**
+   * Puts the files of a store on the machines of some nodes.
+   *
+   * @param refusesRoot see {@link #use(String, ServerLaunch, boolean)}
+   */
+  public void install(
+      MachineInstallation installation,
+      List<String> names,
+      boolean refusesRoot,
+      StartProgress progress)
       throws FaultNotInjected {
     installation.ensureOn(
-        names.stream().map(name -> node(name).host()).toList(),
+        names.stream()
+            .map(name -> new MachineInstallation.Target(node(name).host(), user(name, refusesRoot)))
+            .toList(),
         local.resolve("files.tar"),
         progress);
     names.forEach(name ->
         machine(name)
             .enterServerBy(
-                "cd %s; PATH=$PWD/.minos/bin:$PATH".formatted(installation.remoteFolder())));
+                "cd %s; PATH=$PWD/.minos/bin:$PATH"
+                    .formatted(installation.remoteFolder(node(name).host()))));
+  }
+
+  private String user(String node, boolean refusesRoot) {
+    MachineSurvey survey = machine(node).survey();
+    return survey.isRoot() && refusesRoot ? NOBODY : survey.user();
   }
 
   /**
@@ -172,8 +188,7 @@ public final class Machines extends RemoteServers {
    * @param refusesRoot whether it runs as nobody if that is root
    */
   public void use(String node, ServerLaunch launch, boolean refusesRoot) throws FaultNotInjected {
-    MachineSurvey survey = machine(node).survey();
-    String user = survey.isRoot() && refusesRoot ? NOBODY : survey.user();
+    String user = user(node, refusesRoot);
     String[] ids = user.split(":", 2);
     String unused =
         node(node).host().output("mkdir -p %1$s && chown %2$s %1$s".formatted(DATA, user));

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -142,8 +143,13 @@ record RaftKvWorlds(Setup setup, Time time) {
     try {
       machines.install(
           new MachineInstallation(
-              "raft-kv", ImageBuildContext.fingerprint(), RaftKvWorlds::pack, INSTALL),
+              "raft-kv",
+              ImageBuildContext.fingerprint(),
+              RaftKvWorlds::pack,
+              Optional.empty(),
+              INSTALL),
           setup.nodes(),
+          false,
           setup.progress());
       String events = Machines.DATA + "/events.jsonl";
       String data = Machines.DATA + "/store";

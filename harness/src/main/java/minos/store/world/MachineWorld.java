@@ -125,7 +125,11 @@ public final class MachineWorld implements StoreWorld {
               role.optionalPorts()));
     }
     for (RoleDescription role : store.roles()) {
-      machines.install(installation(store, role), role.nodes(), setup.progress());
+      machines.install(
+          installation(store, role),
+          role.nodes(),
+          role.server().program().refusesRoot(),
+          setup.progress());
     }
     ClusterPlaceholders cluster = new ClusterPlaceholders(store, inside, machines.fromHere(inside));
     Upgrade use =
@@ -198,9 +202,10 @@ public final class MachineWorld implements StoreWorld {
     Function<TextTemplate, LocalProgram> command =
         text ->
             StoreCommandFactory.of(
-                List.of("sh", "-c", text.asScript().fill(values)),
-                cluster.store().source().folder(),
-                Map.of());
+                    List.of("sh", "-c", text.asScript().fill(values)),
+                    cluster.store().source().folder(),
+                    Map.of())
+                .detached();
     return machine.off().map(off -> new PowerSwitch(command.apply(off), machine.on().map(command)));
   }
 }
