@@ -275,7 +275,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
               return last[0].unproven(inForce).isEmpty();
             });
     if (!proven) {
-      throw new FaultNotInjected(String.join("; ", last[0].unproven(inForce)));
+      throw new FaultNotInjected(last[0].failure(inForce));
     }
     return last[0].observations(inForce);
   }

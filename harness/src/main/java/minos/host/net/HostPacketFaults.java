@@ -90,7 +90,7 @@ final class HostPacketFaults {
   }
 
   private String set(Host node) throws FaultNotInjected {
-    Map<String, Long> amounts = amounts(node, nodes);
+    Map<String, Long> amounts = cluster.byDestination(amounts(node, nodes));
     return inForce.isEmpty() || amounts.isEmpty()
         ? ""
         : Peers.run(node, PacketFaultScripts.set(inForce.get().trouble(), amounts));
@@ -147,7 +147,12 @@ final class HostPacketFaults {
         };
     if (!met) {
       throw new FaultNotInjected(
-          node.name() + ": no packet was affected by " + trouble.label() + ": " + printed.strip());
+          "%s: no packet was affected by %s: %s%s"
+              .formatted(
+                  node.name(),
+                  trouble.label(),
+                  printed.strip(),
+                  trouble == Trouble.LOSS ? PartitionScripts.PROBE_HINT : ""));
     }
     if (trouble == Trouble.DELAY) {
       lines.addAll(

@@ -80,7 +80,7 @@ public final class HostRelay {
 
   /** Starts the relay of a node that the active disturbance affects. */
   String set(Host node) throws FaultNotInjected {
-    Map<String, Ways> ways = ways(node, nodes);
+    Map<String, Ways> ways = cluster.byDestination(ways(node, nodes));
     if (inForce.isEmpty() || ways.isEmpty()) {
       return "";
     }
@@ -152,8 +152,12 @@ public final class HostRelay {
       }
     }
     throw new FaultNotInjected(
-        "%s: no connection was affected by %s: %s"
-            .formatted(node.name(), disturbance.trouble().label(), printed.strip()));
+        "%s: no connection was affected by %s: %s%s"
+            .formatted(
+                node.name(),
+                disturbance.trouble().label(),
+                printed.strip(),
+                PartitionScripts.PROBE_HINT));
   }
 
   private List<String> totals(Host node, String printed) {

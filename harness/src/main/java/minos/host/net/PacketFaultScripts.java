@@ -124,9 +124,9 @@ final class PacketFaultScripts {
   static String roundTrips(Iterable<String> peers) {
     return """
     for peer in %s; do
-      t=${EPOCHREALTIME/./}
+      t=${EPOCHREALTIME/[.,]/}
       timeout 5 bash -c "</dev/tcp/$peer/%d" 2>/dev/null
-      echo "$peer $(( ${EPOCHREALTIME/./} - t ))"
+      echo "$peer $(( ${EPOCHREALTIME/[.,]/} - t ))"
     done
     """
         .formatted(String.join(" ", peers), PartitionScripts.PROBE_PORT);

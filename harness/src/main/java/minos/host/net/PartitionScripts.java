@@ -35,6 +35,11 @@ public final class PartitionScripts {
   /** The port for probes: the discard port, where no program listens and the kernel responds. */
   static final int PROBE_PORT = 9;
 
+  /** Ends the message about a probe that has not arrived. */
+  static final String PROBE_HINT =
+      "; the proof needs UDP and TCP to port %d of each node, so allow that in security groups and network policies"
+          .formatted(PROBE_PORT);
+
   private static final Predicate<String> IS_IPV6 = address -> address.contains(":");
 
   /** Lets neighbours find one another, as ARP does; else a cut of one direction would cut both. */

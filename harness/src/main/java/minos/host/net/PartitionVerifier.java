@@ -80,6 +80,13 @@ record PartitionVerifier(List<Direction> directions) {
     return lines;
   }
 
+  /** The lines of {@link #unproven} as one message, with the remedy if probes were lost. */
+  String failure(Grudge grudge) {
+    List<String> lines = unproven(grudge);
+    boolean lacksProbes = lines.stream().anyMatch(line -> line.contains(": no "));
+    return String.join("; ", lines) + (lacksProbes ? PartitionScripts.PROBE_HINT : "");
+  }
+
   private static boolean rejects(Grudge grudge, Direction direction) {
     return grudge.manner() == Grudge.Manner.REJECT && !direction.source().equals(Grudge.CLIENTS);
   }

@@ -2,6 +2,7 @@ package minos.host.net;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,9 +52,21 @@ record Peers(List<HostNode> nodes) {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
+  /** Gives each of the {@link Host#destinations} of a node the value of its address. */
+  <V> Map<String, V> byDestination(Map<String, V> byAddress) {
+    Map<String, V> values = new LinkedHashMap<>();
+    for (Host host : all()) {
+      V value = byAddress.get(host.address());
+      if (value != null) {
+        host.destinations().forEach(destination -> values.put(destination, value));
+      }
+    }
+    return values;
+  }
+
   String name(String address) {
     return all().stream()
-        .filter(host -> host.address().equals(address))
+        .filter(host -> host.destinations().contains(address))
         .map(Host::name)
         .findFirst()
         .orElse(address);

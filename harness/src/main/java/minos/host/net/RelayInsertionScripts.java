@@ -158,9 +158,9 @@ final class RelayInsertionScripts {
   static String roundTrips(Iterable<String> peers) {
     return """
     for peer in %s; do
-      t=${EPOCHREALTIME/./}
+      t=${EPOCHREALTIME/[.,]/}
       timeout 5 bash -c "exec 3<>/dev/tcp/$peer/%d && cat <&3" >/dev/null 2>&1
-      echo "$peer $(( ${EPOCHREALTIME/./} - t ))"
+      echo "$peer $(( ${EPOCHREALTIME/[.,]/} - t ))"
     done
     """
         .formatted(String.join(" ", peers), PartitionScripts.PROBE_PORT);

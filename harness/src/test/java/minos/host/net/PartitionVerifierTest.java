@@ -1,6 +1,7 @@
 package minos.host.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ class PartitionVerifierTest {
     PartitionVerifier proof = proof(new Counter(0, true), new Counter(5, false));
 
     assertEquals(List.of("n1 to n2: no packet arrived"), proof.unproven(N2_DEAF_TO_N1));
+    assertTrue(proof.failure(N2_DEAF_TO_N1).contains("UDP and TCP to port 9"));
   }
 
   @Test

@@ -1,0 +1,49 @@
+package minos.host.net;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import minos.cluster.Disturbance;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Trouble;
+import minos.host.remote.RemoteNode;
+import minos.host.remote.RemoteServers;
+import minos.host.remote.StandInHost;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("A packet fault at the sender")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class HostPacketFaultsTest {
+  @TempDir private Path folder = Path.of(".");
+
+  private RemoteNode node(String name, String... destinations) throws Exception {
+    Path own = Files.createDirectory(folder.resolve(name));
+    return new RemoteNode(
+        new StandInHost(own, "tc() { echo \"$@\" >>FOLDER/tc; }")
+            .connect(name, List.of(destinations)),
+        own);
+  }
+
+  @Test
+  void also_hits_packets_for_the_service_of_a_peer() throws Exception {
+    List<RemoteNode> nodes =
+        List.of(node("n1", "192.0.2.1"), node("n2", "192.0.2.2", "192.0.2.102"));
+    HostPacketFaults faults = new HostPacketFaults(new Peers(List.copyOf(nodes)));
+
+    // The stand-in counts no packets, so there is no proof.
+    assertThrows(
+        FaultNotInjected.class,
+        () -> faults.disturb(new Disturbance(Trouble.RATE, Map.of("n2", 100L))));
+    RemoteServers.release(nodes);
+    String calls = Files.readString(folder.resolve("n1/tc"));
+    assertTrue(calls.matches("(?s).*dst 192.0.2.2/32.*dst 192.0.2.102/32.*"), calls);
+  }
+}
