@@ -1,13 +1,17 @@
 package minos.kubernetes;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import minos.cluster.Capability;
 import minos.cluster.FaultNotInjected;
+import minos.host.remote.RemoteServers;
 import minos.local.UniqueNumber;
 import minos.time.Polling;
 
@@ -23,19 +27,22 @@ final class AttachedPods implements PodSource {
 
   private final Kubectl kubectl;
   private final String selector;
+  private final Set<Capability> faults;
   private final String tools = PREFIX + UniqueNumber.next();
   private final Set<String> taken = ConcurrentHashMap.newKeySet();
+  private Optional<String> deletionObstacle = Optional.empty();
 
-  private AttachedPods(Kubectl kubectl, String selector) {
+  private AttachedPods(Kubectl kubectl, String selector, Set<Capability> faults) {
+    this.faults = faults;
     this.kubectl = kubectl;
     this.selector = selector;
   }
 
   /**
    * @param namespace empty for that of the context
-   * @param deletes whether the run deletes pods
+   * @param faults that the run may inject into these pods
    */
-  static AttachedPods select(String namespace, String selector, int count, boolean deletes)
+  static AttachedPods select(String namespace, String selector, int count, Set<Capability> faults)
       throws FaultNotInjected {
     Kubectl cluster = Kubectl.current();
     String usual =
@@ -50,8 +57,10 @@ final class AttachedPods implements PodSource {
                     "--output=jsonpath={.metadata.namespace}")
                 .strip()
             : namespace;
-    AttachedPods pods = new AttachedPods(cluster.in(usual.isEmpty() ? "default" : usual), selector);
-    KubernetesRights.attached(deletes).require(pods.kubectl);
+    AttachedPods pods =
+        new AttachedPods(cluster.in(usual.isEmpty() ? "default" : usual), selector, faults);
+    boolean deletes = faults.contains(Capability.POD_DELETION);
+    KubernetesRights.attached(deletes, pods.disturbsPackets()).require(pods.kubectl);
     List<PodStatus> found = PodStatus.list(pods.kubectl, selector);
     if (found.size() != count) {
       throw new FaultNotInjected(
@@ -66,12 +75,19 @@ final class AttachedPods implements PodSource {
         throw new FaultNotInjected(
             "pod " + pod.name() + " uses the network of its machine, which faults must not change");
       }
+      if (deletes) {
+        pods.deletionObstacle = pods.deletionObstacle.or(pod::deletionObstacle);
+      }
     }
     if (!Polling.untilAnswered(EARLIER_RUN_LIMIT, pods::areUnused)) {
       throw new FaultNotInjected(
           "another run of Minos uses the pods of " + selector + "; wait for its end");
     }
     return pods;
+  }
+
+  private boolean disturbsPackets() {
+    return !Collections.disjoint(faults, RemoteServers.PACKET_FAULTS);
   }
 
   private boolean areUnused() throws FaultNotInjected {
@@ -114,10 +130,13 @@ final class AttachedPods implements PodSource {
               "--filename=-");
       taken.add(pod.uid());
     }
+    // A packet for a service leaves a pod with the address of that service.
+    List<JsonNode> services = disturbsPackets() ? kubectl.list("services", "") : List.of();
+    List<PodStatus> all = services.isEmpty() ? List.of() : PodStatus.list(kubectl, "");
     return awaitRunning(
             selector, pods.stream().map(PodStatus::name).toList(), List.of(tools), tools::equals)
         .stream()
-        .map(pod -> new ReadyPod(pod, tools))
+        .map(pod -> new ReadyPod(pod, tools, pod.ownServices(services, all)))
         .toList();
   }
 
@@ -132,7 +151,7 @@ final class AttachedPods implements PodSource {
 
   @Override
   public Optional<String> deletionObstacle() {
-    return Optional.empty();
+    return deletionObstacle;
   }
 
   /** Ephemeral containers cannot be removed; they end after their guards. */

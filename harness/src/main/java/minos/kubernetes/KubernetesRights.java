@@ -82,17 +82,22 @@ public record KubernetesRights(Map<String, List<String>> verbs) {
         .toList();
   }
 
-  static KubernetesRights attached(boolean deletes) {
-    return new KubernetesRights(
-        Map.of(
-            "pods",
-            deletes ? List.of("delete", "get", "list") : List.of("get", "list"),
-            "pods/ephemeralcontainers",
-            List.of("update"),
-            "pods/exec",
-            STREAM,
-            "pods/portforward",
-            STREAM));
+  static KubernetesRights attached(boolean deletes, boolean listsServices) {
+    Map<String, List<String>> verbs =
+        new TreeMap<>(
+            Map.of(
+                "pods",
+                deletes ? List.of("delete", "get", "list") : List.of("get", "list"),
+                "pods/ephemeralcontainers",
+                List.of("update"),
+                "pods/exec",
+                STREAM,
+                "pods/portforward",
+                STREAM));
+    if (listsServices) {
+      verbs.put("services", List.of("list"));
+    }
+    return new KubernetesRights(verbs);
   }
 
   /**

@@ -1,5 +1,7 @@
 package minos.kubernetes;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -11,27 +13,29 @@ import minos.cluster.FaultNotInjected;
  * Creates pods in a namespace of its own.
  *
  * @param specs by node
- * @param hasClaims whether the cluster makes volumes that outlive a pod
+ * @param storageClass the default one; without it, no volume outlives a pod
  */
-record OwnPods(OwnNamespace namespace, Map<String, PodSpec> specs, boolean hasClaims)
+record OwnPods(OwnNamespace namespace, Map<String, PodSpec> specs, Optional<JsonNode> storageClass)
     implements PodSource {
   static OwnPods create(List<PodSpec> specs) throws FaultNotInjected {
     Kubectl cluster = Kubectl.current();
     KubernetesRights.OWN_PODS.require(cluster);
-    boolean hasClaims =
+    // Kubernetes takes the newest of several defaults.
+    Optional<JsonNode> storageClass =
         cluster.list("storageclasses", "").stream()
-            .anyMatch(it ->
+            .filter(it ->
                 it.at("/metadata/annotations")
                     .path("storageclass.kubernetes.io/is-default-class")
                     .asText()
-                    .equals("true"));
+                    .equals("true"))
+            .max(Comparator.comparing(it -> it.at("/metadata/creationTimestamp").asText()));
     OwnPods pods =
         new OwnPods(
             OwnNamespace.create(cluster),
             specs.stream().collect(Collectors.toMap(PodSpec::node, spec -> spec)),
-            hasClaims);
+            storageClass);
     try {
-      if (hasClaims) {
+      if (storageClass.isPresent()) {
         String unused = pods.kubectl().create(specs.stream().map(PodManifests::claim).toList());
       }
       return pods;
@@ -54,20 +58,32 @@ record OwnPods(OwnNamespace namespace, Map<String, PodSpec> specs, boolean hasCl
                 nodes.stream()
                     .map(node ->
                         PodManifests.pod(
-                            Objects.requireNonNull(specs.get(node)), Pods.toolsImage(), hasClaims))
+                            Objects.requireNonNull(specs.get(node)),
+                            Pods.toolsImage(),
+                            storageClass.isPresent()))
                     .toList());
     return awaitRunning("", nodes, List.of(PodManifests.SERVER, PodManifests.TOOLS), any -> true)
         .stream()
-        .map(pod -> new ReadyPod(pod, PodManifests.TOOLS))
+        .map(pod -> new ReadyPod(pod, PodManifests.TOOLS, List.of()))
         .toList();
   }
 
   @Override
   public Optional<String> deletionObstacle() {
-    return hasClaims
+    return storageClass.isPresent()
         ? Optional.empty()
         : Optional.of(
             "the cluster has no default storage class, so the data of a pod would go with it");
+  }
+
+  @Override
+  public List<String> remarks() {
+    return storageClass.stream()
+        .filter(it -> it.path("reclaimPolicy").asText().equals("Retain"))
+        .map(it ->
+            "the storage class %s retains volumes, so one for each node stays after the run; delete those of 'kubectl get pv | grep %s/'"
+                .formatted(it.at("/metadata/name").asText(), kubectl().namespace()))
+        .toList();
   }
 
   @Override

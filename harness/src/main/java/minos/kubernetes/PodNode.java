@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import minos.cluster.FaultNotInjected;
 import minos.host.remote.RemoteHost;
 import minos.host.remote.RemoteNode;
@@ -57,7 +58,9 @@ final class PodNode extends RemoteNode {
     access.use(pod.status().name(), pod.tools());
     connect(
         new RemoteHost.Addresses(
-            pod.status().address(), pod.status().address(), OptionalInt.empty()));
+            Stream.concat(Stream.of(pod.status().address()), pod.services().stream()).toList(),
+            pod.status().address(),
+            OptionalInt.empty()));
     forward.enterPod();
   }
 

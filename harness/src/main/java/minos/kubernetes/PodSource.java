@@ -17,8 +17,9 @@ interface PodSource extends AutoCloseable {
 
   /**
    * @param tools its running container in which Minos runs its scripts
+   * @param services the cluster addresses of the services that lead only to it
    */
-  record ReadyPod(PodStatus status, String tools) {}
+  record ReadyPod(PodStatus status, String tools, List<String> services) {}
 
   Kubectl kubectl();
 
@@ -27,6 +28,11 @@ interface PodSource extends AutoCloseable {
 
   /** Why no pod can be deleted; empty if one can. */
   Optional<String> deletionObstacle();
+
+  /** What the user should know at the start, one line each. */
+  default List<String> remarks() {
+    return List.of();
+  }
 
   /** Waits until these containers run in these pods, and returns the pods in the same order. */
   default List<PodStatus> awaitRunning(

@@ -14,6 +14,8 @@ public record PodStatus(JsonNode json) {
       Set.of("ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull");
   private static final Set<String> OTHER_ERRORS =
       Set.of("CreateContainerError", "CreateContainerConfigError", "RunContainerError");
+  private static final Set<String> LASTING_VOLUMES =
+      Set.of("persistentVolumeClaim", "hostPath", "nfs", "iscsi");
 
   public static List<PodStatus> list(Kubectl kubectl, String selector) throws FaultNotInjected {
     return kubectl.list("pods", selector).stream().map(PodStatus::new).toList();
@@ -36,6 +38,52 @@ public record PodStatus(JsonNode json) {
     return json.at("/status/phase").asText().equals("Running")
         && !address().isEmpty()
         && !json.path("metadata").has("deletionTimestamp");
+  }
+
+  /** Why deleting it would do lasting damage; empty if it returns with its data. */
+  Optional<String> deletionObstacle() {
+    // The owner of a static pod is its node, which ignores the deletion.
+    if (json.at("/metadata/ownerReferences")
+        .valueStream()
+        .noneMatch(
+            it -> it.path("controller").asBoolean() && !it.path("kind").asText().equals("Node"))) {
+      return Optional.of(
+          "pod " + name() + " has no controller that would create it again; use a StatefulSet");
+    }
+    List<JsonNode> lasting =
+        json.at("/spec/volumes")
+            .valueStream()
+            .filter(volume -> LASTING_VOLUMES.stream().anyMatch(volume::has))
+            .map(volume -> volume.path("name"))
+            .toList();
+    return json.at("/spec/containers")
+            .valueStream()
+            .flatMap(container -> container.path("volumeMounts").valueStream())
+            .anyMatch(it -> lasting.contains(it.path("name")) && !it.path("readOnly").asBoolean())
+        ? Optional.empty()
+        : Optional.of(
+            "pod "
+                + name()
+                + " writes to no volume that outlives it, so its data would be erased; give it a"
+                + " PersistentVolumeClaim");
+  }
+
+  /** The IPv4 cluster addresses of the services that select it, and none of the other pods. */
+  List<String> ownServices(List<JsonNode> services, List<PodStatus> pods) {
+    return services.stream()
+        .filter(this::isSelectedBy)
+        .filter(service ->
+            pods.stream().noneMatch(pod -> !pod.uid().equals(uid()) && pod.isSelectedBy(service)))
+        .map(service -> service.at("/spec/clusterIP").asText())
+        .filter(address -> address.matches("[0-9.]+"))
+        .toList();
+  }
+
+  private boolean isSelectedBy(JsonNode service) {
+    JsonNode selector = service.at("/spec/selector");
+    return !selector.isEmpty()
+        && selector.properties().stream()
+            .allMatch(it -> json.at("/metadata/labels").path(it.getKey()).equals(it.getValue()));
   }
 
   /** The names of its containers that are running. */

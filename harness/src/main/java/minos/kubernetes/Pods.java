@@ -37,9 +37,14 @@ public final class Pods extends RemoteServers {
    *
    * @param namespace empty for that of the context
    * @param ports that clients may need
+   * @param faults that the run may inject into them; some need further rights
    */
   public record Selection(
-      String namespace, String selector, List<String> nodes, List<Integer> ports) {}
+      String namespace,
+      String selector,
+      List<String> nodes,
+      List<Integer> ports,
+      Set<Capability> faults) {}
 
   /** Tells how the server of a node is started. */
   public interface Launcher {
@@ -104,18 +109,14 @@ public final class Pods extends RemoteServers {
     }
   }
 
-  /**
-   * @param deletes whether the run deletes pods, which needs a further right
-   */
-  public static Pods attach(
-      List<Selection> selections, boolean deletes, Time time, StartProgress progress)
+  public static Pods attach(List<Selection> selections, Time time, StartProgress progress)
       throws ClusterFailed {
     progress.at("adding a container to each pod", "");
     try {
       List<Wanted> wanted = new ArrayList<>();
       for (Selection each : selections) {
         AttachedPods source =
-            AttachedPods.select(each.namespace, each.selector, each.nodes.size(), deletes);
+            AttachedPods.select(each.namespace, each.selector, each.nodes.size(), each.faults);
         each.nodes.forEach(node -> wanted.add(new Wanted(node, source, each.ports)));
       }
       return connect(wanted, time);
@@ -197,6 +198,11 @@ public final class Pods extends RemoteServers {
     Map<String, String> words = super.description();
     pods.forEach(node -> words.put("pod-" + node.name(), node.pod()));
     return words;
+  }
+
+  @Override
+  public List<String> remarks() {
+    return sources.stream().flatMap(source -> source.remarks().stream()).toList();
   }
 
   @Override

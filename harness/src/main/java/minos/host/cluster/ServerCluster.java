@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import minos.cluster.Capability;
 import minos.cluster.Client;
 import minos.cluster.Cluster;
@@ -130,7 +131,7 @@ public class ServerCluster implements Cluster {
 
   @Override
   public List<String> remarks() {
-    return store.remarks();
+    return Stream.concat(servers.remarks().stream(), store.remarks().stream()).toList();
   }
 
   @Override

@@ -101,6 +101,11 @@ public interface Servers extends ServerHealth, AutoCloseable {
     return List.of();
   }
 
+  /** See {@link minos.cluster.Cluster#remarks}. */
+  default List<String> remarks() {
+    return List.of();
+  }
+
   /** Removes everything, even if the user wants to keep it, because the start has failed. */
   default void remove() {
     close();

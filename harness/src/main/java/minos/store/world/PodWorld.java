@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import minos.cluster.BrokenOff;
@@ -181,10 +182,10 @@ public final class PodWorld implements StoreWorld {
               selected.namespace(),
               selected.selector(),
               role.nodes(),
-              List.copyOf(role.portNumbers(0).values())));
+              List.copyOf(role.portNumbers(0).values()),
+              role.role().isHit() ? setup.needs() : Set.of()));
     }
-    Pods pods =
-        Pods.attach(selections, setup.needsAny(Capability.POD_DELETION), time, setup.progress());
+    Pods pods = Pods.attach(selections, time, setup.progress());
     try {
       List<ServerLocation> inside = new ArrayList<>();
       for (String node : setup.nodes()) {
