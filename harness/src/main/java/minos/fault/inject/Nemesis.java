@@ -203,7 +203,10 @@ public final class Nemesis {
    */
   private static FaultOutcome unlessEmpty(FaultOutcome outcome) {
     FaultValue hit = outcome.value();
-    return hit != null && hit.nodes().isEmpty() && !hit.equals(FaultValue.Nodes.NOBODY)
+    return outcome.isWhole()
+            && hit != null
+            && hit.nodes().isEmpty()
+            && !hit.equals(FaultValue.Nodes.NOBODY)
         ? FaultOutcome.notApplicable(List.of("not applicable: it would hit no node and no link"))
         : outcome;
   }
