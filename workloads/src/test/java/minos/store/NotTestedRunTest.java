@@ -166,13 +166,15 @@ class NotTestedRunTest {
       throws IOException {
     EmbeddedCommandLine.Result run =
         run(
-            IDLE + "add: {command: 'true {key} {value}'}\nenqueue: {command: 'true {key} {value}'}",
+            IDLE
+                + "cas: {command: 'false {key} {old} {new}', fail: 1}\n"
+                + "add: {command: 'true {key} {value}'}\nenqueue: {command: 'true {key} {value}'}",
             "--faults=none");
 
     assertEquals(ExitCode.UNKNOWN, run.exitCode(), run.text());
     assertTrue(notTested("enqueue").isRequired());
-    assertEquals(NotTested.Importance.HIGH, notTested("write").importance());
-    assertEquals("use --workload read-write", notTested("write").remedy());
+    assertEquals(NotTested.Importance.HIGH, notTested("add").importance());
+    assertEquals("use --workload counter", notTested("add").remedy());
   }
 
   @Test

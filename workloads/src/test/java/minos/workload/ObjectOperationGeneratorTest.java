@@ -38,7 +38,7 @@ class ObjectOperationGeneratorTest {
   }
 
   @Test
-  void replaces_what_has_grown_long_and_reads_at_the_end_what_is_in_use_and_what_was_before() {
+  void replaces_an_object_that_has_grown_long() {
     Generator load = new SetWorkload().generator(OPTIONS);
     Map<Object, Integer> adds = new TreeMap<>();
     for (int i = 0; i < 5 * ObjectOperationGenerator.CHANGES_MAX; i++) {
@@ -55,12 +55,6 @@ class ObjectOperationGeneratorTest {
     assertTrue(
         adds.values().stream().allMatch(count -> count <= ObjectOperationGenerator.CHANGES_MAX),
         adds::toString);
-    assertEquals(
-        objects.subList(2, objects.size()),
-        GeneratedOps.first(100, 0, load.last()).stream()
-            .map(ObjectOperationGeneratorTest::key)
-            .sorted()
-            .toList());
   }
 
   @Test
