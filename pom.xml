@@ -330,6 +330,8 @@
           <environmentVariables>
             <!-- Its image would have to be pulled. Testcontainers then cleans up when the JVM ends. -->
             <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
+            <!-- Inside a container it pulls a small image to find the gateway. Without a registry each JVM would retry that for minutes. -->
+            <TESTCONTAINERS_PULL_TIMEOUT>5</TESTCONTAINERS_PULL_TIMEOUT>
           </environmentVariables>
           <properties>
             <!-- A test that hangs fails with its name, instead of blocking the build. -->
