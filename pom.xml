@@ -25,6 +25,7 @@
   </developers>
 
   <modules>
+    <module>harness/check</module>
     <module>harness</module>
     <module>harness/junit</module>
     <module>node-image</module>
@@ -83,6 +84,11 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>minos</groupId>
+        <artifactId>minos-check</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <dependency>
         <groupId>minos</groupId>
         <artifactId>minos-harness</artifactId>

@@ -14,6 +14,17 @@
 
   <dependencies>
     <dependency>
+      <groupId>minos</groupId>
+      <artifactId>minos-check</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>minos</groupId>
+      <artifactId>minos-check</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

@@ -24,6 +24,10 @@
     <!-- All that the harness needs. Maven would leave it out of a project that names minos-junit
          first, which excludes it; PomTest compares. -->
     <dependency>
+      <groupId>minos</groupId>
+      <artifactId>minos-check</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

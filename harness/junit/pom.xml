@@ -26,6 +26,17 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>minos</groupId>
+      <artifactId>minos-check</artifactId>
+      <exclusions>
+        <!-- Only files need Jackson. -->
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>

@@ -154,7 +154,8 @@ class SourceStyleTest {
 
   private static List<Path> sources() throws IOException {
     List<Path> sources = new ArrayList<>();
-    for (String module : List.of("harness", "harness/junit", "node-image", "workloads")) {
+    for (String module :
+        List.of("harness/check", "harness", "harness/junit", "node-image", "workloads")) {
       try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src"))) {
         files
             .filter(file -> file.toString().endsWith(".java"))

@@ -128,7 +128,7 @@ class StoredJsonFormatTest {
   }
 
   private static List<Path> sources() {
-    return Stream.of("harness", "workloads")
+    return Stream.of("harness/check", "harness", "workloads")
         .map(module -> Path.of("..", module, "src", "main", "java"))
         .flatMap(StoredJsonFormatTest::javaFiles)
         .toList();

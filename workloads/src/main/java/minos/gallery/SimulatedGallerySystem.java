@@ -2,7 +2,6 @@ package minos.gallery;
 
 import java.io.File;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.DirectoryStream;
@@ -18,6 +17,8 @@ import minos.cluster.StartProgress;
 import minos.cluster.World;
 import minos.gallery.fetch.PackagesUnavailableException;
 import minos.gallery.fetch.StoreCache;
+import minos.history.Op;
+import minos.local.ClassPaths;
 import minos.sim.SimSystem;
 import minos.sim.SimulatedStore;
 
@@ -57,19 +58,18 @@ final class SimulatedGallerySystem extends SimulatedStore {
       return (SimSystem<?>) adapter(store, version, cache, progress).getConstructor().newInstance();
     } catch (PackagesUnavailableException e) {
       throw new ClusterFailed("cannot fetch " + name + ": " + e.getMessage(), e);
-    } catch (IOException | URISyntaxException | ReflectiveOperationException e) {
+    } catch (IOException | ReflectiveOperationException e) {
       throw new ClusterFailed("cannot load the adapter of " + name + ": " + e, e);
     }
   }
 
   private static synchronized Class<?> adapter(
       GalleryStore store, GalleryVersion version, StoreCache cache, StartProgress progress)
-      throws PackagesUnavailableException, IOException, URISyntaxException, ClassNotFoundException {
+      throws PackagesUnavailableException, IOException, ClassNotFoundException {
     String key = cache.root() + " " + store.system(version.name());
     Class<?> adapter = ADAPTERS.get(key);
     if (adapter == null) {
-      Path minos =
-          Path.of(SimSystem.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+      String minos = ClassPaths.of(SimSystem.class, Op.class);
       Path folder =
           cache.provide(
               store.name(), version.packages(), store.folder(), Optional.of(minos), progress);

@@ -15,6 +15,11 @@ final class LocalArtifacts {
    */
   static void install(Path repository) throws IOException {
     install(repository, "minos-parent", "pom.xml", "");
+    install(
+        repository,
+        "minos-check",
+        "harness/check/pom.xml",
+        "harness/check/target/minos-check-%s.jar");
     install(repository, "minos-harness", "harness/pom.xml", "harness/target/minos-harness-%s.jar");
     install(
         repository,

@@ -41,7 +41,8 @@ class PomTest {
 
   @Test
   void say_what_public_repositories_ask_for() throws Exception {
-    for (String pom : List.of("", "harness/", "harness/junit/", "node-image/", "workloads/")) {
+    for (String pom :
+        List.of("", "harness/check/", "harness/", "harness/junit/", "node-image/", "workloads/")) {
       Element project = project(pom + "pom.xml");
       for (String needed : List.of("name", "description")) {
         assertTrue(!text(project, needed).isEmpty(), () -> pom + "pom.xml has no " + needed);

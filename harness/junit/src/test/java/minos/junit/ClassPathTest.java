@@ -22,8 +22,8 @@ class ClassPathTest {
       Pattern.compile("(junit-(jupiter|platform)|opentest4j|apiguardian-api|jspecify)(-.*)?\\.jar");
 
   @Test
-  void has_the_harness_and_no_other_library() {
-    assertEquals(Set.of("minos-harness"), libraries());
+  void has_the_harness_and_the_checkers_and_no_other_library() {
+    assertEquals(Set.of("minos-check", "minos-harness"), libraries());
   }
 
   private static Set<String> libraries() {
@@ -38,9 +38,12 @@ class ClassPathTest {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** In a build that makes no jars, the harness is a folder. */
+  /** In a build that makes no jars, a module is a folder. */
   private static String library(Path path) {
     String name = path.getFileName().toString();
+    if (name.startsWith("minos-check") || path.endsWith("check/target/classes")) {
+      return "minos-check";
+    }
     return name.startsWith("minos-harness") || path.endsWith("harness/target/classes")
         ? "minos-harness"
         : name;

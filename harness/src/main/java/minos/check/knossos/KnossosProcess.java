@@ -7,7 +7,6 @@ import java.io.InputStreamReader;
 import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +15,9 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import minos.local.ClassPaths;
 import minos.local.LocalProgram;
+import minos.model.Models;
 
 /** Runs Knossos in a JVM of its own, and exchanges one line per request and answer. */
 final class KnossosProcess implements AutoCloseable {
@@ -47,21 +48,12 @@ final class KnossosProcess implements AutoCloseable {
                 "-Xmx" + (heapBytes >> 10) + "k",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-cp",
-                ownClasses() + File.pathSeparator + classPath,
+                ClassPaths.of(KnossosMain.class, Models.class) + File.pathSeparator + classPath,
                 KnossosMain.class.getName())
             .builder()
             .redirectError(errors.toFile())
             .start();
     Thread.ofVirtual().start(this::listen);
-  }
-
-  private static String ownClasses() throws IOException {
-    try {
-      return Path.of(KnossosMain.class.getProtectionDomain().getCodeSource().getLocation().toURI())
-          .toString();
-    } catch (URISyntaxException e) {
-      throw new IOException("Minos' own classes cannot be found", e);
-    }
   }
 
   private void listen() {

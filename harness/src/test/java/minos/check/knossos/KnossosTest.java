@@ -24,6 +24,7 @@ import minos.history.Columns;
 import minos.history.convert.KnossosFolderWriter;
 import minos.history.format.FieldNames;
 import minos.history.read.HistoryReader;
+import minos.local.ClassPaths;
 import minos.model.CasRegister;
 import minos.model.Models;
 import minos.model.NilReads;
@@ -186,9 +187,7 @@ class KnossosTest {
 
   @Test
   void ends_with_Minos_even_in_the_middle_of_a_search() throws Exception {
-    String classes =
-        Path.of(KnossosMain.class.getProtectionDomain().getCodeSource().getLocation().toURI())
-            .toString();
+    String classes = ClassPaths.of(KnossosMain.class, Models.class);
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

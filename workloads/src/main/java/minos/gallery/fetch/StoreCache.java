@@ -78,13 +78,13 @@ public record StoreCache(Path root, String path) {
   /**
    * The same for a store whose sources run inside Minos.
    *
-   * @param minos the jar or the folder with the classes that they use
+   * @param minos the class path with the classes that they use
    */
   public Path provide(
       String store,
       StorePackages packages,
       Path files,
-      Optional<Path> minos,
+      Optional<String> minos,
       StartProgress progress)
       throws PackagesUnavailableException {
     Path folder = folder(store, packages);
@@ -102,7 +102,7 @@ public record StoreCache(Path root, String path) {
       Path folder,
       StorePackages packages,
       Path files,
-      Optional<Path> minos,
+      Optional<String> minos,
       RegistryClientRunner clients)
       throws IOException, PackagesUnavailableException {
     if (Files.exists(folder.resolve(CHECKSUMS))) {
@@ -190,7 +190,7 @@ public record StoreCache(Path root, String path) {
   }
 
   /** Compiles servers that the gallery has for stores that are Java libraries. */
-  private static void compile(Path folder, Optional<Path> minos, RegistryClientRunner clients)
+  private static void compile(Path folder, Optional<String> minos, RegistryClientRunner clients)
       throws IOException, PackagesUnavailableException {
     List<String> sources =
         sources(folder).stream().filter(name -> !isCompiled(folder, name)).toList();

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("Histories that others recorded and judged")
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class RecordedHistoriesTest {
-  private static final Path DATA = Path.of("../../shared/data").normalize();
+  private static final Path DATA = Path.of("../../../shared/data").normalize();
   private static final Budget AMPLE = new Budget(Duration.ofHours(1), () -> 0L);
   private static final int CORE_MAX = 64;
 

@@ -1,0 +1,27 @@
+package minos.local;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/** Finds Minos' own classes, for another JVM or a compiler. */
+public final class ClassPaths {
+  private ClassPaths() {}
+
+  /** The class path with the jars or folders that have these classes, and nothing else. */
+  public static String of(Class<?>... classes) throws IOException {
+    Set<String> places = new LinkedHashSet<>();
+    for (Class<?> type : classes) {
+      try {
+        places.add(
+            Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()).toString());
+      } catch (URISyntaxException e) {
+        throw new IOException("Minos' own classes cannot be found", e);
+      }
+    }
+    return String.join(File.pathSeparator, places);
+  }
+}
