@@ -23,10 +23,10 @@ import minos.time.Time;
 
 /** The programs of one cluster, and the folder with their output. */
 public final class ClusterPrograms implements AutoCloseable {
-  private static final Duration LOOK = Duration.ofMillis(200);
+  private static final Duration EXIT_POLL = Duration.ofMillis(200);
 
   /** How often the size of the output is read, and so how exactly its times are known. */
-  private static final Duration LOOK_AT_OUTPUT = Duration.ofMillis(5);
+  private static final Duration OUTPUT_POLL = Duration.ofMillis(5);
 
   private final Path folder;
   private final List<ProcessNode> nodes;
@@ -35,7 +35,7 @@ public final class ClusterPrograms implements AutoCloseable {
   private final CleanupWatchdog watch;
   private final Optional<Path> logs;
   private final RunningProgram.Launcher launcher;
-  private boolean isLooking;
+  private boolean isPolling;
 
   /**
    * @param folder for their output, removed at the end
@@ -49,12 +49,12 @@ public final class ClusterPrograms implements AutoCloseable {
     this.logs = setup.logs();
     this.time = time;
     this.watch = new CleanupWatchdog(folder);
-    ProgramOutput writings = new ProgramOutput(folder);
-    this.launcher = launchers.apply(writings);
-    this.arrivals = new OutputArrivalRecorder(writings, setup.nodes());
+    ProgramOutput outputFiles = new ProgramOutput(folder);
+    this.launcher = launchers.apply(outputFiles);
+    this.arrivals = new OutputArrivalRecorder(outputFiles, setup.nodes());
     this.nodes =
         setup.nodes().stream()
-            .map(name -> new ProcessNode(name, launcher, writings, arrivals))
+            .map(name -> new ProcessNode(name, launcher, outputFiles, arrivals))
             .toList();
   }
 
@@ -81,10 +81,10 @@ public final class ClusterPrograms implements AutoCloseable {
     } catch (FaultNotInjected e) {
       throw new ClusterFailed(String.valueOf(e.getMessage()), e);
     }
-    if (!isLooking) {
-      isLooking = true;
-      look(); // Also wakes the loop below if a program ends.
-      lookAtOutput();
+    if (!isPolling) {
+      isPolling = true;
+      pollExits(); // Also wakes the loop below if a program ends.
+      pollOutput();
     }
     Duration longest =
         names.stream().map(launcher::startLimit).max(Duration::compareTo).orElse(Duration.ZERO);
@@ -104,7 +104,7 @@ public final class ClusterPrograms implements AutoCloseable {
    * @throws ClusterFailed with the last output of the first program that has ended or violated its
    *     protocol
    */
-  public void requireSound() throws ClusterFailed {
+  public void requireNoFailure() throws ClusterFailed {
     for (ProcessNode node : nodes) {
       Optional<String> diagnosis = node.diagnosis();
       if (diagnosis.isPresent()) {
@@ -118,27 +118,27 @@ public final class ClusterPrograms implements AutoCloseable {
    * output of this node is.
    */
   public ClusterFailed failure(String node, String why) {
-    ProgramOutput writings = new ProgramOutput(folder);
-    if (logs.isEmpty() || writings.lastWords(node).isEmpty()) {
+    ProgramOutput outputFiles = new ProgramOutput(folder);
+    if (logs.isEmpty() || outputFiles.lastWords(node).isEmpty()) {
       return new ClusterFailed(why);
     }
     try {
-      copyWritings(logs.get());
-      return new ClusterFailed(why + "; full output: " + writings.copy(logs.get(), node));
+      copyOutput(logs.get());
+      return new ClusterFailed(why + "; full output: " + outputFiles.copy(logs.get(), node));
     } catch (IOException e) {
       return new ClusterFailed(why); // The message has its last output.
     }
   }
 
-  private void look() {
+  private void pollExits() {
     nodes.forEach(ProcessNode::endIfOutputTooLong);
     nodes.forEach(ProcessNode::restartIfDied);
-    time.after(LOOK.toNanos(), this::look);
+    time.after(EXIT_POLL.toNanos(), this::pollExits);
   }
 
-  private void lookAtOutput() {
+  private void pollOutput() {
     arrivals.look();
-    time.after(LOOK_AT_OUTPUT.toNanos(), this::lookAtOutput);
+    time.after(OUTPUT_POLL.toNanos(), this::pollOutput);
   }
 
   public List<Node> nodes() {
@@ -177,7 +177,7 @@ public final class ClusterPrograms implements AutoCloseable {
     return nodes.stream().flatMap(node -> node.diagnosis().stream()).toList();
   }
 
-  public void copyWritings(Path target) throws IOException {
+  public void copyOutput(Path target) throws IOException {
     arrivals.flush();
     for (ProcessNode node : nodes) {
       new ProgramOutput(folder).copyTo(target, node.name());

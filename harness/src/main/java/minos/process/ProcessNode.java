@@ -29,7 +29,7 @@ final class ProcessNode implements ServerNode {
 
   private final String name;
   private final RunningProgram.Launcher launcher;
-  private final ProgramOutput writings;
+  private final ProgramOutput outputFiles;
   private final OutputArrivalRecorder output;
 
   /** The protocol violations of all programs that this node has run. */
@@ -37,7 +37,7 @@ final class ProcessNode implements ServerNode {
 
   private final VdsoClock clock;
 
-  private @Nullable RunningProgram life;
+  private @Nullable RunningProgram current;
 
   private boolean shouldRun;
   private boolean mayEnd;
@@ -50,12 +50,12 @@ final class ProcessNode implements ServerNode {
   ProcessNode(
       String name,
       RunningProgram.Launcher launcher,
-      ProgramOutput writings,
+      ProgramOutput outputFiles,
       OutputArrivalRecorder output) {
     this.output = output;
     this.name = name;
     this.launcher = launcher;
-    this.writings = writings;
+    this.outputFiles = outputFiles;
     this.clock = new VdsoClock(name, this::recentProcesses);
   }
 
@@ -93,7 +93,7 @@ final class ProcessNode implements ServerNode {
     try {
 
       RunningProgram begun = launcher.launch(name, violations);
-      life = begun;
+      current = begun;
       starts++;
       shouldRun = true;
       return begun;
@@ -103,7 +103,7 @@ final class ProcessNode implements ServerNode {
   }
 
   synchronized boolean isReady() {
-    return life != null && life.ready().getNow(false);
+    return current != null && current.ready().getNow(false);
   }
 
   /** Whether the program is ready or has ended, so that there is nothing to wait for. */
@@ -114,13 +114,13 @@ final class ProcessNode implements ServerNode {
   /** Why the program is not ready, as far as is known. */
   synchronized String whyNotReady(String when) {
     String said = violations.inWords().map(it -> "; it " + it).orElse("");
-    if (life == null) {
+    if (current == null) {
       return name + " was never started" + said;
     }
     return state().isGone()
         ? "%s was not ready before it %s%s".formatted(name, lastWords(), said)
         : "%s is not ready %s: %s%s; it %s"
-            .formatted(name, when, life.waitsFor(), said, lastWords());
+            .formatted(name, when, current.waitsFor(), said, lastWords());
   }
 
   @Override
@@ -130,21 +130,21 @@ final class ProcessNode implements ServerNode {
   }
 
   private synchronized void requireSilent() throws FaultNotInjected {
-    if (life != null) {
-      life.requireSilent();
+    if (current != null) {
+      current.requireSilent();
     }
   }
 
   @Override
   public synchronized boolean isKnownToServe() {
-    return life == null || life.isKnownToServe();
+    return current == null || current.isKnownToServe();
   }
 
   private synchronized void end() throws FaultNotInjected {
     shouldRun = false;
-    if (life != null) {
-      life.program().kill();
-      life.end();
+    if (current != null) {
+      current.program().kill();
+      current.end();
     }
   }
 
@@ -160,7 +160,7 @@ final class ProcessNode implements ServerNode {
     RunningProgram stopping;
     synchronized (this) {
       shouldRun = false;
-      stopping = life;
+      stopping = current;
     }
     if (stopping != null) {
       try {
@@ -187,10 +187,10 @@ final class ProcessNode implements ServerNode {
   }
 
   private synchronized void signal(String signal, State then) throws FaultNotInjected {
-    if (life == null || state().isGone()) {
+    if (current == null || state().isGone()) {
       throw new FaultNotInjected(name + " is not running");
     }
-    life.program().signal(signal);
+    current.program().signal(signal);
     // A signal is given at once, and heeded a little later.
     if (!Polling.until(SIGNAL_LIMIT, () -> state() == then)) {
       throw new FaultNotInjected(name + " is " + state() + " after SIG" + signal);
@@ -199,8 +199,8 @@ final class ProcessNode implements ServerNode {
 
   @Override
   public synchronized State state() {
-    State now = life == null ? State.GONE : life.program().state();
-    boolean hasFinished = mayFinish && life != null && life.program().hasSucceeded();
+    State now = current == null ? State.GONE : current.program().state();
+    boolean hasFinished = mayFinish && current != null && current.program().hasSucceeded();
     return now == State.GONE && (lost || hasFinished) ? State.LOST : now;
   }
 
@@ -221,11 +221,11 @@ final class ProcessNode implements ServerNode {
 
   /** The ids of the program's processes; empty if it has ended. */
   synchronized List<Long> processes() {
-    return life == null ? List.of() : life.program().processes();
+    return current == null ? List.of() : current.program().processes();
   }
 
   private synchronized List<Long> recentProcesses() {
-    return life == null ? List.of() : life.program().recentProcesses();
+    return current == null ? List.of() : current.program().recentProcesses();
   }
 
   @Override
@@ -245,7 +245,7 @@ final class ProcessNode implements ServerNode {
 
   @Override
   public synchronized String program() {
-    return life == null ? "" : life.program().commandLine();
+    return current == null ? "" : current.program().commandLine();
   }
 
   @Override
@@ -256,11 +256,11 @@ final class ProcessNode implements ServerNode {
   /** The last output of the program, with its exit code if it has ended. */
   @Override
   public synchronized String lastWords() {
-    if (life == null) {
+    if (current == null) {
       return "";
     }
-    String words = writings.lastWords(name);
-    return life.program().fate()
+    String words = outputFiles.lastWords(name);
+    return current.program().fate()
         + (starts > 1 && state() == State.GONE ? " after a restart" : "")
         + (words.isEmpty() ? " without any output" : "; last output: " + words);
   }
@@ -303,21 +303,21 @@ final class ProcessNode implements ServerNode {
    * line.
    */
   synchronized Optional<String> diagnosis() {
-    Optional<String> deed = violations.inWords();
+    Optional<String> violation = violations.inWords();
     boolean died = hasFailed();
     if (crashes > 0 && !died) {
-      return deed.map(it -> name + " " + it); // it has the last output already
+      return violation.map(it -> name + " " + it); // it has the last output already
     }
-    return deed.isPresent() || died
-        ? Optional.of(name + " " + deed.map(it -> it + "; it ").orElse("") + lastWords())
+    return violation.isPresent() || died
+        ? Optional.of(name + " " + violation.map(it -> it + "; it ").orElse("") + lastWords())
         : Optional.empty();
   }
 
   /** Kills the program if its output would fill the disk. */
   synchronized void endIfOutputTooLong() {
-    if (life != null && !state().isGone() && writings.areTooLong(name)) {
+    if (current != null && !state().isGone() && outputFiles.areTooLong(name)) {
       violations.add("wrote too much to its standard output and error, and was killed for it");
-      life.program().destroy();
+      current.program().destroy();
     }
   }
 

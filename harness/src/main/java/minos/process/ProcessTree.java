@@ -42,23 +42,23 @@ public final class ProcessTree {
   }
 
   /**
-   * @param writings files to which its standard error is appended
+   * @param outputFiles files to which its standard error is appended
    * @param silent whether its standard output goes there, too; otherwise {@link #output} must be
    *     read
    * @throws IOException if the program does not exist or cannot be started
    */
   public static ProcessTree start(
-      LocalProgram command, ProgramOutput writings, String node, boolean silent)
+      LocalProgram command, ProgramOutput outputFiles, String node, boolean silent)
       throws IOException {
     ProcessBuilder builder =
         command
             .with(OrphanProcessKiller.labels())
-            .with(CleanupWatchdog.labels(writings.folder()))
+            .with(CleanupWatchdog.labels(outputFiles.folder()))
             .builder();
-    builder.redirectError(appendTo(writings, node, ProgramOutput.ERRORS));
+    builder.redirectError(appendTo(outputFiles, node, ProgramOutput.ERRORS));
     if (silent) {
       // A full pipe that nobody reads would block it.
-      builder.redirectOutput(appendTo(writings, node, ProgramOutput.OUTPUT));
+      builder.redirectOutput(appendTo(outputFiles, node, ProgramOutput.OUTPUT));
     }
     try {
       return new ProcessTree(builder.start());
@@ -68,8 +68,8 @@ public final class ProcessTree {
   }
 
   private static ProcessBuilder.Redirect appendTo(
-      ProgramOutput writings, String node, String stream) {
-    return ProcessBuilder.Redirect.appendTo(writings.file(node, stream).toFile());
+      ProgramOutput outputFiles, String node, String stream) {
+    return ProcessBuilder.Redirect.appendTo(outputFiles.file(node, stream).toFile());
   }
 
   public InputStream output() {

@@ -17,10 +17,10 @@ class ProgramOutputTest {
 
   @Test
   void are_from_its_output_where_it_wrote_no_errors() throws Exception {
-    ProgramOutput writings = new ProgramOutput(folder);
-    Files.writeString(writings.file("n1", ProgramOutput.ERRORS), "");
-    Files.writeString(writings.file("n1", ProgramOutput.OUTPUT), "port in use\n");
+    ProgramOutput outputFiles = new ProgramOutput(folder);
+    Files.writeString(outputFiles.file("n1", ProgramOutput.ERRORS), "");
+    Files.writeString(outputFiles.file("n1", ProgramOutput.OUTPUT), "port in use\n");
 
-    assertEquals("port in use", writings.lastWords("n1"));
+    assertEquals("port in use", outputFiles.lastWords("n1"));
   }
 }

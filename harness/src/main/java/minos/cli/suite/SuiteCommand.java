@@ -74,7 +74,7 @@ public final class SuiteCommand implements Callable<Integer> {
       Pattern.compile("unix:///.+|tcp://[^/]+:\\d+|ssh://[^/]+(/.+)?");
 
   private final Console console;
-  private final InstalledExtensions catalogue;
+  private final InstalledExtensions extensions;
 
   @Parameters(
       paramLabel = "FILE",
@@ -161,9 +161,9 @@ public final class SuiteCommand implements Callable<Integer> {
 
   @Mixin private ResultsOption results = new ResultsOption();
 
-  public SuiteCommand(Console console, InstalledExtensions catalogue) {
+  public SuiteCommand(Console console, InstalledExtensions extensions) {
     this.console = console;
-    this.catalogue = catalogue;
+    this.extensions = extensions;
   }
 
   @Override
@@ -171,7 +171,7 @@ public final class SuiteCommand implements Callable<Integer> {
     BadArguments.unless(
         parallel == null || parallel >= 1, "--parallel " + parallel + ": must be at least 1");
     requireEngines();
-    CaseParser options = new CaseParser(catalogue);
+    CaseParser options = new CaseParser(extensions);
     SuiteLoader.Loaded loaded =
         SuiteLoader.load(file, Optional.ofNullable(night), options, store.override(options));
     if (emit.submits()) {
@@ -189,9 +189,9 @@ public final class SuiteCommand implements Callable<Integer> {
     }
     loaded.seeds().ifPresent(console::say);
     try (Knossos knossos = secondOpinion.start()) {
-      CaseSecondOpinion second =
+      CaseSecondOpinion caseOpinion =
           new CaseSecondOpinion(Optional.ofNullable(knossos), secondOpinion.arguments());
-      return execute(loaded.suite(), plan, request(loaded, part), options, second);
+      return execute(loaded.suite(), plan, request(loaded, part), options, caseOpinion);
     }
   }
 
@@ -254,34 +254,35 @@ public final class SuiteCommand implements Callable<Integer> {
       SuitePlan plan,
       SuiteReport.Request request,
       CaseParser options,
-      CaseSecondOpinion second)
+      CaseSecondOpinion caseOpinion)
       throws BadArguments, FileAccessException {
     reports.replaceOldReports();
     results.prepare(console);
-    Optional<SuiteReport> then =
+    Optional<SuiteReport> baselineReport =
         baseline == null ? Optional.empty() : Optional.of(baseline(baseline));
     Optional<SuiteFolder> earlier =
         resume
             ? SuiteFolder.unfinished(results.folder(), request, Optional.ofNullable(budget))
             : Optional.empty();
-    SuiteReport begun =
+    SuiteReport initialReport =
         earlier.isPresent()
             ? earlier.get().read().within(Optional.ofNullable(budget))
             : beginning(request, plan);
     SuiteFolder folder =
         earlier.isPresent()
             ? earlier.get()
-            : SuiteFolder.create(results.folder(), plan.suite(), begun.started());
-    CaseRunFactory runs = new CaseRunFactory(options, second, results.folder(), folder, engines);
+            : SuiteFolder.create(results.folder(), plan.suite(), initialReport.started());
+    CaseRunFactory runs =
+        new CaseRunFactory(options, caseOpinion, results.folder(), folder, engines);
     return folder.withLock(() -> {
       List<AttemptJson.Line> lines = folder.readAttempts();
-      announce(begun, lines, earlier);
-      folder.writeStart(begun);
-      SuiteRunner.Rules rules = rules(suite, plan, begun);
+      announce(initialReport, lines, earlier);
+      folder.writeStart(initialReport);
+      SuiteRunner.Rules rules = rules(suite, plan, initialReport);
       SuitePrinter text = new SuitePrinter(console);
       SuiteRunner run = new SuiteRunner(rules, runs, folder, text);
       run.resume(lines);
-      SuiteReport report = runToEnd(run, rules, begun, then);
+      SuiteReport report = runToEnd(run, rules, initialReport, baselineReport);
       folder.writeResult(report);
       reports.write(report, results.folder(), console);
       text.printSummary(report, results.folder(), folder.path());
@@ -292,18 +293,22 @@ public final class SuiteCommand implements Callable<Integer> {
   /**
    * Runs the cases, and adds the findings that belong to no single one.
    *
-   * @param then the baseline
+   * @param baselineReport the baseline
    */
   private SuiteReport runToEnd(
-      SuiteRunner run, SuiteRunner.Rules rules, SuiteReport begun, Optional<SuiteReport> then)
+      SuiteRunner run,
+      SuiteRunner.Rules rules,
+      SuiteReport initialReport,
+      Optional<SuiteReport> baselineReport)
       throws BadArguments, FileAccessException {
     onInterrupt(run);
     List<CaseReport> cases = run.run();
     List<String> findings = new ArrayList<>(expired(rules.suite().quarantine(), rules.today()));
-    SuiteReport report = begun.ended(run.elapsed(), !run.wasInterrupted(), findings, cases);
+    SuiteReport report = initialReport.ended(run.elapsed(), !run.wasInterrupted(), findings, cases);
     findings.addAll(report.shortfall());
-    if (then.isPresent()) {
-      findings.addAll(BaselineComparison.worse(report, then.get(), rules.suite().tolerance()));
+    if (baselineReport.isPresent()) {
+      findings.addAll(
+          BaselineComparison.worse(report, baselineReport.get(), rules.suite().tolerance()));
     }
     return report;
   }
@@ -327,11 +332,11 @@ public final class SuiteCommand implements Callable<Integer> {
         plan.cases().stream().map(one -> CaseReport.notRun(one, "not started yet")).toList());
   }
 
-  private SuiteRunner.Rules rules(Suite suite, SuitePlan plan, SuiteReport begun) {
+  private SuiteRunner.Rules rules(Suite suite, SuitePlan plan, SuiteReport initialReport) {
     return new SuiteRunner.Rules(
         suite,
         plan.cases(),
-        begun.request().budget(),
+        initialReport.request().budget(),
         parallel == null ? Runtime.getRuntime().availableProcessors() : parallel,
         RealTimeCapacity.ofThisMachine(realTimeRuns()),
         failFast,
@@ -346,14 +351,14 @@ public final class SuiteCommand implements Callable<Integer> {
   }
 
   private void announce(
-      SuiteReport begun, List<AttemptJson.Line> lines, Optional<SuiteFolder> earlier) {
+      SuiteReport initialReport, List<AttemptJson.Line> lines, Optional<SuiteFolder> earlier) {
     console.say(
         "%s: %,d cases%s%s"
             .formatted(
-                begun.request().suite(),
-                begun.cases().size(),
-                begun.request().shard().map(one -> ", shard " + one.label()).orElse(""),
-                begun
+                initialReport.request().suite(),
+                initialReport.cases().size(),
+                initialReport.request().shard().map(one -> ", shard " + one.label()).orElse(""),
+                initialReport
                     .request()
                     .budget()
                     .map(time -> ", at most " + Durations.label(time))

@@ -63,9 +63,9 @@ final class DenseRound {
   private final List<FaultType> used = new ArrayList<>();
 
   /** What heals the faults of the latest move, and those that last until the end of the round. */
-  private final List<DenseStep> ofMove = new ArrayList<>();
+  private final List<DenseStep> moveHeals = new ArrayList<>();
 
-  private final List<DenseStep> ofRound = new ArrayList<>();
+  private final List<DenseStep> roundHeals = new ArrayList<>();
   private Seed seed;
 
   /**
@@ -100,14 +100,14 @@ final class DenseRound {
             .draw(FaultType::isBetweenNodes)
             .or(() -> faults.draw(is(Use.SEPARATE)))
             .orElseThrow();
-    ofMove.add(inject(type, DenseTargets::leader));
+    moveHeals.add(inject(type, DenseTargets::leader));
     awaitElection();
     steps.add(new DenseStep.Pause(0.25, view.takeoverNanos() * 11 / 10));
     return finish();
   }
 
-  List<DenseStep> alone() {
-    ofRound.add(inject(faults.draw(is(Use.ALONE)).orElseThrow(), DenseTargets::any));
+  List<DenseStep> singleFault() {
+    roundHeals.add(inject(faults.draw(is(Use.ALONE)).orElseThrow(), DenseTargets::any));
     await(Kind.WRITE, Purpose.TRIGGER);
     steps.add(new DenseStep.Pause(2, 0));
     return finish();
@@ -145,7 +145,7 @@ final class DenseRound {
         .draw(wanted)
         .ifPresent(type -> {
           Seed own = draw();
-          ofRound.add(
+          roundHeals.add(
               type == BuiltInFaultType.PACKETS_DELAY
                   ? inject(
                       type,
@@ -155,24 +155,28 @@ final class DenseRound {
         });
   }
 
-  /** Returns whether the round can go on; it cannot if a node may have refused its files. */
+  /**
+   * Adds one move. Returns false if it damaged a file: that node may stay down, so the round must
+   * end.
+   */
   private boolean move(Side side) {
-    List<DenseStep> back = List.copyOf(ofMove);
-    ofMove.clear();
+    List<DenseStep> earlierHeals = List.copyOf(moveHeals);
+    moveHeals.clear();
     boolean losesLeader = separate(side);
     boolean damages =
         faults.has(is(Use.DAMAGE))
             && (!canSeparate()
                 || (losesLeader
-                    && !back.isEmpty()
+                    && !earlierHeals.isEmpty()
                     && (faults.isMissing(is(Use.DAMAGE)) || chance(style.restarts() / 2))));
     if (damages) {
-      ofRound.addFirst(inject(faults.draw(is(Use.DAMAGE)).orElseThrow(), DenseTargets::remaining));
+      roundHeals.addFirst(
+          inject(faults.draw(is(Use.DAMAGE)).orElseThrow(), DenseTargets::remaining));
     } else if (side == Side.NOBODY || chance(style.restarts())) {
 
       boolean unused = restart(chance(MOSTLY) ? DenseTargets::remaining : DenseTargets::any);
     }
-    steps.addAll(back);
+    steps.addAll(earlierHeals);
     if (damages) {
       awaitElection();
       pause(1);
@@ -195,9 +199,9 @@ final class DenseRound {
     DenseStep resume = inject(faults.draw(DenseRound::isPause).orElseThrow(), DenseTargets::leader);
     DenseStep heal =
         inject(faults.draw(FaultType::isBetweenNodes).orElseThrow(), DenseTargets::paused);
-    steps.addAll(ofMove);
-    ofMove.clear();
-    ofMove.add(heal);
+    steps.addAll(moveHeals);
+    moveHeals.clear();
+    moveHeals.add(heal);
     awaitElection();
     await(Kind.WRITE, Purpose.TRIGGER);
     steps.add(new DenseStep.Pause(0.1, 0)); // for the reads that clients send to the former leader
@@ -209,7 +213,7 @@ final class DenseRound {
   private boolean separate(Side side) {
     Optional<FaultType> type = side == Side.NOBODY ? Optional.empty() : separator();
     type.ifPresent(it ->
-        ofMove.add(
+        moveHeals.add(
             inject(
                 it,
                 switch (side) {
@@ -271,8 +275,8 @@ final class DenseRound {
 
   /** Heals everything, and gives clients the time to read what has become of their changes. */
   private List<DenseStep> finish() {
-    steps.addAll(ofMove);
-    steps.addAll(ofRound);
+    steps.addAll(moveHeals);
+    steps.addAll(roundHeals);
     await(Kind.WRITE, Purpose.RECOVERY);
     pause(1);
     return List.copyOf(steps);

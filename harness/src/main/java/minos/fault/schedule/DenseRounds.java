@@ -99,7 +99,7 @@ record DenseRounds(
                         .below(Collections.disjoint(alone, missing) ? ALONE_ONE_IN : 2)
                     == 0);
     List<DenseStep> steps =
-        isLong ? round.longSeparation() : isAlone ? round.alone() : round.walk();
+        isLong ? round.longSeparation() : isAlone ? round.singleFault() : round.walk();
     Map<FaultType, Integer> tried = new HashMap<>(tries);
     round.used().stream().distinct().forEach(type -> tried.merge(type, 1, Integer::sum));
     return new Drawn(

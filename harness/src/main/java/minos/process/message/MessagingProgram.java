@@ -53,14 +53,14 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
    * Starts the programs of a cluster.
    *
    * @param words of the command, as the user gave them
-   * @param writings files for their standard streams
+   * @param outputFiles files for their standard streams
    */
   record MessagingLauncher(
       MessageProtocol dialect,
       MessageNetwork post,
       Time time,
       List<String> words,
-      ProgramOutput writings)
+      ProgramOutput outputFiles)
       implements Launcher {
     @Override
     public RunningProgram launch(String node, ProtocolViolations violations) throws IOException {
@@ -81,7 +81,7 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
         socket.isPresent() ? OptionalInt.of(socket.get().port()) : OptionalInt.empty();
     try {
       List<String> command = setting.dialect().command(setting.words(), node, port);
-      program = ProcessTree.start(LocalProgram.of(command), setting.writings(), node, datagrams);
+      program = ProcessTree.start(LocalProgram.of(command), setting.outputFiles(), node, datagrams);
     } catch (IOException e) {
       socket.ifPresent(DatagramTransport::close);
       throw e;

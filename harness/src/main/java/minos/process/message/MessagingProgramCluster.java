@@ -46,8 +46,8 @@ public final class MessagingProgramCluster implements Cluster {
             setup,
             folder,
             time,
-            writings ->
-                new MessagingProgram.MessagingLauncher(dialect, post, time, words, writings));
+            outputFiles ->
+                new MessagingProgram.MessagingLauncher(dialect, post, time, words, outputFiles));
     dialect.begin(post);
   }
 
@@ -147,7 +147,7 @@ public final class MessagingProgramCluster implements Cluster {
     log.close();
     Files.createDirectories(target);
     log.copyTo(target);
-    programs.copyWritings(target);
+    programs.copyOutput(target);
   }
 
   @Override

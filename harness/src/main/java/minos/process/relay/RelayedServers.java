@@ -187,7 +187,7 @@ public final class RelayedServers implements Servers {
 
   @Override
   public void requireRunning() throws ClusterFailed {
-    programs.requireSound();
+    programs.requireNoFailure();
   }
 
   @Override
@@ -259,7 +259,7 @@ public final class RelayedServers implements Servers {
     messages.close();
     Files.createDirectories(target);
     log.copyTo(target);
-    programs.copyWritings(target);
+    programs.copyOutput(target);
     for (ServerLocation site : sites.values()) {
       ServerLogCollector.copy(
           plans.apply(site.node()).logs().apply(site), target.resolve(site.node()));

@@ -38,10 +38,10 @@ final class ServerProgram implements RunningProgram {
       LocalProgram command,
       Duration startLimit,
       Time time,
-      ProgramOutput writings)
+      ProgramOutput outputFiles)
       throws IOException {
     this.site = site;
-    this.program = ProcessTree.start(command, writings, site.node(), true);
+    this.program = ProcessTree.start(command, outputFiles, site.node(), true);
     time.offload(
         () -> Polling.until(startLimit, () -> ready.isDone() || listens()),
         listening -> ready.complete(silent.isEmpty()));

@@ -172,7 +172,7 @@ final class GeneratedOperationStarter implements OperationStarter {
       case Next.Invoke(Invocation generated, Generator rest) -> {
         todo.addFirst(rest);
         Invocation invocation =
-            replacement.apply(rereads.map(it -> it.instead(generated)).orElse(generated));
+            replacement.apply(rereads.map(it -> it.replace(generated)).orElse(generated));
         rate.ifPresent(it -> it.began(now));
         begin(invocation);
       }

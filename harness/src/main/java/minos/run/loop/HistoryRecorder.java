@@ -172,14 +172,14 @@ final class HistoryRecorder implements Nemesis.Witness {
    *
    * @throws RuntimeException what was noted by {@link #fail}
    */
-  void checkSound() {
+  void throwIfFailed() {
     if (failure != null) {
       throw failure;
     }
   }
 
   private Op record(Op op) {
-    checkSound();
+    throwIfFailed();
     index++;
     try {
       sink.accept(op);

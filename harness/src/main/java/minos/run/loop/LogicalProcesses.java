@@ -178,7 +178,7 @@ final class LogicalProcesses implements AutoCloseable {
       try {
         client.invoke(begun.op, completion -> answer(begun, completion));
       } catch (RuntimeException e) {
-        recorder.checkSound();
+        recorder.throwIfFailed();
         if (begun.answered) {
           throw e;
         }

@@ -60,7 +60,7 @@ final class OverwriteGuard {
   }
 
   /** The operation to start instead of this one; usually the same. */
-  Invocation instead(Invocation next, long nanos) {
+  Invocation replace(Invocation next, long nanos) {
     Object key = guarded;
     if (key != null && nanos - limitNanos > healedNanos) {
       guarded = null;

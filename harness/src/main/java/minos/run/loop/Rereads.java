@@ -62,7 +62,7 @@ final class Rereads {
    * The operation to start instead of this one. While no node answers, every other read asks for
    * one of the newest suspects.
    */
-  Invocation instead(Invocation next) {
+  Invocation replace(Invocation next) {
     if (!isRead(next) || unread.isEmpty() || reads++ % 2 == 0) {
       return next;
     }

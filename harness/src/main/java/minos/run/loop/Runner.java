@@ -153,7 +153,7 @@ public final class Runner {
     return plan.clients().areRouted()
         ? generated
             .keeping(processes.reserve())
-            .replacing(next -> recorder.observer().guard().instead(next, recorder.nanos()))
+            .replacing(next -> recorder.observer().guard().replace(next, recorder.nanos()))
         : generated;
   }
 
@@ -204,7 +204,7 @@ public final class Runner {
 
   /** Called after each task; enters the next phase as soon as possible. */
   private Phase advance() {
-    recorder.checkSound();
+    recorder.throwIfFailed();
     switch (phase) {
       case LOAD -> {
         if (stopAsked || isLoadOver()) {

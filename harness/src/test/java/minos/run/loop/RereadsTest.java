@@ -65,7 +65,7 @@ class RereadsTest {
 
     assertEquals(
         List.of(read, new Invocation("read", 7L, null), write),
-        Stream.of(read, read, write).map(rereads::instead).toList());
+        Stream.of(read, read, write).map(rereads::replace).toList());
   }
 
   @Test

@@ -24,26 +24,26 @@ public final class Linearizability implements Checker {
   static final String NAME = "linearizable";
 
   private final Model<?> model;
-  private final Options manner;
+  private final Options options;
   private final int threads;
 
   /**
    * How each object is checked.
    *
-   * @param vacuousIsValid whether an object is valid if no operation observed its state; otherwise
+   * @param acceptsUnread whether an object is valid if no operation observed its state; otherwise
    *     unknown
    * @param onlySearch whether to skip the specialized algorithms
    * @param brief whether to leave out the counterexample
    */
-  record Options(boolean vacuousIsValid, boolean onlySearch, boolean brief) {}
+  record Options(boolean acceptsUnread, boolean onlySearch, boolean brief) {}
 
   public Linearizability(Model<?> model) {
     this(model, new Options(false, false, false), 1);
   }
 
-  private Linearizability(Model<?> model, Options manner, int threads) {
+  private Linearizability(Model<?> model, Options options, int threads) {
     this.model = model;
-    this.manner = manner;
+    this.options = options;
     this.threads = threads;
   }
 
@@ -59,34 +59,34 @@ public final class Linearizability implements Checker {
   /** A copy for runs with so many objects that clients cannot read each of them. */
   public Linearizability acceptingUnread() {
     return new Linearizability(
-        model, new Options(true, manner.onlySearch(), manner.brief()), threads);
+        model, new Options(true, options.onlySearch(), options.brief()), threads);
   }
 
   /** Whether an object is valid even if no operation observed its state. */
   public boolean acceptsUnread() {
-    return manner.vacuousIsValid();
+    return options.acceptsUnread();
   }
 
   /** A copy that does not use the specialized algorithms, for a second opinion. */
   public Linearizability onlySearching() {
     return new Linearizability(
-        model, new Options(manner.vacuousIsValid(), true, manner.brief()), threads);
+        model, new Options(options.acceptsUnread(), true, options.brief()), threads);
   }
 
   @Override
   public Linearizability brief() {
     return new Linearizability(
-        model, new Options(manner.vacuousIsValid(), manner.onlySearch(), true), threads);
+        model, new Options(options.acceptsUnread(), options.onlySearch(), true), threads);
   }
 
   /** A copy that checks several objects at the same time; the result is the same. */
   public Linearizability onThreads(int number) {
-    return new Linearizability(model, manner, number);
+    return new Linearizability(model, options, number);
   }
 
   /** A copy for another model. */
   public Linearizability of(Model<?> other) {
-    return new Linearizability(other, manner, threads);
+    return new Linearizability(other, options, threads);
   }
 
   public Model<?> model() {
@@ -101,12 +101,13 @@ public final class Linearizability implements Checker {
   /** Checks each object separately, and returns one result for each. */
   @Override
   public Verdict check(Columns columns, Budget budget) {
-    if (columns.keys() == 0 && manner.vacuousIsValid() && !columns.isEmpty()) {
+    if (columns.keys() == 0 && options.acceptsUnread() && !columns.isEmpty()) {
       return Verdict.valid(NAME);
     }
     CallsByObject layout = new CallsByObject(model, columns);
     return ModelTrust.confirm(
-        model, Verdict.of(NAME, new ObjectCheckScheduler(layout, budget, threads, manner).check()));
+        model,
+        Verdict.of(NAME, new ObjectCheckScheduler(layout, budget, threads, options).check()));
   }
 
   /**
@@ -116,9 +117,10 @@ public final class Linearizability implements Checker {
    * @param object its number in the columns
    */
   public Optional<Witness> witness(Columns columns, int object, Budget budget) {
-    SearchBudget effort =
+    SearchBudget searchBudget =
         new SearchBudget(budget.time().toNanos(), budget, budget.limits().memoryBytes());
-    return new WitnessSearch(new CallsByObject(model, columns), object, effort, manner.onlySearch())
+    return new WitnessSearch(
+            new CallsByObject(model, columns), object, searchBudget, options.onlySearch())
         .order()
         .map(order -> replayed(columns, new Witness(object, order)));
   }

@@ -38,7 +38,7 @@ import minos.model.OneValue;
  * @param key number of the object
  */
 record ObjectCheck(
-    CallsByObject layout, int key, SearchBudget effort, Linearizability.Options manner) {
+    CallsByObject layout, int key, SearchBudget budget, Linearizability.Options options) {
   private static final int SHORT = 256;
   private static final int STEPS_TO_EXPLAIN = 1_000;
 
@@ -47,7 +47,7 @@ record ObjectCheck(
    */
   Verdict check(String name) {
     try {
-      Optional<Verdict> verdict = manner.onlySearch() ? Optional.empty() : ofItsKind(name);
+      Optional<Verdict> verdict = options.onlySearch() ? Optional.empty() : ofItsKind(name);
       return verdict.isPresent() ? verdict.get() : bySearch(name);
     } catch (IllegalArgumentException | ArithmeticException e) {
       return Verdict.unknown(name, "Not checked: %s.".formatted(e.getMessage()));
@@ -77,7 +77,7 @@ record ObjectCheck(
   }
 
   private boolean mustObserve() {
-    return !manner.vacuousIsValid();
+    return !options.acceptsUnread();
   }
 
   private static Verdict invalid(String name) {
@@ -125,7 +125,7 @@ record ObjectCheck(
     if (finder.order(last).isPresent()) {
       return Verdict.valid(name);
     }
-    if (manner.brief()) {
+    if (options.brief()) {
       return invalid(name);
     }
     if (judged.calls().size() <= SHORT) {
@@ -138,7 +138,7 @@ record ObjectCheck(
     int op = finder.calls().op()[finder.calls().events()[event] >> 1];
     int refused = Arrays.binarySearch(judged.calls().op(), op);
     return invalid(
-        name, refutation(judged, new SearchResult.Refused(refused, List.of())).explain(effort));
+        name, refutation(judged, new SearchResult.Refused(refused, List.of())).explain(budget));
   }
 
   /**
@@ -155,7 +155,7 @@ record ObjectCheck(
     boolean isValid =
         zones.isPresent()
             ? zones.get().contradiction().isEmpty()
-            : LinearizationSearch.search(judged.calls(), judged.steps(), effort)
+            : LinearizationSearch.search(judged.calls(), judged.steps(), budget)
                 instanceof SearchResult.Explained;
     if (isValid) {
       return Verdict.valid(name);
@@ -163,11 +163,11 @@ record ObjectCheck(
     if (zones.isEmpty()) {
       return bySearch(name);
     }
-    if (manner.brief()) {
+    if (options.brief()) {
       return invalid(name);
     }
-    SearchBudget attempt = effort.attempt(STEPS_TO_EXPLAIN + 2L * judged.calls().size());
-    Verdict searched = new ObjectCheck(layout, key, attempt, manner).bySearch(name);
+    SearchBudget attempt = budget.attempt(STEPS_TO_EXPLAIN + 2L * judged.calls().size());
+    Verdict searched = new ObjectCheck(layout, key, attempt, options).bySearch(name);
     return searched.validity() == Validity.INVALID
         ? searched
         : Verdict.invalid(name, ofTexts(judged, zones.get()));
@@ -175,7 +175,7 @@ record ObjectCheck(
 
   private Counterexample ofTexts(CallsByObject.SearchInput judged, ZoneCheck zones) {
     ZoneRefutation.Refuted found =
-        ZoneRefutation.refuted(judged, zones, zones.contradiction().orElseThrow(), effort);
+        ZoneRefutation.refuted(judged, zones, zones.contradiction().orElseThrow(), budget);
     Operation refused = judged.calls().operation(found.refused().call());
     String sentence =
         "no order: the texts that were read show the order of the appends, and process %d's %s (ops %d-%d) does not fit it."
@@ -192,7 +192,7 @@ record ObjectCheck(
     if (mustObserve() && !parts.observes()) {
       return nothing(name);
     }
-    ElementwiseSetSearch.Answer answer = parts.check(effort);
+    ElementwiseSetSearch.Answer answer = parts.check(budget);
     return answer
         .refuted()
         .map(found -> invalid(name, found))
@@ -210,7 +210,7 @@ record ObjectCheck(
     if (clash.isEmpty()) {
       return Verdict.valid(name);
     }
-    if (manner.brief()) {
+    if (options.brief()) {
       return invalid(name);
     }
     int event = firstEvent(calls, special, clash.get());
@@ -259,24 +259,24 @@ record ObjectCheck(
     if (contradiction.isEmpty()) {
       return Verdict.valid(name);
     }
-    if (manner.brief()) {
+    if (options.brief()) {
       return invalid(name);
     }
     CallsByObject.SearchInput judged = values.searchInput();
     ZoneRefutation.Refuted found =
-        ZoneRefutation.refuted(judged, zones, contradiction.get(), effort);
+        ZoneRefutation.refuted(judged, zones, contradiction.get(), budget);
     return invalid(name, refutation(judged, found.refused()).explain(found.core()));
   }
 
   private Verdict searched(String name, CallsByObject.SearchInput judged) {
-    return switch (LinearizationSearch.search(judged.calls(), judged.steps(), effort)) {
+    return switch (LinearizationSearch.search(judged.calls(), judged.steps(), budget)) {
       case SearchResult.Explained() -> Verdict.valid(name);
       case SearchResult.Exhausted exhausted ->
-          Verdict.unknown(name, exhausted.reason(judged.calls(), effort));
+          Verdict.unknown(name, exhausted.reason(judged.calls(), budget));
       case SearchResult.Refused refused ->
-          manner.brief()
+          options.brief()
               ? invalid(name)
-              : invalid(name, refutation(judged, refused).explain(effort));
+              : invalid(name, refutation(judged, refused).explain(budget));
     };
   }
 

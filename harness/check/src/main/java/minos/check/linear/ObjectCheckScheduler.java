@@ -28,19 +28,19 @@ final class ObjectCheckScheduler {
   private final CallsByObject layout;
   private final Budget budget;
   private final int threads;
-  private final Linearizability.Options manner;
+  private final Linearizability.Options options;
   private final long begun;
   private final long memoryBytes;
   private final Verdict[] verdicts;
   private final boolean[] isLate;
 
   ObjectCheckScheduler(
-      CallsByObject layout, Budget budget, int threads, Linearizability.Options manner) {
+      CallsByObject layout, Budget budget, int threads, Linearizability.Options options) {
     this.columns = layout.columns();
     this.layout = layout;
     this.budget = budget;
     this.threads = threads;
-    this.manner = manner;
+    this.options = options;
     begun = budget.nanoClock().getAsLong();
     long heap = Runtime.getRuntime().maxMemory();
     memoryBytes = Math.min(budget.limits().memoryBytes(), heap / HEAP_PART);
@@ -95,12 +95,12 @@ final class ObjectCheckScheduler {
   private void check(int object, long nanos, long bytes) {
     Object key = columns.keyAt(object);
     String name = key == null ? Linearizability.NAME : Linearizability.NAME + " key " + key;
-    SearchBudget effort = new SearchBudget(nanos, budget, bytes);
+    SearchBudget searchBudget = new SearchBudget(nanos, budget, bytes);
     try {
-      verdicts[object] = new ObjectCheck(layout, object, effort, manner).check(name);
+      verdicts[object] = new ObjectCheck(layout, object, searchBudget, options).check(name);
       isLate[object] =
           verdicts[object].validity() == Validity.UNKNOWN
-              && (effort.timeIsUp() || effort.memoryIsUp());
+              && (searchBudget.timeIsUp() || searchBudget.memoryIsUp());
     } catch (OutOfMemoryError e) {
       verdicts[object] =
           Verdict.unknown(

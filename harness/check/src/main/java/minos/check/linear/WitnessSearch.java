@@ -23,7 +23,7 @@ import minos.model.OneValue;
  * @param key number of the object
  * @param onlySearch whether to skip the specialized algorithms
  */
-record WitnessSearch(CallsByObject layout, int key, SearchBudget effort, boolean onlySearch) {
+record WitnessSearch(CallsByObject layout, int key, SearchBudget budget, boolean onlySearch) {
 
   /** Returns the operations by their numbers in the columns; empty if time or memory ran out. */
   Optional<int[]> order() {
@@ -40,7 +40,7 @@ record WitnessSearch(CallsByObject layout, int key, SearchBudget effort, boolean
       case Elements set -> {
         Calls calls = layout.callsWithoutUnknown(key, "contains");
         yield ElementwiseSetSearch.of(calls)
-            .map(parts -> parts.order(effort).map(order -> operations(calls, order)))
+            .map(parts -> parts.order(budget).map(order -> operations(calls, order)))
             .orElseGet(() -> bySearch(layout.searchInput(key)));
       }
       case FencedLock lock ->
@@ -75,7 +75,7 @@ record WitnessSearch(CallsByObject layout, int key, SearchBudget effort, boolean
   }
 
   private Optional<int[]> bySearch(CallsByObject.SearchInput judged) {
-    return LinearizationSearch.order(judged.calls(), judged.steps(), effort)
+    return LinearizationSearch.order(judged.calls(), judged.steps(), budget)
         .map(order -> operations(judged.calls(), order));
   }
 

@@ -79,8 +79,8 @@ final class HistorySegment<S> {
    * @param starts states that are possible before the segment
    * @throws IllegalArgumentException if the model does not know an operation
    */
-  SegmentResult<S> check(List<SegmentBoundaryState<S>> starts, SearchBudget effort) {
-    return byZones(starts).orElseGet(() -> bySearch(starts, effort));
+  SegmentResult<S> check(List<SegmentBoundaryState<S>> starts, SearchBudget budget) {
+    return byZones(starts).orElseGet(() -> bySearch(starts, budget));
   }
 
   /**
@@ -152,24 +152,24 @@ final class HistorySegment<S> {
    * Checks the last segment. One order is enough for it, which is usually found much faster than
    * all possible states.
    */
-  SegmentResult<S> checkLast(List<SegmentBoundaryState<S>> starts, SearchBudget effort) {
+  SegmentResult<S> checkLast(List<SegmentBoundaryState<S>> starts, SearchBudget budget) {
     return byZones(starts)
         .or(() -> byAppends(starts))
         .orElseGet(() -> {
           Searched searched = new Searched(starts);
           SearchResult found =
               LinearizationSearch.last(
-                  searched.calls, searched.resumed.steps(), effort, searched.from());
-          return searched.outcome(new SegmentSearchResult(found, List.of()), effort);
+                  searched.calls, searched.resumed.steps(), budget, searched.from());
+          return searched.outcome(new SegmentSearchResult(found, List.of()), budget);
         });
   }
 
-  private SegmentResult<S> bySearch(List<SegmentBoundaryState<S>> starts, SearchBudget effort) {
+  private SegmentResult<S> bySearch(List<SegmentBoundaryState<S>> starts, SearchBudget budget) {
     Searched searched = new Searched(starts);
     return searched.outcome(
         LinearizationSearch.onward(
-            searched.calls, searched.resumed.steps(), effort, searched.from()),
-        effort);
+            searched.calls, searched.resumed.steps(), budget, searched.from()),
+        budget);
   }
 
   /**
@@ -240,7 +240,7 @@ final class HistorySegment<S> {
       return numbers;
     }
 
-    SegmentResult<S> outcome(SegmentSearchResult passage, SearchBudget effort) {
+    SegmentResult<S> outcome(SegmentSearchResult passage, SearchBudget budget) {
       return switch (passage.result()) {
         case SearchResult.Explained() ->
             passage.ends().isEmpty()
@@ -256,7 +256,7 @@ final class HistorySegment<S> {
                         + "possible orders (%,d tried). Run minos check on the recorded history.")
                     .formatted(
                         calls.operation(exhausted.call()).completion().orElseThrow().index(),
-                        effort.configurations()));
+                        budget.configurations()));
       };
     }
 

@@ -47,7 +47,7 @@ public final class LinearizabilityMonitor {
   private static final int SETTLED_PARTS = 2;
 
   private final Model<?> model;
-  private final boolean vacuousIsValid;
+  private final boolean acceptsUnread;
   private final long memoryBytes;
   private final Map<Optional<Object>, ObjectMonitor> objects = new LinkedHashMap<>();
   private final Set<ObjectMonitor> busy = new LinkedHashSet<>();
@@ -64,7 +64,7 @@ public final class LinearizabilityMonitor {
 
   private LinearizabilityMonitor(Model<?> model, boolean nothingIsValid, long memoryBytes) {
     this.model = model;
-    this.vacuousIsValid = nothingIsValid;
+    this.acceptsUnread = nothingIsValid;
     this.memoryBytes = Math.min(memoryBytes, Runtime.getRuntime().maxMemory() / HEAP_PART);
   }
 
@@ -119,7 +119,7 @@ public final class LinearizabilityMonitor {
             key ->
                 new AdaptiveObjectMonitor(
                     model,
-                    this::effort,
+                    this::searchBudget,
                     this::budget,
                     memoryBytes,
                     AdaptiveObjectMonitor.EVENTS_MIN));
@@ -203,7 +203,7 @@ public final class LinearizabilityMonitor {
     return new Budget(new Limits(Duration.ofNanos(looks), memoryBytes), nanoClock);
   }
 
-  private SearchBudget effort(long configurations) {
+  private SearchBudget searchBudget(long configurations) {
     Budget budget = budget(configurations);
     return new SearchBudget(budget.time().toNanos(), budget, memoryBytes);
   }
@@ -229,7 +229,7 @@ public final class LinearizabilityMonitor {
       see(object, object::close);
       parts.add(verdict(NAME + key.map(name -> " key " + name).orElse(""), object));
     });
-    return parts.isEmpty() && vacuousIsValid && !isEmpty
+    return parts.isEmpty() && acceptsUnread && !isEmpty
         ? Verdict.valid(NAME)
         : ModelTrust.confirm(model, Verdict.of(NAME, parts));
   }
@@ -240,7 +240,7 @@ public final class LinearizabilityMonitor {
     return refuted
         .or(() -> object.unjudged().map(why -> Verdict.unknown(name, why)))
         .orElseGet(() ->
-            object.observes() || vacuousIsValid
+            object.observes() || acceptsUnread
                 ? Verdict.valid(name)
                 : Verdict.unknown(name, "Not checked: no completed operation observed the state."));
   }

@@ -233,7 +233,7 @@ final class SegmentedObjectMonitor<S> implements ObjectMonitor {
 
   /** Finds the states that are possible after some events. */
   private SegmentResult<S> judged(int length) {
-    return judged(length, (part, effort) -> part.check(stands, effort));
+    return judged(length, (part, budget) -> part.check(stands, budget));
   }
 
   /**
@@ -241,20 +241,20 @@ final class SegmentedObjectMonitor<S> implements ObjectMonitor {
    * follows.
    */
   private SegmentResult<S> explained() {
-    return judged(events.size(), (part, effort) -> part.checkLast(stands, effort));
+    return judged(events.size(), (part, budget) -> part.checkLast(stands, budget));
   }
 
   private SegmentResult<S> judged(
       int length, BiFunction<HistorySegment<S>, SearchBudget, SegmentResult<S>> judging) {
-    SearchBudget effort = efforts.apply(allowance);
+    SearchBudget budget = efforts.apply(allowance);
     try {
-      return judging.apply(part(length), effort);
+      return judging.apply(part(length), budget);
     } catch (IllegalArgumentException | ArithmeticException e) {
       return new SegmentResult.Unjudged<>("Not checked: %s.".formatted(e.getMessage()));
     } finally {
       long earned =
           length * (postponed > 0 ? CONFIGURATIONS_AN_EVENT_IF_HARD : CONFIGURATIONS_AN_EVENT);
-      long left = Math.max(0, allowance - effort.configurations());
+      long left = Math.max(0, allowance - budget.configurations());
       allowance = Math.min(ALLOWANCE_MAX, left + earned);
     }
   }

@@ -28,12 +28,12 @@ record SpecializedAlgorithmResult(
     IntFunction<SpecializedAlgorithm.Forgettable> forgettable) {
 
   /** Runs the algorithm; empty if there is none for this object and its operations. */
-  static Optional<SpecializedAlgorithmResult> of(CallsByObject layout, SearchBudget effort) {
+  static Optional<SpecializedAlgorithmResult> of(CallsByObject layout, SearchBudget budget) {
     return switch (layout.model()) {
       case OneValue one -> layout.valueCalls(0).flatMap(SpecializedAlgorithmResult::byZones);
       case Elements set -> {
         Calls calls = layout.callsWithoutUnknown(0, "contains");
-        yield ElementwiseSetSearch.of(calls).flatMap(parts -> byElements(calls, parts, effort));
+        yield ElementwiseSetSearch.of(calls).flatMap(parts -> byElements(calls, parts, budget));
       }
       default -> SpecializedAlgorithms.of(layout, 0).map(SpecializedAlgorithmResult::specially);
     };
@@ -52,8 +52,8 @@ record SpecializedAlgorithmResult(
   }
 
   private static Optional<SpecializedAlgorithmResult> byElements(
-      Calls calls, ElementwiseSetSearch parts, SearchBudget effort) {
-    ElementwiseSetSearch.Answer answer = parts.check(effort);
+      Calls calls, ElementwiseSetSearch parts, SearchBudget budget) {
+    ElementwiseSetSearch.Answer answer = parts.check(budget);
     return answer.refuted().isEmpty() && answer.unknown().isPresent()
         ? Optional.empty()
         : Optional.of(

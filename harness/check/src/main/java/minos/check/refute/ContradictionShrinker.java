@@ -27,16 +27,16 @@ public final class ContradictionShrinker {
   private final Calls calls;
   private final StateTransitions steps;
   private final int refused;
-  private final SearchBudget effort;
+  private final SearchBudget budget;
   private final int[][] leavers;
   private BitSet core;
 
   private ContradictionShrinker(
-      Calls calls, StateTransitions steps, int refused, SearchBudget effort) {
+      Calls calls, StateTransitions steps, int refused, SearchBudget budget) {
     this.calls = calls;
     this.steps = steps;
     this.refused = refused;
-    this.effort = effort;
+    this.budget = budget;
     this.leavers =
         steps instanceof RegisterTransitions values ? values.leavers(calls) : new int[0][];
     this.core = new BitSet();
@@ -47,8 +47,8 @@ public final class ContradictionShrinker {
    * The remaining calls, among them the one that no order explains. If time runs out, there are
    * more of them than necessary.
    */
-  public static BitSet core(Calls calls, StateTransitions steps, int refused, SearchBudget effort) {
-    return new ContradictionShrinker(calls, steps, refused, effort).shrink();
+  public static BitSet core(Calls calls, StateTransitions steps, int refused, SearchBudget budget) {
+    return new ContradictionShrinker(calls, steps, refused, budget).shrink();
   }
 
   private BitSet shrink() {
@@ -97,7 +97,7 @@ public final class ContradictionShrinker {
   private boolean pass(int chunk) {
     int[] members = core.stream().toArray();
     boolean shrunk = false;
-    for (int from = 0; from < members.length && !effort.timeIsUp(); from += chunk) {
+    for (int from = 0; from < members.length && !budget.timeIsUp(); from += chunk) {
       shrunk |=
           tryWithout(Arrays.copyOfRange(members, from, Math.min(members.length, from + chunk)));
     }
@@ -128,7 +128,7 @@ public final class ContradictionShrinker {
   private boolean isRefused(BitSet candidate) {
     int anchor = candidate.get(0, refused).cardinality();
     Calls some = calls.only(candidate).upToReturnOf(anchor);
-    return LinearizationSearch.search(some, steps, effort) instanceof SearchResult.Refused;
+    return LinearizationSearch.search(some, steps, budget) instanceof SearchResult.Refused;
   }
 
   /** Repeatedly drops calls that may have read their value from a call that is left out. */

@@ -28,8 +28,8 @@ import minos.model.Stack;
 public record RefutationFinder(
     Model<?> model, Calls calls, StateTransitions steps, SearchResult.Refused refused) {
 
-  public Counterexample explain(SearchBudget effort) {
-    return explain(ContradictionShrinker.core(calls, steps, refused.call(), effort));
+  public Counterexample explain(SearchBudget budget) {
+    return explain(ContradictionShrinker.core(calls, steps, refused.call(), budget));
   }
 
   /**

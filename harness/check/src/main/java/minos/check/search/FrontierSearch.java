@@ -17,7 +17,7 @@ final class FrontierSearch {
 
   private final Calls calls;
   private final StateTransitions steps;
-  private final SearchBudget effort;
+  private final SearchBudget budget;
   private final SearchMoves moves;
   private final long[] current;
   private final long[] successor;
@@ -29,10 +29,10 @@ final class FrontierSearch {
   /** The number of configurations that the search may still examine. */
   private long left = Long.MAX_VALUE;
 
-  private FrontierSearch(SearchBudget effort, SearchMoves moves) {
+  private FrontierSearch(SearchBudget budget, SearchMoves moves) {
     this.calls = moves.calls();
     this.steps = moves.steps();
-    this.effort = effort;
+    this.budget = budget;
     this.moves = moves;
     current = moves.initial();
     successor = new long[current.length];
@@ -42,19 +42,19 @@ final class FrontierSearch {
   }
 
   static SearchResult search(
-      Calls calls, StateTransitions steps, SearchBudget effort, SearchOptimizations reductions) {
-    return new FrontierSearch(effort, new SearchMoves(calls, steps, null, reductions)).run();
+      Calls calls, StateTransitions steps, SearchBudget budget, SearchOptimizations reductions) {
+    return new FrontierSearch(budget, new SearchMoves(calls, steps, null, reductions)).run();
   }
 
   /** Tries a few configurations only; empty if they are not enough for a result. */
   static Optional<SearchResult> quickSearch(
       Calls calls,
       StateTransitions steps,
-      SearchBudget effort,
+      SearchBudget budget,
       SearchOptimizations reductions,
       long most) {
     FrontierSearch search =
-        new FrontierSearch(effort, new SearchMoves(calls, steps, null, reductions));
+        new FrontierSearch(budget, new SearchMoves(calls, steps, null, reductions));
     search.left = most;
     SearchResult found = search.run();
     return found instanceof SearchResult.Exhausted ? Optional.empty() : Optional.of(found);
@@ -63,10 +63,10 @@ final class FrontierSearch {
   /**
    * Returns an order that explains all calls; empty if there is none, or if time or memory ran out.
    */
-  static Optional<int[]> order(Calls calls, StateTransitions steps, SearchBudget effort) {
+  static Optional<int[]> order(Calls calls, StateTransitions steps, SearchBudget budget) {
     FrontierSearch search =
         new FrontierSearch(
-            effort, new SearchMoves(calls, steps, new SearchPaths(), SearchOptimizations.ALL));
+            budget, new SearchMoves(calls, steps, new SearchPaths(), SearchOptimizations.ALL));
     if (!(search.run() instanceof SearchResult.Explained)) {
       return Optional.empty();
     }
@@ -82,9 +82,9 @@ final class FrontierSearch {
    * @param starts configurations that are possible before the first event
    */
   static SegmentSearchResult onward(
-      Calls calls, StateTransitions steps, SearchBudget effort, List<ResumeState> starts) {
+      Calls calls, StateTransitions steps, SearchBudget budget, List<ResumeState> starts) {
     SearchMoves moves = new SearchMoves(calls, steps, null, SearchOptimizations.ALL, true);
-    FrontierSearch search = new FrontierSearch(effort, moves);
+    FrontierSearch search = new FrontierSearch(budget, moves);
     SearchResult finding = search.follow(starts);
     List<ResumeState> ends = new ArrayList<>();
     for (int entry = 0; entry < search.frontier.end(); entry++) {
@@ -104,11 +104,11 @@ final class FrontierSearch {
   static SearchResult last(
       Calls calls,
       StateTransitions steps,
-      SearchBudget effort,
+      SearchBudget budget,
       List<ResumeState> starts,
       long most) {
     FrontierSearch search =
-        new FrontierSearch(effort, new SearchMoves(calls, steps, null, SearchOptimizations.ALL));
+        new FrontierSearch(budget, new SearchMoves(calls, steps, null, SearchOptimizations.ALL));
     search.left = most;
     return search.follow(starts);
   }
@@ -122,8 +122,8 @@ final class FrontierSearch {
    * @param most configurations to look at
    */
   static Window window(
-      SearchBudget effort, SearchMoves moves, long[] start, int from, int to, long most) {
-    FrontierSearch search = new FrontierSearch(effort, moves);
+      SearchBudget budget, SearchMoves moves, long[] start, int from, int to, long most) {
+    FrontierSearch search = new FrontierSearch(budget, moves);
     search.left = most;
     search.frontier.add(start);
     for (int at = from; at < to; at++) {
@@ -233,7 +233,7 @@ final class FrontierSearch {
           seen.copyTo(entry, current);
           advanceByOpenCalls();
           advanceByCrashedCalls();
-          if (!spend() || !effort.fits(bytes())) {
+          if (!spend() || !budget.fits(bytes())) {
             toTry.clear();
             return false;
           }
@@ -244,7 +244,7 @@ final class FrontierSearch {
   }
 
   private boolean spend() {
-    return left-- > 0 && effort.spend();
+    return left-- > 0 && budget.spend();
   }
 
   private long bytes() {

@@ -37,7 +37,7 @@ final class GoalDirectedSearch {
 
   private final Calls calls;
   private final StateTransitions steps;
-  private final SearchBudget effort;
+  private final SearchBudget budget;
   private final SearchMoves moves;
   private final Patience patience;
   private final OpenCalls open;
@@ -77,11 +77,11 @@ final class GoalDirectedSearch {
   }
 
   private GoalDirectedSearch(
-      SearchBudget effort, Style style, SearchMoves moves, long[] start, Patience patience) {
+      SearchBudget budget, Style style, SearchMoves moves, long[] start, Patience patience) {
     this.patience = patience;
     this.calls = moves.calls();
     this.steps = moves.steps();
-    this.effort = effort;
+    this.budget = budget;
     this.moves = moves;
     open = moves.open();
     current = start;
@@ -95,19 +95,19 @@ final class GoalDirectedSearch {
   static Optional<SearchResult> search(
       Calls calls,
       StateTransitions steps,
-      SearchBudget effort,
+      SearchBudget budget,
       Style style,
       SearchOptimizations reductions,
       Patience patience) {
     SearchMoves moves = new SearchMoves(calls, steps, null, reductions);
-    return new GoalDirectedSearch(effort, style, moves, moves.initial(), patience).run();
+    return new GoalDirectedSearch(budget, style, moves, moves.initial(), patience).run();
   }
 
   /** Searches from each possible configuration until one leads to the end. */
   static Optional<SearchResult> onward(
       Calls calls,
       StateTransitions steps,
-      SearchBudget effort,
+      SearchBudget budget,
       Style style,
       List<ResumeState> starts) {
     Optional<SearchResult.Refused> refused = Optional.empty();
@@ -118,7 +118,7 @@ final class GoalDirectedSearch {
         SearchMoves moves = new SearchMoves(calls, steps, null, SearchOptimizations.ALL);
         long[] first = moves.at(start).get(way);
         GoalDirectedSearch search =
-            new GoalDirectedSearch(effort, style, moves, first, Patience.USUAL);
+            new GoalDirectedSearch(budget, style, moves, first, Patience.USUAL);
         search.isWhole = false;
         Optional<SearchResult> found = search.run();
         if (found.isPresent() && found.get() instanceof SearchResult.Explained) {
@@ -144,10 +144,10 @@ final class GoalDirectedSearch {
 
   /** Returns the order that was found; empty if there is none, or if the search gave up. */
   static Optional<int[]> order(
-      Calls calls, StateTransitions steps, SearchBudget effort, Style style) {
+      Calls calls, StateTransitions steps, SearchBudget budget, Style style) {
     SearchMoves moves = new SearchMoves(calls, steps, new SearchPaths(), SearchOptimizations.ALL);
     GoalDirectedSearch search =
-        new GoalDirectedSearch(effort, style, moves, moves.initial(), Patience.USUAL);
+        new GoalDirectedSearch(budget, style, moves, moves.initial(), Patience.USUAL);
     return search
         .run()
         .filter(found -> found instanceof SearchResult.Explained)
@@ -179,7 +179,7 @@ final class GoalDirectedSearch {
             ? Optional.empty()
             : Optional.of(refused(possibleStates()));
       }
-      if (trials-- == 0 || !effort.spend() || !effort.fits(bytes())) {
+      if (trials-- == 0 || !budget.spend() || !budget.fits(bytes())) {
         return Optional.empty();
       }
       follow(branches.next());
@@ -200,7 +200,7 @@ final class GoalDirectedSearch {
       returnTo(furthest - back);
       int from = position;
       FrontierSearch.Window window =
-          FrontierSearch.window(effort, moves, current, from, behind(furthest), most);
+          FrontierSearch.window(budget, moves, current, from, behind(furthest), most);
       position = window.position();
       if (window.end().isPresent()) {
         System.arraycopy(window.end().get(), 0, current, 0, current.length);
@@ -228,7 +228,7 @@ final class GoalDirectedSearch {
     return isWhole
         && steps instanceof RegisterTransitions values
         && SingleValueRefutation.refutes(
-            calls, values, Math.max(0, since), calls.events()[furthest] >> 1, effort);
+            calls, values, Math.max(0, since), calls.events()[furthest] >> 1, budget);
   }
 
   /** Returns the position of a return some events after the given one; the end if there is none. */

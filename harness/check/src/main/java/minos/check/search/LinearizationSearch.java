@@ -37,16 +37,16 @@ public final class LinearizationSearch {
   private LinearizationSearch() {}
 
   /** Searches with all reductions. */
-  public static SearchResult search(Calls calls, StateTransitions steps, SearchBudget effort) {
-    return search(calls, steps, effort, SearchOptimizations.ALL);
+  public static SearchResult search(Calls calls, StateTransitions steps, SearchBudget budget) {
+    return search(calls, steps, budget, SearchOptimizations.ALL);
   }
 
   /** Searches with these reductions only. */
   public static SearchResult search(
-      Calls calls, StateTransitions steps, SearchBudget effort, SearchOptimizations reductions) {
+      Calls calls, StateTransitions steps, SearchBudget budget, SearchOptimizations reductions) {
     if (reductions.quickSearch() && calls.size() <= SHORT) {
       Optional<SearchResult> found =
-          FrontierSearch.quickSearch(calls, steps, effort, reductions, GLANCE);
+          FrontierSearch.quickSearch(calls, steps, budget, reductions, GLANCE);
       if (found.isPresent()) {
         return found.get();
       }
@@ -54,12 +54,12 @@ public final class LinearizationSearch {
     for (Style style : reductions.depthFirst() ? Style.values() : new Style[0]) {
       Optional<SearchResult> found =
           GoalDirectedSearch.search(
-              calls, steps, effort, style, reductions, GoalDirectedSearch.Patience.USUAL);
+              calls, steps, budget, style, reductions, GoalDirectedSearch.Patience.USUAL);
       if (found.isPresent()) {
         return found.get();
       }
     }
-    return FrontierSearch.search(calls, steps, effort, reductions);
+    return FrontierSearch.search(calls, steps, budget, reductions);
   }
 
   /**
@@ -70,8 +70,8 @@ public final class LinearizationSearch {
    * @param starts states that are possible before the first event
    */
   public static SegmentSearchResult onward(
-      Calls calls, StateTransitions steps, SearchBudget effort, List<ResumeState> starts) {
-    return FrontierSearch.onward(calls, steps, effort, starts);
+      Calls calls, StateTransitions steps, SearchBudget budget, List<ResumeState> starts) {
+    return FrontierSearch.onward(calls, steps, budget, starts);
   }
 
   /**
@@ -79,20 +79,20 @@ public final class LinearizationSearch {
    * Usually much faster than {@link #onward}, which finds all states that the calls may lead to.
    */
   public static SearchResult last(
-      Calls calls, StateTransitions steps, SearchBudget effort, List<ResumeState> starts) {
+      Calls calls, StateTransitions steps, SearchBudget budget, List<ResumeState> starts) {
     if (calls.size() <= SHORT) {
-      SearchResult found = FrontierSearch.last(calls, steps, effort, starts, GLANCE);
+      SearchResult found = FrontierSearch.last(calls, steps, budget, starts, GLANCE);
       if (!(found instanceof SearchResult.Exhausted)) {
         return found;
       }
     }
     for (Style style : Style.values()) {
-      Optional<SearchResult> found = GoalDirectedSearch.onward(calls, steps, effort, style, starts);
+      Optional<SearchResult> found = GoalDirectedSearch.onward(calls, steps, budget, style, starts);
       if (found.isPresent()) {
         return found.get();
       }
     }
-    return FrontierSearch.last(calls, steps, effort, starts, Long.MAX_VALUE);
+    return FrontierSearch.last(calls, steps, budget, starts, Long.MAX_VALUE);
   }
 
   /**
@@ -100,9 +100,9 @@ public final class LinearizationSearch {
    * It has only those calls of unknown outcome that it needs. Calls of unknown outcome that explain
    * nothing are not in it.
    */
-  public static Optional<int[]> order(Calls calls, StateTransitions steps, SearchBudget effort) {
-    return GoalDirectedSearch.order(calls, steps, effort, Style.IN_TIME)
-        .or(() -> GoalDirectedSearch.order(calls, steps, effort, Style.AS_FOUND))
-        .or(() -> FrontierSearch.order(calls, steps, effort));
+  public static Optional<int[]> order(Calls calls, StateTransitions steps, SearchBudget budget) {
+    return GoalDirectedSearch.order(calls, steps, budget, Style.IN_TIME)
+        .or(() -> GoalDirectedSearch.order(calls, steps, budget, Style.AS_FOUND))
+        .or(() -> FrontierSearch.order(calls, steps, budget));
   }
 }

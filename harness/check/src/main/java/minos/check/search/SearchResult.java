@@ -27,19 +27,19 @@ public sealed interface SearchResult {
   record Exhausted(int call, int returned) implements SearchResult {
 
     /** Describes which limit was reached, how far the search got, and what to do. */
-    public String reason(Calls calls, SearchBudget effort) {
+    public String reason(Calls calls, SearchBudget budget) {
       Operation operation = calls.operation(call);
       return ("%s, write each value only once, or test with fewer operations on each key. Checked"
               + " up to index %d (%s by process %d): %,d of %,d operations are explained, %,d"
               + " configurations were tried.")
           .formatted(
-              effort.stopReason(),
+              budget.stopReason(),
               operation.completion().orElseThrow().index(),
               operation.f(),
               operation.process(),
               returned,
               calls.size(),
-              effort.configurations());
+              budget.configurations());
     }
   }
 }

@@ -35,7 +35,7 @@ record SingleValueRefutation(
    * @param last the call that seems to have no explanation; its value is examined first
    */
   static boolean refutes(
-      Calls calls, RegisterTransitions steps, int from, int last, SearchBudget effort) {
+      Calls calls, RegisterTransitions steps, int from, int last, SearchBudget budget) {
     int first = calls.events()[from] >> 1;
     int since = (calls.events()[from] & 1) == 0 ? calls.invoked()[first] : calls.returned()[first];
     BitSet kept = new BitSet();
@@ -49,15 +49,15 @@ record SingleValueRefutation(
     Calls some = calls.only(kept).upToReturnOf(kept.get(0, last).cardinality());
     SingleValueRefutation refutation = new SingleValueRefutation(some, steps, from == 0, isOpen);
     int value = steps.found(calls.kind()[last]);
-    return (value != RegisterTransitions.ANY && refutation.isRefutedBy(value, effort))
+    return (value != RegisterTransitions.ANY && refutation.isRefutedBy(value, budget))
         || IntStream.range(0, steps.values())
-            .anyMatch(other -> other != value && refutation.isRefutedBy(other, effort));
+            .anyMatch(other -> other != value && refutation.isRefutedBy(other, budget));
   }
 
   /**
    * Whether no order explains the calls even if all other values are taken for one and the same.
    */
-  private boolean isRefutedBy(int value, SearchBudget effort) {
+  private boolean isRefutedBy(int value, SearchBudget budget) {
     DenseNumbering kinds = new DenseNumbering();
     int[] kindOf = new int[calls.kinds()];
     for (int kind = 0; kind < kindOf.length; kind++) {
@@ -78,7 +78,7 @@ record SingleValueRefutation(
         isWhole ? List.of(ResumeState.idle(merged.initial())) : starts(kind, merged);
     return !starts.isEmpty()
         && FrontierSearch.last(
-                calls.withKinds(kind, kinds.size()), merged, effort, starts, Long.MAX_VALUE)
+                calls.withKinds(kind, kinds.size()), merged, budget, starts, Long.MAX_VALUE)
             instanceof SearchResult.Refused;
   }
 

@@ -82,8 +82,8 @@ class SearchOptimizationsTest {
   /** The refused call; -1 if some order explains all. */
   private static int refused(Model<?> model, Columns columns, SearchOptimizations way) {
     CallsByObject.SearchInput judged = new CallsByObject(model, columns).searchInput(0);
-    SearchBudget effort = new SearchBudget(Long.MAX_VALUE, AMPLE, Long.MAX_VALUE);
-    return switch (LinearizationSearch.search(judged.calls(), judged.steps(), effort, way)) {
+    SearchBudget budget = new SearchBudget(Long.MAX_VALUE, AMPLE, Long.MAX_VALUE);
+    return switch (LinearizationSearch.search(judged.calls(), judged.steps(), budget, way)) {
       case SearchResult.Explained() -> -1;
       case SearchResult.Refused it -> it.call();
       case SearchResult.Exhausted it -> throw new AssertionError(it);

@@ -82,19 +82,19 @@ class ZoneCheckAgainstBruteForceTest {
     RegisterCalls values = values(MODEL, history);
     ZoneCheck zones = ZoneCheck.of(values).orElseThrow();
     CallsByObject.SearchInput judged = values.searchInput();
-    SearchBudget effort = new SearchBudget(Long.MAX_VALUE, AMPLE, 1L << 30);
+    SearchBudget budget = new SearchBudget(Long.MAX_VALUE, AMPLE, 1L << 30);
     boolean expected = BruteForce.isLinearizable(MODEL, history.operations());
 
     Optional<BitSet> contradiction = zones.contradiction();
 
     assertEquals(expected, contradiction.isEmpty(), () -> which + "\n" + text(history));
-    SearchResult finding = LinearizationSearch.search(judged.calls(), judged.steps(), effort);
+    SearchResult finding = LinearizationSearch.search(judged.calls(), judged.steps(), budget);
     assertEquals(expected, finding instanceof SearchResult.Explained, which);
     valid += expected ? 1 : 0;
     if (contradiction.isPresent()) {
       invalid++;
       ZoneRefutation.Refuted refuted =
-          ZoneRefutation.refuted(judged, zones, contradiction.get(), effort);
+          ZoneRefutation.refuted(judged, zones, contradiction.get(), budget);
       confirm(judged.calls(), refuted, which + "\n" + text(history));
       agree(
           judged.calls(),

@@ -27,14 +27,14 @@ final class ReadToWriteAssignments {
   private final List<Reading> readings = new ArrayList<>();
 
   /**
-   * Whether no assignment is possible; then an impossible one is used, since it shows what is
-   * wrong.
+   * Whether no assignment explains the reads. One that breaks the order of the writes is used then,
+   * so that the checker finds the anomaly.
    */
   private boolean isImpossible;
 
   /** A value that was read, and the writes that it may come from. */
   private static final class Slot {
-    private final List<@Nullable Object> names;
+    private final List<@Nullable Object> candidates;
 
     /**
      * The writes that are already assigned to equal elements of the same list, and so cannot be
@@ -48,16 +48,16 @@ final class ReadToWriteAssignments {
     private int chosen = -1;
 
     private Slot(
-        List<@Nullable Object> names,
+        List<@Nullable Object> candidates,
         Set<@Nullable Object> taken,
         Predicate<@Nullable Object> fits) {
-      this.names = names;
+      this.candidates = candidates;
       this.taken = taken;
       this.fits = fits;
     }
 
-    @Nullable Object name() {
-      return names.get(chosen);
+    @Nullable Object write() {
+      return candidates.get(chosen);
     }
 
     /** Chooses the next possible write for a read; returns false if there is none. */
@@ -65,14 +65,14 @@ final class ReadToWriteAssignments {
       reset(chosen);
       do {
         chosen++;
-      } while (chosen < names.size()
-          && (!fits.test(names.get(chosen)) || !taken.add(names.get(chosen))));
-      return chosen < names.size();
+      } while (chosen < candidates.size()
+          && (!fits.test(candidates.get(chosen)) || !taken.add(candidates.get(chosen))));
+      return chosen < candidates.size();
     }
 
     void reset(int to) {
-      if (chosen >= 0 && chosen < names.size()) {
-        taken.remove(names.get(chosen));
+      if (chosen >= 0 && chosen < candidates.size()) {
+        taken.remove(candidates.get(chosen));
       }
       chosen = to;
     }
@@ -86,7 +86,7 @@ final class ReadToWriteAssignments {
    */
   private record Reading(int transaction, int step, Map<Integer, Slot> slots) {
     boolean isDoubtful() {
-      return slots.values().stream().anyMatch(slot -> slot.names.size() > 1);
+      return slots.values().stream().anyMatch(slot -> slot.candidates.size() > 1);
     }
   }
 
@@ -104,8 +104,8 @@ final class ReadToWriteAssignments {
     }
   }
 
-  private Slot slot(List<@Nullable Object> names) {
-    return slot(new Slot(names, new HashSet<>(), name -> true));
+  private Slot slot(List<@Nullable Object> candidates) {
+    return slot(new Slot(candidates, new HashSet<>(), write -> true));
   }
 
   private Slot slot(Slot slot) {
@@ -136,9 +136,9 @@ final class ReadToWriteAssignments {
   /**
    * The value that was read from one key.
    *
-   * @param isWhole whether the elements are all that had been appended, in order
+   * @param isPrefix whether the list is a prefix of the longest one that was read
    */
-  private record Line(int key, List<?> list, boolean isWhole) {}
+  private record ListRead(int key, List<?> list, boolean isPrefix) {}
 
   /**
    * @param isDirty whether lists may have aborted elements and need not be prefixes of each other
@@ -152,7 +152,7 @@ final class ReadToWriteAssignments {
         }
       }
     }
-    Map<Line, Map<Integer, Slot>> lines = new HashMap<>();
+    Map<ListRead, Map<Integer, Slot>> slotsByRead = new HashMap<>();
     for (RecordedTransaction transaction : transactions.all()) {
       for (int at = 0; at < transaction.steps().size(); at++) {
         MicroOp step = transaction.steps().get(at);
@@ -161,50 +161,52 @@ final class ReadToWriteAssignments {
           continue;
         }
         List<?> most = longest.getOrDefault(step.key(), List.of());
-        boolean isWhole = !isDirty && step.list().equals(most.subList(0, step.list().size()));
-        Line line = new Line(step.key(), isWhole ? most : step.list(), isWhole);
+        boolean isPrefix = !isDirty && step.list().equals(most.subList(0, step.list().size()));
+        ListRead read = new ListRead(step.key(), isPrefix ? most : step.list(), isPrefix);
         Map<Integer, Slot> own =
-            new HashMap<>(lines.computeIfAbsent(line, one -> slots(one, isDirty)));
+            new HashMap<>(slotsByRead.computeIfAbsent(read, one -> slots(one, isDirty)));
         own.keySet().removeIf(place -> place >= step.list().size());
         readings.add(new Reading(transaction.number(), at, own));
       }
     }
   }
 
-  private Map<Integer, Slot> slots(Line line, boolean isDirty) {
+  private Map<Integer, Slot> slots(ListRead read, boolean isDirty) {
     Map<Integer, Slot> all = new HashMap<>();
     Map<Object, Set<@Nullable Object>> taken = new HashMap<>();
     Map<Object, Integer> seen = new HashMap<>();
-    for (int place = 0; place < line.list().size(); place++) {
-      Object element = line.list().get(place);
-      if (!transactions.isRepeated(line.key(), element)) {
+    for (int place = 0; place < read.list().size(); place++) {
+      Object element = read.list().get(place);
+      if (!transactions.isRepeated(read.key(), element)) {
         continue;
       }
-      List<@Nullable Object> names = writes.names(line.key(), element);
-      long needed = line.list().stream().filter(element::equals).count();
+      List<@Nullable Object> candidates = writes.names(read.key(), element);
+      long needed = read.list().stream().filter(element::equals).count();
       int before = seen.merge(element, 1, Integer::sum) - 1;
-      if (needed > names.size() || !(line.isWhole() || isDirty)) {
-        // wrong under any name
-        int any = Math.min(before, names.size() - 1);
-        all.put(place, slot(names.subList(any, any + 1)));
+      if (needed > candidates.size() || !(read.isPrefix() || isDirty)) {
+        // This read is an anomaly whichever write it saw, so any one will do.
+        int any = Math.min(before, candidates.size() - 1);
+        all.put(place, slot(candidates.subList(any, any + 1)));
         continue;
       }
       int here = place;
       Predicate<@Nullable Object> fits =
-          name ->
-              !line.isWhole()
+          write ->
+              !read.isPrefix()
                   || isImpossible
-                  || writes.follow(line.key(), here == 0 ? null : name(line, all, here - 1), name);
+                  || writes.follow(
+                      read.key(), here == 0 ? null : write(read, all, here - 1), write);
       all.put(
           place,
-          slot(new Slot(names, taken.computeIfAbsent(element, none -> new HashSet<>()), fits)));
+          slot(
+              new Slot(candidates, taken.computeIfAbsent(element, none -> new HashSet<>()), fits)));
     }
     return all;
   }
 
-  private static Object name(Line line, Map<Integer, Slot> slots, int place) {
+  private static Object write(ListRead read, Map<Integer, Slot> slots, int place) {
     Slot slot = slots.get(place);
-    return Objects.requireNonNull(slot == null ? line.list().get(place) : slot.name());
+    return Objects.requireNonNull(slot == null ? read.list().get(place) : slot.write());
   }
 
   /**
@@ -239,17 +241,17 @@ final class ReadToWriteAssignments {
     List<List<MicroOp>> steps = writes.steps();
     for (Reading reading : readings) {
       MicroOp step = transactions.get(reading.transaction()).steps().get(reading.step());
-      steps.get(reading.transaction()).set(reading.step(), step.with(named(step, reading)));
+      steps.get(reading.transaction()).set(reading.step(), step.with(assignedValue(step, reading)));
     }
     return transactions.with(steps);
   }
 
-  private @Nullable Object named(MicroOp step, Reading reading) {
+  private @Nullable Object assignedValue(MicroOp step, Reading reading) {
     if (!transactions.areLists()) {
-      return reading.slots().values().iterator().next().name();
+      return reading.slots().values().iterator().next().write();
     }
     List<@Nullable Object> list = new ArrayList<>(step.list());
-    reading.slots().forEach((place, slot) -> list.set(place, slot.name()));
+    reading.slots().forEach((place, slot) -> list.set(place, slot.write()));
     return list;
   }
 
@@ -270,13 +272,15 @@ final class ReadToWriteAssignments {
   }
 
   private static Transactions without(Transactions transactions, List<Reading> readings) {
-    Map<Integer, Set<Integer>> left = new HashMap<>();
+    Map<Integer, Set<Integer>> removedSteps = new HashMap<>();
     for (Reading reading : readings) {
-      left.computeIfAbsent(reading.transaction(), none -> new HashSet<>()).add(reading.step());
+      removedSteps
+          .computeIfAbsent(reading.transaction(), none -> new HashSet<>())
+          .add(reading.step());
     }
     List<List<MicroOp>> steps = new ArrayList<>();
     for (RecordedTransaction transaction : transactions.all()) {
-      Set<Integer> without = left.getOrDefault(transaction.number(), Set.of());
+      Set<Integer> without = removedSteps.getOrDefault(transaction.number(), Set.of());
       List<MicroOp> all = transaction.steps();
       steps.add(
           without.isEmpty()

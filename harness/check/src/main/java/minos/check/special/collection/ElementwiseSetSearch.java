@@ -146,17 +146,17 @@ public final class ElementwiseSetSearch {
    */
   public record Answer(Optional<Counterexample> refuted, Optional<String> unknown) {}
 
-  public Answer check(SearchBudget effort) {
+  public Answer check(SearchBudget budget) {
     Optional<Counterexample> first = Optional.empty();
     Optional<String> unknown = Optional.empty();
     for (int part = 0; part + 1 < starts.length; part++) {
       CallsByObject.SearchInput judged = judged(part);
-      switch (LinearizationSearch.search(judged.calls(), judged.steps(), effort)) {
+      switch (LinearizationSearch.search(judged.calls(), judged.steps(), budget)) {
         case SearchResult.Explained() -> {}
         case SearchResult.Exhausted exhausted ->
-            unknown = Optional.of(exhausted.reason(judged.calls(), effort));
+            unknown = Optional.of(exhausted.reason(judged.calls(), budget));
         case SearchResult.Refused refused -> {
-          Counterexample found = explain(judged, refused, effort);
+          Counterexample found = explain(judged, refused, budget);
           if (first.isEmpty() || returned(found) < returned(first.get())) {
             first = Optional.of(found);
           }
@@ -170,13 +170,13 @@ public final class ElementwiseSetSearch {
    * Returns an order that explains all calls; empty if time or memory ran out. Only for sets
    * without a contradiction. Nothing is refuted.
    */
-  public Optional<int[]> order(SearchBudget effort) {
+  public Optional<int[]> order(SearchBudget budget) {
     List<Integer> done = new ArrayList<>();
     List<Long> moments = new ArrayList<>();
     for (int part = 0; part + 1 < starts.length; part++) {
       int[] members = members(part);
       CallsByObject.SearchInput judged = judged(part);
-      Optional<int[]> order = LinearizationSearch.order(judged.calls(), judged.steps(), effort);
+      Optional<int[]> order = LinearizationSearch.order(judged.calls(), judged.steps(), budget);
       if (order.isEmpty()) {
         return Optional.empty();
       }
@@ -254,9 +254,9 @@ public final class ElementwiseSetSearch {
   }
 
   private static Counterexample explain(
-      CallsByObject.SearchInput judged, SearchResult.Refused refused, SearchBudget effort) {
+      CallsByObject.SearchInput judged, SearchResult.Refused refused, SearchBudget budget) {
     BitSet core =
-        ContradictionShrinker.core(judged.calls(), judged.steps(), refused.call(), effort);
+        ContradictionShrinker.core(judged.calls(), judged.steps(), refused.call(), budget);
     return new RefutationFinder(new Elements(), judged.calls(), judged.steps(), refused)
         .explain(core);
   }

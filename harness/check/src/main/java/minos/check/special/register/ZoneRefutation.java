@@ -30,14 +30,14 @@ public record ZoneRefutation(Calls calls, RegisterTransitions values, ZoneCheck 
    * @param judged the calls of the zones, with kinds
    */
   public static Refuted refuted(
-      CallsByObject.SearchInput judged, ZoneCheck zones, BitSet found, SearchBudget effort) {
+      CallsByObject.SearchInput judged, ZoneCheck zones, BitSet found, SearchBudget budget) {
     if (!(judged.steps() instanceof RegisterTransitions values)) {
       throw new IllegalArgumentException("a zone check needs the calls of a register");
     }
-    return new ZoneRefutation(judged.calls(), values, zones).refuted(found, effort);
+    return new ZoneRefutation(judged.calls(), values, zones).refuted(found, budget);
   }
 
-  private Refuted refuted(BitSet found, SearchBudget effort) {
+  private Refuted refuted(BitSet found, SearchBudget budget) {
     int event =
         FirstContradictionFinder.of(
             proven(found, calls.events().length - 1).getAsInt(),
@@ -50,7 +50,7 @@ public record ZoneRefutation(Calls calls, RegisterTransitions values, ZoneCheck 
     int call = calls.events()[event] >> 1;
     List<String> possible =
         zones.possible(call).stream().limit(POSSIBLE_MAX).mapToObj(values::describe).toList();
-    return new Refuted(new SearchResult.Refused(call, possible), shrunk(core, call, effort));
+    return new Refuted(new SearchResult.Refused(call, possible), shrunk(core, call, budget));
   }
 
   /** The event by which all calls of a contradiction have returned. */
@@ -58,14 +58,14 @@ public record ZoneRefutation(Calls calls, RegisterTransitions values, ZoneCheck 
     return OptionalInt.of(FirstContradictionFinder.lastReturn(calls, core, event));
   }
 
-  private BitSet shrunk(BitSet core, int refused, SearchBudget effort) {
+  private BitSet shrunk(BitSet core, int refused, SearchBudget budget) {
     if (core.cardinality() > SHRINK_MAX) {
       return core;
     }
     int[] members = core.stream().toArray();
     BitSet kept =
         ContradictionShrinker.core(
-            calls.only(core).packed(), values, core.get(0, refused).cardinality(), effort);
+            calls.only(core).packed(), values, core.get(0, refused).cardinality(), budget);
     BitSet smaller = new BitSet();
     kept.stream().forEach(member -> smaller.set(members[member]));
     return smaller;
