@@ -28,7 +28,7 @@ public record Coverage(
   /**
    * Numbers of objects that were read after the last healing.
    *
-   * @param changed those that clients have tried to change; a workload without keys has one
+   * @param changed those with a change that was not refused; a workload without keys has one
    * @param anywhere those of them that some node has shown
    * @param byNode those that each node has shown; empty if clients choose their nodes themselves
    */

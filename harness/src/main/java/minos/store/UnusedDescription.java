@@ -17,7 +17,7 @@ import minos.untested.NotTested.Kind;
 /** Finds the operations and services of a description that a workload does not use. */
 record UnusedDescription(StoreDescription store, String workload) {
   List<NotTested> entries() {
-    return Stream.of(operations(), store.control().leftOut().stream(), largeValues())
+    return Stream.of(operations(), store.control().leftOut().stream(), lateRepeats())
         .flatMap(entries -> entries)
         .toList();
   }
@@ -65,15 +65,16 @@ record UnusedDescription(StoreDescription store, String workload) {
         .collect(Collectors.toSet());
   }
 
-  private Stream<NotTested> largeValues() {
-    return new StoreWorkloads(store).own(workload).isPresent()
+  private Stream<NotTested> lateRepeats() {
+    return store.clients().calls().values().stream()
+            .noneMatch(call -> call.request().isRepeatable())
         ? Stream.empty()
         : Stream.of(
             new NotTested(
                 Kind.OPERATIONS,
                 Importance.HIGH,
-                "large values, and keys or values that are text",
-                "clients write only small numbers",
-                "add a workload of your own in 'workloads'"));
+                "a request that is repeated after a restart",
+                "Minos repeats a {request-id} only at once",
+                "repeat it later in a client program"));
   }
 }

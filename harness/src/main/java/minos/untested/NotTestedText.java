@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /** Puts what was not tested into words. */
 public final class NotTestedText {
-  private static final int LINES_MAX = 6;
+  private static final int LINES_MAX = 9;
 
   private NotTestedText() {}
 

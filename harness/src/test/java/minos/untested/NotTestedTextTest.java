@@ -39,12 +39,12 @@ class NotTestedTextTest {
   @Test
   void stays_short_without_hiding_a_name() {
     List<NotTested> entries =
-        IntStream.range(0, 8).mapToObj(i -> entry(Importance.HIGH, "w" + i, "r" + i)).toList();
+        IntStream.range(0, 11).mapToObj(i -> entry(Importance.HIGH, "w" + i, "r" + i)).toList();
 
     List<String> lines = NotTestedText.brief(entries, "file");
 
     assertEquals(
-        List.of("w5: r5; remedy", "also w6, w7: see file"), lines.subList(5, lines.size()));
+        List.of("w8: r8; remedy", "also w9, w10: see file"), lines.subList(8, lines.size()));
   }
 
   @Test

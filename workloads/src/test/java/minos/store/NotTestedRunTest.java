@@ -139,6 +139,26 @@ class NotTestedRunTest {
   }
 
   @Test
+  void names_what_the_load_and_the_model_of_a_lock_cannot_show() throws IOException {
+    String lock =
+        """
+        command: sleep 100
+        read: {command: "false {key}", absent: 1}
+        acquire: {command: "sh -c 'mkdir {data}/lock{key} && echo 1'", fail: 1}
+        release: {command: "rmdir {data}/lock{key}", fail: 1}
+        """;
+
+    EmbeddedCommandLine.Result run = run(lock, "--workload=mutex", "--faults=none");
+
+    assertEquals(ExitCode.VALID, run.exitCode(), run.text());
+    assertEquals(
+        "the models of locks know no owners", notTested("whether only the owner").reason());
+    assertEquals(notTested("many keys").reason(), notTested("snapshots").reason());
+    assertEquals(NotTested.Kind.OPERATIONS, notTested("whether a refused acquire").kind());
+    assertTrue(notTested("changed objects").reason().endsWith("no final read for them"));
+  }
+
+  @Test
   void sends_a_delete_without_compare_and_set() throws IOException {
     EmbeddedCommandLine.Result run =
         run(IDLE + "delete: {command: 'true {key}'}", "--faults=none", "--fail-fast");

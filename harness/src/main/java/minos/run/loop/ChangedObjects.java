@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -33,6 +34,10 @@ final class ChangedObjects {
   private static final class State {
     private final String kind;
     private long changes;
+
+    /** The changes that were not refused. */
+    private long mayHaveApplied;
+
     private List<String> readAt = List.of();
 
     State(String kind) {
@@ -51,8 +56,17 @@ final class ChangedObjects {
   void invoked(Op op) {
     if (!isLoadOver && OperationEffect.of(op.f(), op.value()).changes()) {
       for (Object key : OperationEffect.objects(op, false)) {
-        objects.computeIfAbsent(key, any -> new State(kind(op.f(), op.extra()))).changes++;
+        State state = objects.computeIfAbsent(key, any -> new State(kind(op.f(), op.extra())));
+        state.changes++;
+        state.mayHaveApplied++;
       }
+    }
+  }
+
+  void failed(Op invocation) {
+    if (!isLoadOver && OperationEffect.of(invocation.f(), invocation.value()).changes()) {
+      OperationEffect.objects(invocation, false)
+          .forEach(key -> Objects.requireNonNull(objects.get(key)).mayHaveApplied--);
     }
   }
 
@@ -85,15 +99,22 @@ final class ChangedObjects {
 
   /** The objects that no final read has shown, the oldest first. */
   Stream<Changed> unread() {
-    return select(state -> allReadAt.isEmpty() && state.readAt.isEmpty());
+    return select(this::isUnread);
   }
 
   /** The objects that no final read at this node has shown, the oldest first. */
   Stream<Changed> unreadAt(String node) {
-    return select(state ->
-        !allReadAt.contains(node)
-            && !state.readAt.contains(node)
-            && !state.readAt.contains(EVERYWHERE));
+    return select(state -> isUnreadAt(node, state));
+  }
+
+  private boolean isUnread(State state) {
+    return allReadAt.isEmpty() && state.readAt.isEmpty();
+  }
+
+  private boolean isUnreadAt(String node, State state) {
+    return !allReadAt.contains(node)
+        && !state.readAt.contains(node)
+        && !state.readAt.contains(EVERYWHERE);
   }
 
   private Stream<Changed> select(Predicate<State> wanted) {
@@ -103,12 +124,19 @@ final class ChangedObjects {
   }
 
   /**
+   * Leaves out objects whose changes were all refused, which would overstate what was tested.
+   *
    * @param nodes those at which objects were to be read
    */
   Coverage.ReadBack count(Collection<String> nodes) {
-    long all = objects.size();
     Map<String, Long> byNode = new LinkedHashMap<>();
-    nodes.forEach(node -> byNode.put(node, all - unreadAt(node).count()));
-    return new Coverage.ReadBack(all, all - unread().count(), byNode);
+    nodes.forEach(node -> byNode.put(node, count(state -> !isUnreadAt(node, state))));
+    return new Coverage.ReadBack(count(state -> true), count(state -> !isUnread(state)), byNode);
+  }
+
+  private long count(Predicate<State> wanted) {
+    return objects.values().stream()
+        .filter(state -> state.mayHaveApplied > 0 && wanted.test(state))
+        .count();
   }
 }

@@ -97,6 +97,9 @@ final class HistoryRecorder implements Nemesis.Witness {
     tally(op.f()).count(op.type());
     tally(op.f()).note(completion.extra().get("error"));
     observer.completed(invocation, node, op.type(), op.time());
+    if (op.type() == Op.Type.FAIL) {
+      changed.failed(invocation);
+    }
     if (op.type() == Op.Type.OK) {
       boolean changes = OperationEffect.of(invocation.f(), invocation.value()).changes();
       String answering = String.valueOf(completion.extra().getOrDefault("node", node));

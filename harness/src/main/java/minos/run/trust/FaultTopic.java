@@ -84,7 +84,7 @@ record FaultTopic(String name, Importance importance, String toEnable, List<Faul
               DISK_REVERT_LOG),
           high(
               "clock jumps",
-              "run on Linux with x86-64, or in containers",
+              "if the store depends on clocks, run it in containers",
               CLOCK_JUMP,
               CLOCK_STROBE),
           low("delayed packets", LINKS, PACKETS_DELAY, PACKETS_LATE, PACKETS_HOLD),
@@ -99,7 +99,7 @@ record FaultTopic(String name, Importance importance, String toEnable, List<Faul
               MEMBERS_TRANSFER),
           low("full or failing disks", DISKS, DISK_FULL, DISK_FAIL),
           low("lost disks", MEMBERS, WIPE, WIPE_RESTART),
-          low("graceful stops", "let Minos start the servers", STOP),
+          high("graceful stops", "let Minos start the servers", STOP),
           low("drifting clocks", "run in containers with glibc", CLOCK_FAST, CLOCK_SLOW),
           low("upgrades", "describe them in 'versions'", UPGRADE));
 

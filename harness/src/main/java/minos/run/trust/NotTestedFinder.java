@@ -13,6 +13,7 @@ import minos.run.DescribedStore;
 import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.run.RunnableTest;
+import minos.run.WorkloadSource;
 import minos.untested.NotTested;
 import minos.untested.NotTested.Importance;
 import minos.untested.NotTested.Kind;
@@ -40,7 +41,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan.Fa
                 operations(result),
                 faults().after(result.faults()),
                 ofDescription(),
-                snapshots(result),
+                limits(result),
                 failover(result),
                 nodes(result),
                 size())
@@ -96,23 +97,13 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan.Fa
                 "look at their errors in history.jsonl, or raise --time"));
   }
 
-  /** A damaged snapshot proves that there was one. */
-  private Stream<NotTested> snapshots(RunResult result) {
-    if (described().isEmpty()
-        || UntestedFaults.counted(result.faults()).stream()
-            .anyMatch(FaultTopic.DAMAGED_SNAPSHOTS::has)) {
-      return Stream.empty();
-    }
-    return Stream.of(
-        new NotTested(
-            Kind.OBJECTS,
-            Importance.HIGH,
-            "snapshots and compaction",
-            String.format(
-                Locale.ROOT,
-                "Minos saw no sign of them in %,d small changes",
-                result.operations().coverage().total().changes()),
-            "lower the store's thresholds, or raise --time"));
+  /** Their remedies are keys of a description. */
+  private Stream<NotTested> limits(RunResult result) {
+    boolean isOwnWorkload =
+        run.system() instanceof WorkloadSource source
+            && source.ownWorkloads().stream()
+                .anyMatch(own -> own.name().equals(run.workload().name()));
+    return described().isEmpty() ? Stream.empty() : new LoadLimits(result, isOwnWorkload).entries();
   }
 
   private Stream<NotTested> failover(RunResult result) {

@@ -74,12 +74,13 @@ class ReadBackTest {
   }
 
   @Test
-  void cover_keys_whose_writes_were_refused() {
+  void cover_keys_whose_writes_were_refused_but_do_not_count_them() {
     runs.system.vice = Vice.REFUSES_WRITES;
 
-    RunResult unused = runs.run();
+    RunResult result = runs.run();
 
     assertEquals(keys("write", Op.Type.FAIL), keys("read", Op.Type.OK));
+    assertEquals(0, result.operations().coverage().readBack().changed());
   }
 
   @Test
