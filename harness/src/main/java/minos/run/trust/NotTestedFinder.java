@@ -84,14 +84,16 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan.Fa
             isComplete ? "use a workload that reads them" : "let a new run end by itself"));
   }
 
-  /** With few attempts that may be chance, so it is no reason for the verdict. */
-  private static Stream<NotTested> operations(RunResult result) {
+  /** With few attempts that may be chance, so only many make a described operation required. */
+  private Stream<NotTested> operations(RunResult result) {
     return result.operations().counts().entrySet().stream()
         .filter(counts -> counts.getValue().ok() == 0)
         .map(counts ->
             new NotTested(
                 Kind.OPERATIONS,
-                Importance.HIGH,
+                described().isPresent() && counts.getValue().begun() >= SuccessRate.TRIED_MIN
+                    ? Importance.REQUIRED
+                    : Importance.HIGH,
                 counts.getKey(),
                 "none of " + counts.getValue().begun() + " succeeded",
                 "look at their errors in history.jsonl, or raise --time"));

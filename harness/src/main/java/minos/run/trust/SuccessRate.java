@@ -26,7 +26,7 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> errors
   private static final int SHARE_OK_MIN = 10;
 
   /** An operation that was tried less often than this may fail each time by coincidence. */
-  private static final int TRIED_MIN = 30;
+  static final int TRIED_MIN = 30;
 
   /**
    * An operation that never succeeded is reported only if at least this many successes were to be
