@@ -1,12 +1,12 @@
 # MariaDB Galera Cluster: every member accepts writes. With wsrep_sync_wait=0, its default, reads may be stale; with 15 they wait until
 # the member has all earlier writes of the others.
-# If a member is killed, and restarted before the others have given up on it, all three sometimes lose their primary component for
-# good. Minos reports that as DID NOT RECOVER.
+# After overlapping kills the members may lose their primary component until an operator bootstraps one. Minos reports that as
+# DID NOT RECOVER.
 name: Galera
 build: .
 variables:
   sync-wait: [0, 15]
-  id: 6d696e6f-7300-11f1-8000-00000000000 # with one more digit, of the cluster or of a member
+  id: d696e6f-7300-11f1-8000-6d696e6f7300 # after one more digit, of the cluster or of a member
 templates:
   my.cnf: |
     [mariadbd]
@@ -34,13 +34,13 @@ templates:
   # All members begin with the same data, as after a stop of the whole cluster. So none needs a copy.
   db/grastate.dat: |
     version: 2.1
-    uuid: {var.id}0
+    uuid: 0{var.id}
     seqno: 0
     safe_to_bootstrap: 0
   db/gvwstate.dat: |
-    my_uuid: {var.id}{number}
+    my_uuid: {number}{var.id}
     #vwbeg
-    view_id: 3 {var.id}1 1
+    view_id: 3 1{var.id} 1
     bootstrap: 0
 prepare: |
   base=/usr; [ ! -d root/usr/share/mysql ] || base=$PWD/root/usr # unpacked, not installed
@@ -48,12 +48,12 @@ prepare: |
   { printf 'CREATE DATABASE mysql;\nUSE mysql;\n'; cat "$base"/share/mysql/mysql_system_tables.sql "$base"/share/mysql/mysql_system_tables_data.sql
   } | mariadbd --defaults-file={data}/my.cnf --wsrep-on=OFF --bootstrap --enforce-storage-engine=
   echo "wsrep-provider=$base/lib/galera/libgalera_smm.so" >>{data}/my.cnf
-  printf '%s\n' {members...} | awk '{print "member: {var.id}" NR " 0"} END {print "#vwend"}' >>{data}/db/gvwstate.dat
+  printf '%s\n' {members...} | awk '{print "member: " NR "{var.id} 0"} END {print "#vwend"}' >>{data}/db/gvwstate.dat
 # After a kill, only the tables know the last transaction; the others then send the later ones.
 command: >-
   sh -c 'last=$(mariadbd --defaults-file={data}/my.cnf --wsrep-recover --skip-networking 2>&1
-  | sed -n "s/.*Recovered position: {var.id}0:\([0-9][0-9]*\).*/\1/p");
-  exec mariadbd --defaults-file={data}/my.cnf --init-file={data}/init.sql --wsrep-start-position={var.id}0:${last:-0}'
+  | sed -n "s/.*Recovered position: 0{var.id}:\([0-9][0-9]*\).*/\1/p");
+  exec mariadbd --defaults-file={data}/my.cnf --init-file={data}/init.sql --wsrep-start-position=0{var.id}:${last:-0}'
 ports: [client, group, {transfer: optional}]
 member: "{address}:{group}"
 start: {within: 90s}
