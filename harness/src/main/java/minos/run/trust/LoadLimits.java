@@ -40,12 +40,14 @@ record LoadLimits(RunResult result, boolean isOwnWorkload) {
         .noneMatch(FaultTopic.DAMAGED_SNAPSHOTS::has)) {
       names.add("snapshots and compaction");
     }
+    long objects = coverage.readBack().changed();
     String reason =
         String.format(
             Locale.ROOT,
-            "a run made only %,d small changes to %,d objects",
+            "a run made only %,d small changes to %,d %s",
             coverage.total().changes(),
-            coverage.readBack().changed());
+            objects,
+            objects == 1 ? "object" : "objects");
     return names.stream()
         .map(name ->
             new NotTested(
