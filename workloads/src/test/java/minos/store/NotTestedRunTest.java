@@ -171,12 +171,15 @@ class NotTestedRunTest {
   void finds_an_object_that_is_absent_after_it_was_changed(String workload, String change)
       throws IOException {
     String store =
-        "command: sleep 100\n"
-            + "read: {command: 'false {key}', absent: 1}\n"
-            + "%s: {command: 'true {key} {value}'}";
+        """
+        command: sleep 100
+        read: {command: 'false {key}', absent: 1}
+        %s: {command: 'true {key} {value}'}
+        """
+            .formatted(change);
 
     EmbeddedCommandLine.Result run =
-        run(store.formatted(change), "--workload=" + workload, "--faults=none", "--fail-fast");
+        run(store, "--workload=" + workload, "--faults=none", "--fail-fast");
 
     assertEquals(ExitCode.INVALID, run.exitCode(), run.text());
   }
