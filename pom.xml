@@ -336,8 +336,8 @@
           <environmentVariables>
             <!-- Its image would have to be pulled. Testcontainers then cleans up when the JVM ends. -->
             <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
-            <!-- Inside a container it pulls a small image to find the gateway. Without a registry each JVM would retry that for minutes. -->
-            <TESTCONTAINERS_PULL_TIMEOUT>5</TESTCONTAINERS_PULL_TIMEOUT>
+            <!-- The engine of these tests is local. Inside a container, Testcontainers would pull an image to find the gateway. -->
+            <TESTCONTAINERS_HOST_OVERRIDE>localhost</TESTCONTAINERS_HOST_OVERRIDE>
           </environmentVariables>
           <properties>
             <!-- A test that hangs fails with its name, instead of blocking the build. -->
