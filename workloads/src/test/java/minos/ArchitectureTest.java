@@ -93,7 +93,8 @@ class ArchitectureTest {
   @ArchTest
   void a_run_knows_generators_faults_clusters_and_checkers(JavaClasses code) {
     only("run")
-        .mayImport("generate", "fault", "cluster", "check", "model", "history", "time", "text")
+        .mayImport(
+            "generate", "fault", "cluster", "check", "model", "history", "local", "time", "text")
         .check(code);
   }
 
@@ -156,7 +157,7 @@ class ArchitectureTest {
 
   @ArchTest
   void a_suite_plans_and_counts_and_does_nothing_itself(JavaClasses code) {
-    only("suite").mayImport("yaml", "check", "schema", "text", "time").check(code);
+    only("suite").mayImport("run", "yaml", "check", "local", "schema", "text", "time").check(code);
     only("yaml").mayImport().check(code);
     noClasses()
         .that()

@@ -7,6 +7,7 @@ import minos.check.knossos.KnossosInstaller;
 import minos.check.knossos.KnossosMissingException;
 import minos.cli.options.HostsOption;
 import minos.cli.options.ResultsOption;
+import minos.cli.options.RunOptionsMixin;
 import minos.cluster.ClusterFailed;
 import minos.docker.ContainerCluster;
 import minos.docker.setup.DockerInstaller;
@@ -14,6 +15,7 @@ import minos.docker.setup.Doctor;
 import minos.docker.setup.DoctorFinding;
 import minos.results.FileAccessException;
 import minos.results.KilledRuns;
+import minos.run.RunOptions;
 import minos.text.MinosCommandName;
 import minos.text.TextTable;
 import minos.time.RealTime;
@@ -62,7 +64,7 @@ final class DoctorCommand implements Callable<Integer> {
       description = "Maven repository with Knossos, such as a mirror (default: ${DEFAULT-VALUE}).")
   private String repository = KnossosInstaller.CLOJARS;
 
-  @Mixin private HostsOption hosts = new HostsOption();
+  @Mixin private RunOptionsMixin hosts = new RunOptionsMixin(RunOptions.HOSTS);
 
   @Mixin private ResultsOption results = new ResultsOption();
 
@@ -78,8 +80,8 @@ final class DoctorCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadArguments, IOException {
-    if (hosts.isSet()) {
-      return new HostsCheck(console, TABLE).run(hosts.all(), fix)
+    if (hosts.values().has(RunOptions.HOSTS)) {
+      return new HostsCheck(console, TABLE).run(HostsOption.all(hosts.values()), fix)
           ? EXIT_USABLE
           : EXIT_SIMULATION_ONLY;
     }

@@ -3,6 +3,8 @@ package minos.cli;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 
 /**
  * Runs commands inside another program, such as a user's tests: captures the output, leaves signals
@@ -10,7 +12,6 @@ import java.util.List;
  */
 public final class EmbeddedCommandLine {
   private static final int COLUMNS = 100;
-  private static volatile boolean active;
 
   private EmbeddedCommandLine() {}
 
@@ -28,20 +29,25 @@ public final class EmbeddedCommandLine {
   }
 
   public static Result execute(List<String> arguments, InstalledExtensions catalogue) {
-    return execute(arguments, catalogue, new StringWriter());
+    return execute(
+        new StringWriter(),
+        console -> Main.execute(console, catalogue, arguments.toArray(String[]::new)));
   }
 
-  /** Runs a command, and also prints its output as it comes, since it may take minutes. */
-  public static Result executeAloud(List<String> arguments, InstalledExtensions catalogue) {
-    return execute(arguments, catalogue, new EchoedText());
+  /**
+   * Runs a command, and also prints its output as it comes, since it may take minutes.
+   *
+   * @param command creates the command for a console
+   * @param options of that command
+   */
+  public static Result executeAloud(Function<Console, Object> command, List<String> options) {
+    return execute(
+        new EchoedText(), console -> Main.execute(console, command.apply(console), options));
   }
 
-  private static Result execute(
-      List<String> arguments, InstalledExtensions catalogue, StringWriter text) {
-    active = true;
+  private static Result execute(StringWriter text, ToIntFunction<Console> command) {
     PrintWriter writer = new PrintWriter(text);
-    Console console = new Console(writer, writer, false, false, COLUMNS);
-    int code = Main.execute(console, catalogue, arguments.toArray(String[]::new));
+    int code = command.applyAsInt(new Console(writer, writer, false, false, COLUMNS));
     writer.flush();
     return new Result(code, text.toString());
   }
@@ -57,9 +63,5 @@ public final class EmbeddedCommandLine {
       System.out.print(news);
       System.out.flush();
     }
-  }
-
-  public static boolean isActive() {
-    return active;
   }
 }

@@ -20,7 +20,7 @@ public final class InterruptHandlers {
    * own thread. Does nothing inside a host program.
    */
   public static void handle(Runnable... each) {
-    if (EmbeddedCommandLine.isActive()) {
+    if (!StandaloneProcess.isStandalone()) {
       return;
     }
     AtomicInteger received = new AtomicInteger();

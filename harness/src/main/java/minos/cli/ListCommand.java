@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import minos.check.aggregate.AggregateChecks;
-import minos.cli.options.TestOptions;
+import minos.cli.options.ResolvedRun;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.fault.NamedFaults;
@@ -82,7 +82,7 @@ final class ListCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadArguments {
     SystemUnderTest store =
-        program == null ? null : catalogue.system(DESCRIBED, TestOptions.words(program));
+        program == null ? null : catalogue.system(DESCRIBED, ResolvedRun.words(program));
     if (topic != null) {
       for (String each : topics(topic)) {
         printTopic(each, store);

@@ -5,10 +5,12 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceConfigurationError;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import minos.cli.bench.BenchCommand;
@@ -54,6 +56,7 @@ public final class Main {
     // By name, so that commands that log nothing do not load SLF4J.
     System.getProperties().putIfAbsent("slf4j.provider", "minos.log.LibraryLogProvider");
     System.getProperties().putIfAbsent("slf4j.internal.verbosity", "WARN");
+    StandaloneProcess.declare();
     StandardOutput output = StandardOutput.install();
     Console console = Console.standard(System.getenv());
     int code = ExitCode.FAILED;
@@ -81,8 +84,21 @@ public final class Main {
 
   /** Runs one command, and returns its {@link ExitCode}. */
   static int execute(Console console, InstalledExtensions catalogue, String... args) {
+    return reportingErrors(console, List.of(args), () -> executeWith(console, catalogue, args));
+  }
+
+  /** Runs a command that the caller has created, with these options. */
+  static int execute(Console console, Object command, List<String> options) {
+    CommandLine line = new CommandLine(new Minos()).addSubcommand(command);
+    List<String> args = new ArrayList<>(line.getSubcommands().keySet());
+    args.addAll(options);
+    return reportingErrors(
+        console, args, () -> configured(line, console).execute(args.toArray(String[]::new)));
+  }
+
+  private static int reportingErrors(Console console, List<String> args, IntSupplier command) {
     try {
-      return executeWith(console, catalogue, args);
+      return command.getAsInt();
     } catch (ServiceConfigurationError e) {
       console.complain(oneLine(e));
       return ExitCode.BAD_ARGUMENTS;
@@ -90,7 +106,7 @@ public final class Main {
       console.complain(MissingLibraryMessage.explain(e).orElseThrow(() -> e));
       return ExitCode.FAILED;
     } catch (RuntimeException | Error e) {
-      reportNoVerdict(console, List.of(args), e.toString());
+      reportNoVerdict(console, args, e.toString());
       return failed(console, e);
     }
   }

@@ -1,20 +1,22 @@
 package minos.junit;
 
 import java.lang.reflect.Method;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
 import minos.cli.BadArguments;
 import minos.cli.EmbeddedCommandLine;
 import minos.cli.ExitCode;
 import minos.cli.InstalledExtensions;
+import minos.cli.run.RunCommand;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
+import minos.run.RunDescription;
+import minos.run.RunOption;
+import minos.run.RunOptions;
 import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
@@ -29,8 +31,6 @@ record StoreRun(LinearizabilityTest asked, long seed) implements TestTemplateInv
   static final String WORKLOAD = "register";
   static final String FAULTS = "partition,kill,pause";
   static final String IN = "sim";
-
-  private static final Pattern FOLDER = Pattern.compile("(?m)^  folder +(.+)$");
 
   StoreRun {
     if (!asked.store().isEmpty() && !(asked.program().isEmpty() && asked.system().equals(SYSTEM))) {
@@ -57,38 +57,11 @@ record StoreRun(LinearizabilityTest asked, long seed) implements TestTemplateInv
    * @param test the instance of the test class
    */
   void run(Object test) {
-    EmbeddedCommandLine.Result result = execute(test);
-    if (result.exitCode() != ExitCode.VALID) {
-      throw new AssertionError(withRepetition(result.text()) + reportLine(result.text()));
-    }
-  }
-
-  /** Names the report by its address, which an IDE shows as a link. */
-  private static String reportLine(String output) {
-    return FOLDER
-        .matcher(output)
-        .results()
-        .map(found -> Path.of(found.group(1), "report.html"))
-        .filter(Files::exists)
-        .map(report -> "  report  " + report.toUri() + "\n")
-        .collect(Collectors.joining());
-  }
-
-  /** The command in the report does not know the methods of a test. */
-  private String withRepetition(String output) {
-    return asked.store().isEmpty()
-        ? output
-        : output.replaceAll("(?m)^  repeat .*\\n", "")
-            + "  junit   seed = %d, runs = 1 repeats this run\n".formatted(seed);
-  }
-
-  private EmbeddedCommandLine.Result execute(Object test) {
     try {
-      InstalledExtensions catalogue =
+      run(
           asked.store().isEmpty()
               ? InstalledExtensions.installed()
-              : InstalledExtensions.withOnly(store(asked.store(), test));
-      return EmbeddedCommandLine.executeAloud(arguments(catalogue), catalogue);
+              : InstalledExtensions.withOnly(store(asked.store(), test)));
     } catch (NoClassDefFoundError e) {
       // minos-junit leaves out the libraries that only stores need.
       throw new AssertionError(
@@ -100,30 +73,52 @@ record StoreRun(LinearizabilityTest asked, long seed) implements TestTemplateInv
     }
   }
 
-  /** The command line of {@code minos} for this run. */
-  List<String> arguments(InstalledExtensions catalogue) {
+  private void run(InstalledExtensions catalogue) {
+    RunDescription description = description(catalogue);
+    List<String> options = new ArrayList<>(List.of("--results", asked.results()));
+    options.addAll(List.of(asked.options()));
+    StringBuilder reports = new StringBuilder();
+    // An IDE shows the address of a report as a link.
+    Consumer<Path> link =
+        folder -> reports.append("  report  " + folder.resolve("report.html").toUri() + "\n");
+    EmbeddedCommandLine.Result result =
+        EmbeddedCommandLine.executeAloud(
+            console -> new RunCommand(console, catalogue, description, link), options);
+    if (result.exitCode() != ExitCode.VALID) {
+      throw new AssertionError(withRepetition(result.text()) + reports);
+    }
+  }
+
+  /** The command in the report does not know the methods of a test. */
+  private String withRepetition(String output) {
+    return asked.store().isEmpty()
+        ? output
+        : output.replaceAll("(?m)^  repeat .*\\n", "")
+            + "  junit   seed = %d, runs = 1 repeats this run\n".formatted(seed);
+  }
+
+  /** What the annotation says about this run, except its further options. */
+  RunDescription description(InstalledExtensions catalogue) {
     String system = system(catalogue);
-    List<String> arguments = new ArrayList<>(List.of("run", "--system", system));
-    BiConsumer<String, String> add = (option, value) -> arguments.addAll(List.of(option, value));
-    if (!asked.program().isEmpty()) {
-      add.accept("--program", asked.program());
-    }
-    workload().ifPresent(workload -> add.accept("--workload", workload));
-    faults().ifPresent(faults -> add.accept("--faults", faults));
-    if (asked.nodes() != 0) {
-      add.accept("--nodes", Integer.toString(asked.nodes()));
-    }
-    add.accept("--time", asked.time());
+    RunDescription run =
+        RunDescription.EMPTY.with(RunOptions.SYSTEM, system).with(RunOptions.SEED, seed);
+    run = with(run, RunOptions.PROGRAM, asked.program());
+    run = with(run, RunOptions.WORKLOAD, workload().orElse(""));
+    run = with(run, RunOptions.FAULTS, faults().orElse(""));
+    run = with(run, RunOptions.TIME, asked.time());
+    run = with(run, RunOptions.RECOVERY, asked.recovery());
     if (!asked.in().equals(IN) || canBeSimulated(system, catalogue)) {
-      add.accept("--in", asked.in());
+      run = with(run, RunOptions.IN, asked.in());
     }
-    add.accept("--seed", Long.toString(seed));
-    add.accept("--results", asked.results());
-    if (!asked.recovery().isEmpty()) {
-      add.accept("--recovery", asked.recovery());
+    return asked.nodes() == 0 ? run : run.with(RunOptions.NODES, Map.of("", asked.nodes()));
+  }
+
+  private static RunDescription with(RunDescription run, RunOption<?> option, String text) {
+    try {
+      return text.isEmpty() ? run : run.withText(option, text);
+    } catch (IllegalArgumentException e) {
+      throw new AssertionError(e.getMessage(), e);
     }
-    arguments.addAll(List.of(asked.options()));
-    return arguments;
   }
 
   private String system(InstalledExtensions catalogue) {

@@ -120,15 +120,7 @@ public record RunInfo(
    */
   public Test testAsRun() {
     OptionalLong nanos = number(LOAD_NANOS);
-    return nanos.isEmpty()
-        ? test
-        : new Test(
-            test.deployment(),
-            test.clients(),
-            test.faults(),
-            Duration.ofNanos(nanos.getAsLong()),
-            test.seed(),
-            test.partSeeds());
+    return nanos.isEmpty() ? test : test.withTime(Duration.ofNanos(nanos.getAsLong()));
   }
 
   private RunInfo withNumber(String name, OptionalLong number) {

@@ -40,6 +40,16 @@ public record FaultPlan(
     }
   }
 
+  /** As {@code --faults} takes them. */
+  public String label() {
+    return kinds.isEmpty() ? "none" : String.join(",", kinds);
+  }
+
+  /** A copy that injects exactly the faults of a script; no faults without one. */
+  public FaultPlan scripted(Optional<FaultScript> other) {
+    return new FaultPlan(other.map(FaultScript::labels).orElse(List.of()), other, timing, recovery);
+  }
+
   /** A copy with other faults and the same timing. */
   public FaultPlan of(List<String> others) {
     return new FaultPlan(others, script, timing, recovery);

@@ -2,8 +2,12 @@ package minos.run;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import minos.cluster.Deployment;
 import minos.cluster.Roles;
+import minos.fault.NamedFaults;
 import minos.generate.Seed;
 
 /**
@@ -25,6 +29,64 @@ public record Test(
   public Test(
       Deployment deployment, ClientPlan clients, FaultPlan faults, Duration time, long seed) {
     this(deployment, clients, faults, time, seed, PartSeeds.NONE);
+  }
+
+  /**
+   * The test that options describe, without what files or the system add: the words of the program,
+   * roles, a fault script.
+   *
+   * @param options with a world, a seed, and one number of nodes
+   */
+  public static Test of(RunDescription options) {
+    Map<String, String> settings = new TreeMap<>(options.get(RunOptions.SET));
+    options
+        .find(RunOptions.CHECKS)
+        .filter(checks -> !checks.isEmpty())
+        .ifPresent(checks -> settings.put(RunChecker.SETTING, RunChecker.setting(checks)));
+    return new Test(
+        new Deployment(
+            options.get(RunOptions.SYSTEM),
+            options.get(RunOptions.IN),
+            options.get(RunOptions.NODES).getOrDefault("", 0),
+            options.get(RunOptions.FLAW).stream().distinct().toList(),
+            options.get(RunOptions.IMAGE),
+            List.of(),
+            options.find(RunOptions.LATENCY),
+            options.get(RunOptions.SWARM),
+            1,
+            Roles.NONE,
+            options.get(RunOptions.VAR),
+            options.get(RunOptions.HOSTS)),
+        new ClientPlan(
+                options.get(RunOptions.WORKLOAD),
+                options.get(RunOptions.CONCURRENCY),
+                options.get(RunOptions.RATE),
+                options.get(RunOptions.KEYS))
+            .with(new WorkloadSettings(settings)),
+        new FaultPlan(
+            NamedFaults.names(options.get(RunOptions.FAULTS)),
+            Optional.empty(),
+            options.faultTiming(),
+            options.find(RunOptions.RECOVERY)),
+        options.get(RunOptions.TIME),
+        options.get(RunOptions.SEED),
+        options.get(RunOptions.PART_SEED));
+  }
+
+  public Test with(Deployment other) {
+    return new Test(other, clients, faults, time, seed, partSeeds);
+  }
+
+  public Test with(ClientPlan other) {
+    return new Test(deployment, other, faults, time, seed, partSeeds);
+  }
+
+  public Test with(FaultPlan other) {
+    return new Test(deployment, clients, other, time, seed, partSeeds);
+  }
+
+  public Test withTime(Duration other) {
+    return new Test(deployment, clients, faults, other, seed, partSeeds);
   }
 
   public Test withSeed(long other) {

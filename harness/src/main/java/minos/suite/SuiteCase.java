@@ -1,11 +1,11 @@
 package minos.suite;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
+import minos.local.ShellText;
+import minos.run.RunOptions;
 import minos.text.MinosCommandName;
 
 /**
@@ -43,8 +43,6 @@ public record SuiteCase(
   /** So many that the seed of an attempt is rarely that of another case. */
   private static final long SEEDS_BETWEEN_ATTEMPTS = 1000;
 
-  private static final Set<String> FLAGS = Set.of(SWARM, "fail-fast");
-  private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
   private static final Pattern SEED_IN_NAME = Pattern.compile(" ?\\[seed -?\\d+]$");
 
   /** Seeds of single parts, as they stand in names and in titles. */
@@ -152,21 +150,7 @@ public record SuiteCase(
 
   /** The options as arguments of {@code minos run}. */
   public List<String> arguments() {
-    List<String> words = new ArrayList<>();
-    options.forEach((option, value) -> {
-      if (FLAGS.contains(option)) {
-        if (Boolean.parseBoolean(value)) {
-          words.add("--" + option);
-        }
-      } else if (option.equals("flaw")) {
-        for (String flaw : value.split(",", -1)) {
-          words.addAll(List.of("--flaw", flaw));
-        }
-      } else {
-        words.addAll(List.of("--" + option, value));
-      }
-    });
-    return words;
+    return RunOptions.arguments(options);
   }
 
   /**
@@ -174,11 +158,6 @@ public record SuiteCase(
    * instead.
    */
   public String command() {
-    StringBuilder command = new StringBuilder(MinosCommandName.get()).append(" run");
-    for (String word : arguments()) {
-      boolean plain = PLAIN.matcher(word).matches();
-      command.append(' ').append(plain ? word : "'" + word.replace("'", "'\\''") + "'");
-    }
-    return command.toString();
+    return MinosCommandName.get() + " run " + ShellText.words(arguments());
   }
 }

@@ -46,7 +46,7 @@ class BadInputTest {
           run --time 30 | Invalid value for option '--time': '30' is not a duration; use a form such as 500ms, 30s, 5m, 1h or 2d
           run --time -5s | '-5s' is not a duration
           run --concurrency 0 | --concurrency 0: must be at least 1
-          run --rate -1 | --rate -1.0: must be a number of operations per second
+          run --rate -1 | --rate -1: must be a number of operations per second
           run --rate NaN | --rate NaN: must be a number of operations per second
           run --keys 0 | --keys 0: must be at least 1
           run --in vm | Invalid value for option '--in': 'vm' is not one of docker, sim, process

@@ -5,17 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.Optional;
 import java.util.Set;
 import minos.check.anomaly.Isolation;
-import minos.cli.options.TestOptions;
+import minos.cli.options.ResolvedRun;
 import minos.cluster.Cluster;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
+import minos.run.RunDescription;
 import minos.time.Time;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import picocli.CommandLine;
 
 @DisplayName("The isolation level that a run is checked for")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -23,14 +23,10 @@ class PromisedIsolationTest {
   @ParameterizedTest(name = "{0}: {1}")
   @CsvSource({"read-committed, read-committed", ", strict-serializable"})
   void is_that_which_the_store_promises(String promised, String checked) throws Exception {
-    TestOptions options = new TestOptions();
-    CommandLine.ParseResult ignored = new CommandLine(options).parseArgs();
+    SystemUnderTest database = new Database(Optional.ofNullable(promised));
+    ResolvedRun run = new ResolvedRun(RunDescription.EMPTY, database, TestCommandLine.REGISTERS, 5);
 
-    Isolation isolation =
-        options
-            .test(World.SIM, 1, new Database(Optional.ofNullable(promised)))
-            .clients()
-            .isolation();
+    Isolation isolation = run.test(World.SIM, 1).clients().isolation();
 
     assertEquals(checked, isolation.name());
   }

@@ -18,7 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import minos.cli.options.OptionConverters;
+import minos.cli.options.ResolvedRun;
+import minos.cli.options.RunOptionsMixin;
 import minos.cli.run.RunCommand;
 import minos.cli.suite.CaseParser;
 import minos.cluster.Cluster;
@@ -30,6 +31,8 @@ import minos.results.RepeatCommandBuilder;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
 import minos.results.SoftwareVersions;
+import minos.run.RunDescription;
+import minos.run.RunOptions;
 import minos.run.Workload;
 import minos.suite.SuiteCase;
 import minos.suite.file.SuiteParser;
@@ -244,16 +247,25 @@ class RepeatCommandBuilderTest {
   }
 
   private static RunRequest asked(List<String> words) throws BadArguments {
-    InstalledExtensions catalogue = new Systems();
-    RunCommand run = new RunCommand(quiet(), catalogue);
-    CommandLine.ParseResult parsed =
-        OptionConverters.readBy(new CommandLine(run)).parseArgs(words.toArray(String[]::new));
+    RunOptionsMixin typed = new RunOptionsMixin(RunOptions.all());
+    new CommandLine(typed).parseArgs(words.toArray(String[]::new));
+    RunDescription options = typed.values();
     SystemUnderTest system =
-        catalogue
-            .system(parsed.matchedOptionValue("--system", "raft-kv"))
-            .choosing(new StoreChoices(parsed.matchedOptionValue("--var", Map.of()), Map.of()));
-    World world = parsed.matchedOptionValue("--in", World.SIM);
-    return run.request(world, system, TestCommandLine.REGISTERS);
+        new Systems().system(options.get(RunOptions.SYSTEM)).choosing(options.storeChoices());
+    // Not resolved as a command would: these systems and workloads take any value.
+    RunDescription named =
+        options.withDefault(RunOptions.WORKLOAD, system.workload().orElse("register"));
+    int nodes =
+        options
+            .find(RunOptions.NODES)
+            .map(counts -> counts.get(""))
+            .orElse(
+                system.hasPeers() ? options.find(RunOptions.HOSTS).map(List::size).orElse(5) : 1);
+    return new ResolvedRun(named, system, TestCommandLine.REGISTERS, nodes)
+        .request(
+            options.get(RunOptions.IN),
+            options.find(RunOptions.SEED).orElse(1L),
+            Path.of("results"));
   }
 
   /** A real shell's word, so that quotation marks are what users have to type. */

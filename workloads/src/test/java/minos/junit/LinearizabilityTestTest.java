@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import minos.cli.InstalledExtensions;
 import minos.cluster.SystemUnderTest;
+import minos.run.RunOptions;
 import minos.systems.RaftKv;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -66,16 +67,15 @@ class LinearizabilityTestTest {
 
   @Test
   void leaves_world_workload_and_faults_to_a_described_store() throws Exception {
-    assertEquals(
-        "run --system exec --program minos.yaml --time 10s --seed 3 --results target/minos",
-        command("described"));
+    assertEquals("--system exec --time 10s --seed 3 --program minos.yaml", command("described"));
     assertEquals("minos.yaml, seed 3", seed("described", 3).getDisplayName(1));
   }
 
   @Test
   void passes_on_what_was_chosen_for_a_described_store() throws Exception {
     assertTrue(
-        command("chosen").contains("--faults pause --time 10s --in docker"), command("chosen"));
+        command("chosen").startsWith("--in docker --system exec --faults pause"),
+        command("chosen"));
   }
 
   @Test
@@ -97,7 +97,9 @@ class LinearizabilityTestTest {
   }
 
   private static String command(String method) throws Exception {
-    return String.join(" ", seed(method, 3).arguments(InstalledExtensions.installed()));
+    return String.join(
+        " ",
+        RunOptions.arguments(seed(method, 3).description(InstalledExtensions.installed()).texts()));
   }
 
   @Test
@@ -116,7 +118,7 @@ class LinearizabilityTestTest {
 
   @Test
   void leaves_to_the_system_how_many_nodes_are_usual() throws Exception {
-    assertFalse(seed("stale", 2).arguments(InstalledExtensions.installed()).contains("--nodes"));
+    assertFalse(command("stale").contains("--nodes"));
   }
 
   /** What users may write; JUnit runs no methods of an interface. */

@@ -12,17 +12,12 @@ import minos.cli.Console;
 import minos.cli.ExitCode;
 import minos.cli.InstalledExtensions;
 import minos.cluster.ClusterFailed;
-import minos.cluster.Deployment;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
-import minos.fault.FaultSupport;
-import minos.fault.NamedFaults;
-import minos.fault.schedule.FaultTiming;
 import minos.history.History;
 import minos.hunt.BugDetector;
-import minos.results.RunOptionDefaults;
-import minos.run.ClientPlan;
-import minos.run.FaultPlan;
+import minos.run.RunDescription;
+import minos.run.RunOptions;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.run.loop.SimulatedRun;
@@ -52,7 +47,8 @@ public final class ShrinkBenchCommand implements Callable<Integer> {
   private static final int OPERATIONS_MAX = 10;
   private static final int FAULTS_MAX = 5;
   private static final List<String> FAULTS =
-      List.of(RunOptionDefaults.FAULTS, "kill-all", "kill-leader,partition-leader");
+      List.of(
+          RunDescription.EMPTY.get(RunOptions.FAULTS), "kill-all", "kill-leader,partition-leader");
 
   private static final TextTable TABLE = new TextTable(4, 46, 13, 8, 8, 9, 8, 0);
 
@@ -101,7 +97,7 @@ public final class ShrinkBenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadArguments, ClusterFailed {
-    SystemUnderTest system = catalogue.system(RunOptionDefaults.SYSTEM);
+    SystemUnderTest system = catalogue.system(RunDescription.EMPTY.get(RunOptions.SYSTEM));
     InstalledExtensions.requireFlaws(flaws, system);
     List<String> all = flaws.isEmpty() ? visible(system) : flaws;
     console.say(
@@ -199,22 +195,14 @@ public final class ShrinkBenchCommand implements Callable<Integer> {
 
   private static Test test(
       String flaw, Workload workload, String faults, long seed, SystemUnderTest system) {
-    int nodes = Integer.parseInt(RunOptionDefaults.NODES);
-    return new Test(
-        new Deployment(system.name(), World.SIM, nodes, List.of(flaw), ""),
-        new ClientPlan(
-            workload.name(),
-            Integer.parseInt(RunOptionDefaults.CONCURRENCY),
-            Double.parseDouble(RunOptionDefaults.RATE),
-            Integer.parseInt(RunOptionDefaults.KEYS)),
-        new FaultPlan(
-            NamedFaults.parse(faults, new FaultSupport(nodes, system.lacks(World.SIM))).stream()
-                .map(NamedFaults::name)
-                .toList(),
-            Optional.empty(),
-            FaultTiming.DEFAULT),
-        Durations.parse(RunOptionDefaults.TIME),
-        seed);
+    return Test.of(
+        RunDescription.EMPTY
+            .with(RunOptions.SYSTEM, system.name())
+            .with(RunOptions.IN, World.SIM)
+            .with(RunOptions.FLAW, List.of(flaw))
+            .with(RunOptions.WORKLOAD, workload.name())
+            .with(RunOptions.FAULTS, faults)
+            .with(RunOptions.SEED, seed));
   }
 
   private long median(ToLongFunction<RunSchedule> figure) {

@@ -19,7 +19,8 @@ import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ExitCode;
 import minos.cli.InstalledExtensions;
-import minos.cli.options.TestOptions;
+import minos.cli.options.ResolvedRun;
+import minos.cli.options.RunOptionsMixin;
 import minos.cli.run.RepeatedRuns;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
@@ -29,6 +30,8 @@ import minos.execution.RunRequest;
 import minos.history.write.JsonLines;
 import minos.local.Folders;
 import minos.results.FileAccessException;
+import minos.run.RunDescription;
+import minos.run.RunOptions;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.run.loop.SimulatedRun;
@@ -65,7 +68,7 @@ public final class SimBenchCommand implements Callable<Integer> {
   private final Console console;
   private final InstalledExtensions catalogue;
 
-  @Mixin private TestOptions options = new TestOptions();
+  @Mixin private RunOptionsMixin typed = new RunOptionsMixin(RunOptions.all());
 
   @Option(
       names = "--runs",
@@ -92,29 +95,24 @@ public final class SimBenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadArguments, IOException, FileAccessException, ClusterFailed {
-    options.simulate();
-    options.validate(options.system(catalogue));
+    RunDescription options = typed.values().withDefault(RunOptions.IN, World.SIM);
+    BadArguments.unless(
+        options.get(RunOptions.IN).hasVirtualTime(),
+        "--in %s: this benchmark runs in the simulation only; drop --in"
+            .formatted(options.get(RunOptions.IN).label()));
+    ResolvedRun run = ResolvedRun.of(options, catalogue);
     BadArguments.unless(runs >= 1, "--runs " + runs + ": must be at least 1");
     BadArguments.unless(twice >= 1, "--twice " + twice + ": must be at least 1");
     Path folder = Files.createTempDirectory("minos-bench-");
     try {
-      RunRequest first = request(folder);
+      RunRequest first =
+          run.request(World.SIM, options.find(RunOptions.SEED).orElse(FIRST_SEED), folder);
       Validity oneByOne = oneByOne(first);
       Validity together = together(first);
       return isRepeated(first.test()) ? ExitCode.of(oneByOne.and(together)) : ExitCode.FAILED;
     } finally {
       Folders.delete(folder);
     }
-  }
-
-  private RunRequest request(Path folder) throws BadArguments {
-    long seed = options.seedOr(() -> FIRST_SEED);
-    SystemUnderTest system = options.system(catalogue);
-    return RunRequest.of(
-        options.test(World.SIM, seed, system),
-        catalogue.workload(options.workload(system)),
-        system,
-        folder);
   }
 
   private Validity oneByOne(RunRequest first) throws FileAccessException, ClusterFailed {

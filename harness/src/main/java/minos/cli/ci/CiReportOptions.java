@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import minos.cli.Console;
-import minos.cli.EmbeddedCommandLine;
+import minos.cli.StandaloneProcess;
 import minos.results.FileAccessException;
 import minos.suite.SuiteReport;
 import minos.suite.report.GitHubAnnotations;
@@ -89,7 +89,7 @@ public final class CiReportOptions {
   }
 
   private static boolean isGitHub() {
-    return !EmbeddedCommandLine.isActive() && "true".equals(System.getenv("GITHUB_ACTIONS"));
+    return StandaloneProcess.isStandalone() && "true".equals(System.getenv("GITHUB_ACTIONS"));
   }
 
   /** Writes a report to a file, if one is named, and creates its folder. */

@@ -2,6 +2,7 @@ package minos.cli.options;
 
 import java.time.Duration;
 import minos.check.Limits;
+import minos.run.MemorySize;
 import picocli.CommandLine.Option;
 
 /** The options that limit the time and memory of a check. */

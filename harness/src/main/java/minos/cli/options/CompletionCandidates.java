@@ -3,14 +3,19 @@ package minos.cli.options;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import minos.check.aggregate.AggregateChecks;
 import minos.cli.InstalledExtensions;
 import minos.cluster.SystemUnderTest;
+import minos.cluster.World;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.SchedulePattern;
+import minos.run.RunOption;
+import minos.run.RunOptions;
 import minos.run.Workload;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Names that shell completion offers for the value of an option; looked up only when the completion
@@ -28,6 +33,26 @@ public abstract sealed class CompletionCandidates implements Iterable<String> {
     return names.get().iterator();
   }
 
+  /** The names for an option of a run; null if it takes no names. */
+  static @Nullable CompletionCandidates of(RunOption<?> option) {
+    return Map.of(
+            RunOptions.IN.name(),
+            new Worlds(),
+            RunOptions.SYSTEM.name(),
+            new Systems(),
+            RunOptions.WORKLOAD.name(),
+            new Workloads(),
+            RunOptions.FLAW.name(),
+            new Flaws(),
+            RunOptions.FAULTS.name(),
+            new Faults(),
+            RunOptions.FAULT_SCHEDULE.name(),
+            new Schedules(),
+            RunOptions.CHECKS.name(),
+            new Checks())
+        .get(option.name());
+  }
+
   private static List<String> listed(Stream<String> names) {
     return names.distinct().sorted().toList();
   }
@@ -38,7 +63,13 @@ public abstract sealed class CompletionCandidates implements Iterable<String> {
     }
   }
 
-  public static final class Systems extends CompletionCandidates {
+  static final class Worlds extends CompletionCandidates {
+    Worlds() {
+      super(() -> Stream.of(World.values()).map(World::label).toList());
+    }
+  }
+
+  static final class Systems extends CompletionCandidates {
     Systems() {
       super(() ->
           listed(InstalledExtensions.installed().systems().stream().map(SystemUnderTest::name)));
@@ -62,7 +93,7 @@ public abstract sealed class CompletionCandidates implements Iterable<String> {
     }
   }
 
-  public static final class Schedules extends CompletionCandidates {
+  static final class Schedules extends CompletionCandidates {
     Schedules() {
       super(() -> listed(Stream.of(SchedulePattern.values()).map(SchedulePattern::label)));
     }

@@ -1,38 +1,23 @@
 package minos.cli.options;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 import minos.cli.BadArguments;
 import minos.cluster.World;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
+import minos.run.RunDescription;
+import minos.run.RunOptions;
 
-/** The option {@code --hosts}. */
+/** Checks the value of {@code --hosts}. */
 public final class HostsOption {
   /** A destination of ssh, which must not look like an option, and perhaps an address. */
   private static final Pattern HOST = Pattern.compile("\\w[\\w.@-]*(=\\d{1,3}(\\.\\d{1,3}){3})?");
 
-  @Option(
-      names = "--hosts",
-      paramLabel = "HOST",
-      split = ",",
-      description =
-          "Machines for the nodes, as ssh names them; implies --in ssh. HOST=10.0.0.1 gives the"
-              + " address at which the others reach one.")
-  private List<String> hosts = new ArrayList<>();
-
-  public boolean isSet() {
-    return !hosts.isEmpty();
-  }
-
-  public int count() {
-    return hosts.size();
-  }
+  private HostsOption() {}
 
   /** The machines, each of which is well-formed and named once. */
-  public List<String> all() throws BadArguments {
+  public static List<String> all(RunDescription options) throws BadArguments {
+    List<String> hosts = options.get(RunOptions.HOSTS);
     for (String host : hosts) {
       BadArguments.unless(
           HOST.matcher(host).matches(),
@@ -44,23 +29,20 @@ public final class HostsOption {
           Collections.frequency(hosts, host) == 1,
           "--hosts: " + host + " is listed twice; each node needs a machine of its own");
     }
-    return List.copyOf(hosts);
-  }
-
-  /** The world that the user chose by this option or by {@code --in}. */
-  public @Nullable World world(@Nullable World named) {
-    return named == null && isSet() ? World.SSH : named;
+    return hosts;
   }
 
   /** The machines for a cluster; none in other worlds. */
-  public List<String> of(World world, int nodes) throws BadArguments {
+  public static List<String> of(RunDescription options, World world, int nodes)
+      throws BadArguments {
+    int count = options.get(RunOptions.HOSTS).size();
     if (!world.needsHosts()) {
-      BadArguments.unless(!isSet(), "--hosts does not apply in " + world.label() + "; drop --in");
+      BadArguments.unless(count == 0, "--hosts does not apply in " + world.label() + "; drop --in");
       return List.of();
     }
-    BadArguments.unless(isSet(), "--in ssh needs machines; add --hosts n1,n2,n3");
+    BadArguments.unless(count > 0, "--in ssh needs machines; add --hosts n1,n2,n3");
     BadArguments.unless(
-        nodes <= count(), "--hosts: %d nodes need %1$d machines, not %d".formatted(nodes, count()));
-    return all().subList(0, nodes);
+        nodes <= count, "--hosts: %d nodes need %1$d machines, not %d".formatted(nodes, count));
+    return List.copyOf(all(options).subList(0, nodes));
   }
 }

@@ -6,6 +6,7 @@ import minos.check.knossos.Knossos;
 import minos.check.knossos.KnossosInstaller;
 import minos.check.knossos.KnossosMissingException;
 import minos.cli.BadArguments;
+import minos.run.MemorySize;
 import minos.text.MinosCommandName;
 import picocli.CommandLine.Option;
 

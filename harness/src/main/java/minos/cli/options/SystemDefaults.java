@@ -1,93 +1,100 @@
 package minos.cli.options;
 
-import java.util.ArrayList;
+import static minos.run.RunOptions.CONCURRENCY;
+import static minos.run.RunOptions.FAULTS;
+import static minos.run.RunOptions.FAULT_INTERVAL;
+import static minos.run.RunOptions.FAULT_SCHEDULE;
+import static minos.run.RunOptions.FAULT_SCRIPT;
+import static minos.run.RunOptions.HOSTS;
+import static minos.run.RunOptions.IN;
+import static minos.run.RunOptions.KEYS;
+import static minos.run.RunOptions.LATENCY;
+import static minos.run.RunOptions.NODES;
+import static minos.run.RunOptions.RATE;
+import static minos.run.RunOptions.SET;
+import static minos.run.RunOptions.VAR;
+import static minos.run.RunOptions.WORKLOAD;
+
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import minos.cli.BadArguments;
+import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
-import minos.fault.schedule.SchedulePattern;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
+import minos.run.RunChecker;
+import minos.run.RunDescription;
+import minos.run.Workload;
+import minos.run.WorkloadSettings;
 
-/** Applies the defaults of the chosen system to the options that the user left out. */
+/** Gives the options that the user left out the defaults of the system under test. */
 final class SystemDefaults {
-  /**
-   * The options that choose the faults of a run; if the user sets one of them, the defaults of the
-   * others do not apply.
-   */
-  private static final Set<String> CHOOSE_FAULTS =
-      Set.of("faults", "fault-script", "fault-schedule");
+  /** Under dense faults, most clients hang at nodes that have just been cut off. */
+  private static final int DENSE_CONCURRENCY = 30;
 
-  /**
-   * For each option, the options that it refines; its default does not apply if the user sets one
-   * of these.
-   */
-  private static final Map<String, Set<String>> REFINED =
-      Map.of("fault-interval", CHOOSE_FAULTS, "set", Set.of("workload"), "in", Set.of("hosts"));
-
-  /** The options with several names and values, of which the user may set some. */
-  private static final Set<String> SETTINGS = Set.of("set", "var");
+  private static final double DENSE_RATE = 150;
+  private static final int DENSE_KEYS = 2;
+  private static final int DENSE_CHANGES_PER_KEY = 3;
 
   private SystemDefaults() {}
 
-  /**
-   * Parses the command line again, with the defaults of the system at its end.
-   *
-   * @param defaults of options, by name without dashes
-   */
-  static void apply(Map<String, String> defaults, CommandSpec command) {
-    CommandLine line = command.commandLine();
-    if (defaults.isEmpty() || line == null) {
-      return;
-    }
-    ParseResult given = line.getParseResult();
-    List<String> words = new ArrayList<>(given.originalArgs());
-    int typed = words.size();
+  /** Adds {@link SystemUnderTest#defaultOptions}, as far as they fit what the user chose. */
+  static RunDescription withOptionsOf(SystemUnderTest system, RunDescription given)
+      throws BadArguments {
+    Map<String, String> texts = new HashMap<>(system.defaultOptions());
+    texts.values().removeIf(String::isEmpty);
+    RunDescription defaults = ResolvedRun.parse(texts);
     // An interval alone asks for the usual schedule, not for one that follows the store.
-    boolean isTimed =
-        given.hasMatchedOption("--fault-interval")
-            && SchedulePattern.DENSE.label().equals(defaults.get("fault-schedule"));
-    defaults.forEach((option, all) -> {
-      if (isTimed && CHOOSE_FAULTS.contains(option)) {
-        return;
-      }
-      String value = SETTINGS.contains(option) ? withoutChosen(option, all, given) : all;
-      if (!value.isEmpty() && !isChosen(option, given) && isPossible(option, given, defaults)) {
-        words.add("--" + option + "=" + value);
-      }
-    });
-    if (words.size() > typed) {
-      ParseResult unused = command.root().commandLine().parseArgs(words.toArray(String[]::new));
+    boolean isTimed = given.has(FAULT_INTERVAL) && defaults.faultTiming().isDense();
+    if (isTimed || given.has(FAULTS) || given.has(FAULT_SCRIPT) || given.has(FAULT_SCHEDULE)) {
+      defaults = defaults.without(FAULTS, FAULT_SCRIPT, FAULT_SCHEDULE, FAULT_INTERVAL);
     }
+    if (given.has(WORKLOAD)) {
+      defaults = defaults.without(SET);
+    }
+    if (given.has(HOSTS)) {
+      defaults = defaults.without(IN);
+    }
+    if (given.withDefaults(defaults).world().filter(World::relaysMessages).isEmpty()) {
+      defaults = defaults.without(LATENCY);
+    }
+    return given
+        .withDefaults(defaults)
+        .withDefaultPairs(SET, defaults.get(SET))
+        .withDefaultPairs(VAR, defaults.get(VAR));
   }
 
-  private static boolean isChosen(String option, ParseResult given) {
-    Set<String> related =
-        CHOOSE_FAULTS.contains(option) ? CHOOSE_FAULTS : REFINED.getOrDefault(option, Set.of());
-    return (given.hasMatchedOption("--" + option) && !SETTINGS.contains(option))
-        || related.stream().anyMatch(other -> given.hasMatchedOption("--" + other));
+  /** The number of nodes that the user chose, or the default of the system. */
+  static int nodes(SystemUnderTest system, RunDescription options) {
+    if (system.roles().areNamed()) {
+      return system.roles().nodeCount();
+    }
+    int count = options.get(NODES).getOrDefault("", 0);
+    if (options.has(NODES)) {
+      return count;
+    }
+    return system
+        .definedNodes()
+        .orElse(system.hasPeers() ? options.find(HOSTS).map(List::size).orElse(count) : 1);
   }
 
-  /** The settings that the user left out, separated by commas. */
-  private static String withoutChosen(String option, String settings, ParseResult given) {
-    Map<String, String> chosen = given.matchedOptionValue("--" + option, Map.of());
-    return Stream.of(settings.split(",", -1))
-        .filter(setting -> !chosen.containsKey(setting.replaceFirst("=.*", "")))
-        .collect(Collectors.joining(","));
-  }
-
-  /** Whether the option applies where the run takes place: only processes can have a latency. */
-  private static boolean isPossible(
-      String option, ParseResult given, Map<String, String> defaults) {
-    String world =
-        given.hasMatchedOption("--in")
-            ? given.matchedOptionValue("--in", World.SIM).label()
-            : defaults.getOrDefault("in", "");
-    return !option.equals("latency")
-        || Stream.of(World.values())
-            .anyMatch(it -> it.relaysMessages() && it.label().equals(world));
+  /** Adds the checks that the system promises, and the load that dense faults need. */
+  static RunDescription withLoadFor(
+      SystemUnderTest system, Workload workload, RunDescription given) {
+    Map<String, String> settings = new HashMap<>();
+    system
+        .promisedChecks(workload.name())
+        .ifPresent(checks -> settings.put(RunChecker.SETTING, RunChecker.setting(checks)));
+    if (!given.faultTiming().isDense()) {
+      return given.withDefaultPairs(SET, settings);
+    }
+    if (!given.has(KEYS) && workload.settings().containsKey(WorkloadSettings.CHANGES_PER_KEY)) {
+      settings.put(WorkloadSettings.CHANGES_PER_KEY, String.valueOf(DENSE_CHANGES_PER_KEY));
+    }
+    RunDescription dense =
+        given
+            .withDefaultPairs(SET, settings)
+            .withDefault(KEYS, DENSE_KEYS)
+            .withDefault(RATE, DENSE_RATE);
+    return system.hasCostlyClients() ? dense : dense.withDefault(CONCURRENCY, DENSE_CONCURRENCY);
   }
 }

@@ -1,4 +1,4 @@
-/** The options that several commands share. Read {@link minos.cli.options.TestOptions} first. */
+/** The options that several commands share. Read {@link minos.cli.options.ResolvedRun} first. */
 @NullMarked
 package minos.cli.options;
 

@@ -6,33 +6,28 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ExitCode;
 import minos.cli.InstalledExtensions;
 import minos.cli.InterruptHandlers;
-import minos.cli.options.CompletionCandidates;
+import minos.cli.options.RunOptionsMixin;
 import minos.cli.options.SettingsValidator;
-import minos.cli.options.TestOptions;
 import minos.cluster.ClusterFailed;
-import minos.cluster.Deployment;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.fault.FaultSupport;
-import minos.fault.schedule.FaultTiming;
 import minos.hunt.FlawResult;
 import minos.hunt.Hunt;
 import minos.hunt.HuntResultJson;
 import minos.hunt.TrialConditions;
 import minos.results.FileAccessException;
-import minos.results.RunOptionDefaults;
-import minos.run.ClientPlan;
-import minos.run.FaultPlan;
+import minos.run.RunDescription;
+import minos.run.RunOptions;
 import minos.run.Test;
 import minos.run.Workload;
+import minos.run.WorkloadSettings;
 import minos.time.RealTime;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -108,51 +103,21 @@ public final class HuntCommand implements Callable<Integer> {
               + " that is not over by then does not count (default: ${DEFAULT-VALUE}).")
   private Duration budget = Duration.ZERO;
 
-  @Option(
-      names = "--system",
-      paramLabel = "NAME",
-      completionCandidates = CompletionCandidates.Systems.class,
-      defaultValue = RunOptionDefaults.SYSTEM,
-      description = "System to test (default: ${DEFAULT-VALUE}).")
-  private String system = "";
-
-  @Option(
-      names = "--nodes",
-      paramLabel = "N",
-      defaultValue = RunOptionDefaults.NODES,
-      description = "Number of nodes per run (default: ${DEFAULT-VALUE}).")
-  private int nodes;
-
-  @Option(
-      names = "--time",
-      paramLabel = "30s",
-      defaultValue = RunOptionDefaults.TIME,
-      description = "Simulated time per run, at most (default: ${DEFAULT-VALUE}).")
-  private Duration time = Duration.ZERO;
-
-  @Option(
-      names = "--rate",
-      paramLabel = "OPS",
-      defaultValue = RunOptionDefaults.RATE,
-      description = "Operations per second in each run (default: ${DEFAULT-VALUE}).")
-  private double rate;
-
-  @Option(
-      names = "--seed",
-      paramLabel = "N",
-      defaultValue = "1",
-      description =
-          "Random seed of the first run; each further run takes the next (default:"
-              + " ${DEFAULT-VALUE}).")
-  private long seed;
-
-  @Option(
-      names = "--part-seed",
-      paramLabel = "PART=N",
-      split = ",",
-      description =
-          "Random seed of only one part of all runs, as in run: faults, operations, or network.")
-  private Map<String, Long> partSeeds = new TreeMap<>();
+  @Mixin
+  private RunOptionsMixin typed =
+      new RunOptionsMixin(
+          RunOptions.SYSTEM.help("System to test (default: {default})."),
+          RunOptions.NODES.help("Number of nodes per run (default: {default})."),
+          RunOptions.TIME.help("Simulated time per run, at most (default: {default})."),
+          RunOptions.RATE.help("Operations per second in each run (default: {default})."),
+          RunOptions.SET.help("Setting of the workload in all runs, as in run, such as surge=10."),
+          RunOptions.FAULT_SCHEDULE.help(
+              "Schedule of the faults, as in run (default: {default}). If it is given without"
+                  + " --faults, the faults are the same as in run."),
+          RunOptions.FAULT_INTERVAL,
+          RunOptions.SEED.help(
+              "Random seed of the first run; each further run takes the next (default: 1)."),
+          RunOptions.PART_SEED);
 
   @Option(
       names = "--json",
@@ -174,29 +139,32 @@ public final class HuntCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadArguments, ClusterFailed, FileAccessException {
-    SystemUnderTest tested = catalogue.system(system);
+    RunDescription options = typed.values();
+    Test pattern = pattern(options);
+    SystemUnderTest tested = catalogue.system(options.get(RunOptions.SYSTEM));
     BadArguments.unless(
         tested.worlds().contains(World.SIM),
         "--system %s: hunt needs the simulation, where this system does not run; put the bug into"
-                .formatted(system)
+                .formatted(tested.name())
             + " the store itself, and count its failed runs with 'minos run --runs 20'");
     Map<String, Workload> chosen = choice.workloads(catalogue, tested);
     List<String> hunted = choice.flaws(tested);
-    List<TrialConditions> grounds =
-        choice.grounds(chosen, tested, new FaultSupport(nodes, tested.lacks(World.SIM)));
+    List<TrialConditions> conditions =
+        choice.conditions(
+            options,
+            chosen,
+            tested,
+            new FaultSupport(pattern.deployment().nodes(), tested.lacks(World.SIM)));
     BadArguments.unless(catches >= 1, "--catches " + catches + ": must be at least 1");
     BadArguments.unless(runs == null || runs >= 1, "--runs " + runs + ": must be at least 1");
     BadArguments.unless(!budget.isZero(), "--budget 0s: must be longer than 0, such as 10m");
-    BadArguments.unless(!time.isZero(), "--time 0s: must be longer than 0, such as 30s");
-    BadArguments.unless(
-        rate > 0 && Double.isFinite(rate),
-        "--rate " + rate + ": must be a positive number of operations per second");
+
     search.validate(console);
     Map<String, HuntResultJson.Earlier> earlier = earlier();
     BadArguments.unless(
         threads == null || threads >= 1, "--threads " + threads + ": must be at least 1");
     int together = threads == null ? Runtime.getRuntime().availableProcessors() : threads;
-    Test pattern = pattern(choice.timing());
+
     for (Workload workload : chosen.values()) {
       SettingsValidator.validate(pattern.clients(), workload);
     }
@@ -208,12 +176,12 @@ public final class HuntCommand implements Callable<Integer> {
             pattern,
             new Hunt.Settings(
                 hunted,
-                grounds,
+                conditions,
                 catches,
                 runs == null ? Integer.MAX_VALUE : runs,
                 budget,
                 choice.judges()));
-    text.printHeader(hunted, grounds.size(), budget);
+    text.printHeader(hunted, conditions.size(), budget);
     onInterrupt(hunt);
     long begun = clock.nanos();
     List<FlawResult> rows = hunt.run(together, text::print);
@@ -222,19 +190,21 @@ public final class HuntCommand implements Callable<Integer> {
     return exitCode(rows);
   }
 
-  private Test pattern(FaultTiming timing) throws BadArguments {
-    return new Test(
-        new Deployment(system, World.SIM, nodes, List.of(), ""),
-        new ClientPlan(
-                "",
-                Integer.parseInt(RunOptionDefaults.CONCURRENCY),
-                rate,
-                Integer.parseInt(RunOptionDefaults.KEYS))
-            .with(choice.settings()),
-        new FaultPlan(List.of(), Optional.empty(), timing),
-        time,
-        seed,
-        TestOptions.partSeeds(partSeeds));
+  private static Test pattern(RunDescription options) throws BadArguments {
+    BadArguments.unless(
+        options.get(RunOptions.NODES).containsKey(""),
+        "--nodes: a hunt takes one number, without roles");
+    BadArguments.unless(
+        options.get(RunOptions.RATE) > 0,
+        "--rate 0: must be a positive number of operations per second");
+    BadArguments.unless(
+        !options.get(RunOptions.SET).containsKey(WorkloadSettings.AVAILABILITY),
+        "--set availability: no detector of a hunt counts failed operations; drop this setting");
+    return Test.of(
+        options
+            .with(RunOptions.IN, World.SIM)
+            .with(RunOptions.FAULTS, "none")
+            .withDefault(RunOptions.SEED, 1L));
   }
 
   private Map<String, HuntResultJson.Earlier> earlier() throws BadArguments, FileAccessException {

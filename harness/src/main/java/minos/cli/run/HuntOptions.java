@@ -1,6 +1,5 @@
 package minos.cli.run;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -9,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import minos.cli.BadArguments;
 import minos.cli.InstalledExtensions;
@@ -20,17 +18,14 @@ import minos.cluster.SystemUnderTest;
 import minos.cluster.capability.PlantableFlaws;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
-import minos.fault.schedule.FaultTiming;
-import minos.fault.schedule.SchedulePattern;
 import minos.hunt.BugDetector;
 import minos.hunt.Hunt;
 import minos.hunt.TrialConditions;
-import minos.results.RunOptionDefaults;
 import minos.run.FaultPlan;
+import minos.run.RunDescription;
+import minos.run.RunOptions;
 import minos.run.Workload;
-import minos.run.WorkloadSettings;
 import minos.text.ClosestMatch;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options of {@code minos hunt} that choose flaws, workloads, faults and detectors. */
@@ -61,13 +56,6 @@ final class HuntOptions {
   private List<String> workloads = new ArrayList<>();
 
   @Option(
-      names = "--set",
-      paramLabel = "NAME=VALUE",
-      split = ",",
-      description = "Setting of the workload in all runs, as in run, such as surge=10.")
-  private Map<String, String> settings = new TreeMap<>();
-
-  @Option(
       names = "--faults",
       paramLabel = "LIST",
       completionCandidates = CompletionCandidates.Faults.class,
@@ -76,22 +64,6 @@ final class HuntOptions {
               + TrialConditions.SWARM
               + ", which draws faults, network and disks from the seed of each run).")
   private List<String> faults = new ArrayList<>();
-
-  @Option(
-      names = "--fault-schedule",
-      paramLabel = "NAME",
-      completionCandidates = CompletionCandidates.Schedules.class,
-      description =
-          "Schedule of the faults, as in run (default: turns). If it is given without --faults, the"
-              + " faults are the same as in run.")
-  private @Nullable String faultSchedule;
-
-  @Option(
-      names = "--fault-interval",
-      paramLabel = "10s",
-      description =
-          "Average time from one fault to the next, as in run (default: 8s, less in short runs).")
-  private @Nullable Duration faultInterval;
 
   @Option(
       names = "--judge",
@@ -115,13 +87,6 @@ final class HuntOptions {
       chosen.put(name, catalogue.workload(name));
     }
     return chosen;
-  }
-
-  WorkloadSettings settings() throws BadArguments {
-    BadArguments.unless(
-        !settings.containsKey(WorkloadSettings.AVAILABILITY),
-        "--set availability: no detector of a hunt counts failed operations; drop this setting");
-    return new WorkloadSettings(settings);
   }
 
   /**
@@ -159,57 +124,42 @@ final class HuntOptions {
     return tested.sights().getOrDefault(flaw, Set.of()).contains(PlantableFlaws.CLIENTS);
   }
 
-  List<TrialConditions> grounds(
-      Map<String, Workload> chosen, SystemUnderTest tested, FaultSupport breakable)
+  List<TrialConditions> conditions(
+      RunDescription options,
+      Map<String, Workload> chosen,
+      SystemUnderTest tested,
+      FaultSupport support)
       throws BadArguments {
-    List<TrialConditions> grounds = new ArrayList<>();
-    for (String each : faults()) {
-      try {
-        if (!each.equals(TrialConditions.SWARM)) {
-          Optional<String> objection =
-              timing().pattern().conflict(NamedFaults.parse(each, breakable), breakable.nodes());
-          BadArguments.unless(
-              objection.isEmpty(),
-              "--fault-schedule " + faultSchedule + ": " + objection.orElse(""));
-          FaultPlan plan = new FaultPlan(NamedFaults.names(each), Optional.empty(), timing());
-          int unused = FirstNodeNumber.first(tested, breakable.nodes(), plan);
-        }
-      } catch (IllegalArgumentException e) {
-        throw new BadArguments("--faults " + each + ": " + e.getMessage());
+    List<TrialConditions> conditions = new ArrayList<>();
+    for (String each : faults(options)) {
+      if (!each.equals(TrialConditions.SWARM)) {
+        FaultPlan plan =
+            new FaultPlan(NamedFaults.names(each), Optional.empty(), options.faultTiming());
+        FaultOptions.requirePossible(plan, support, "--faults " + each);
+        int unused = FirstNodeNumber.first(tested, support.nodes(), plan);
       }
-      chosen.keySet().forEach(workload -> grounds.add(new TrialConditions(workload, each)));
+      chosen.keySet().forEach(workload -> conditions.add(new TrialConditions(workload, each)));
     }
-    return grounds;
+    return conditions;
   }
 
   /**
    * Returns the faults to inject, one list for each set of conditions; some schedules define their
    * own.
    */
-  private List<String> faults() throws BadArguments {
-    boolean isTimed = faultSchedule != null || faultInterval != null;
-    List<String> own = timing().pattern().faults();
+  private List<String> faults(RunDescription options) throws BadArguments {
+    boolean isTimed =
+        options.has(RunOptions.FAULT_SCHEDULE) || options.has(RunOptions.FAULT_INTERVAL);
     BadArguments.unless(
         !isTimed || !faults.contains(TrialConditions.SWARM),
         "--faults swarm draws its own schedule; drop --fault-schedule and --fault-interval");
-    BadArguments.unless(
-        own.isEmpty() || faults.isEmpty(),
-        "--fault-schedule %s picks its own faults (%s); drop --faults"
-            .formatted(faultSchedule, String.join(", ", own)));
+    List<String> own = FaultOptions.ownFaults(options.faultTiming(), !faults.isEmpty());
     if (!faults.isEmpty()) {
       return faults;
     }
     return !own.isEmpty()
         ? List.of(String.join(",", own))
-        : List.of(isTimed ? RunOptionDefaults.FAULTS : TrialConditions.SWARM);
-  }
-
-  /**
-   * Returns the schedule and the interval of the faults; {@code --faults swarm} does not use them.
-   */
-  FaultTiming timing() throws BadArguments {
-    return FaultOptions.timing(
-        faultSchedule == null ? SchedulePattern.TURNS.label() : faultSchedule, faultInterval);
+        : List.of(isTimed ? options.get(RunOptions.FAULTS) : TrialConditions.SWARM);
   }
 
   Set<BugDetector> judges() throws BadArguments {

@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import minos.check.Limits;
 import minos.cli.Console;
 import minos.cluster.SystemUnderTest;
@@ -23,7 +24,9 @@ import minos.hunt.Hunt;
 import minos.hunt.HuntResultJson;
 import minos.hunt.TrialConditions;
 import minos.results.RepeatCommandBuilder;
-import minos.results.RunOptionDefaults;
+import minos.run.RunDescription;
+import minos.run.RunOption;
+import minos.run.RunOptions;
 import minos.run.Test;
 import minos.text.MinosCommandName;
 import minos.text.TextTable;
@@ -36,20 +39,6 @@ final class HuntPrinter {
   private static final int DOUBTS_SHOWN = 3;
 
   private static final String ONCE = MinosCommandName.get() + " hunt --catches 1 --budget 1m";
-
-  /** The defaults of options, which can be left out. */
-  private static final Map<String, String> USUAL =
-      Map.of(
-          "system",
-          RunOptionDefaults.SYSTEM,
-          "nodes",
-          RunOptionDefaults.NODES,
-          "rate",
-          RunOptionDefaults.RATE,
-          "time",
-          RunOptionDefaults.TIME,
-          "set",
-          "");
 
   private final Console console;
   private final Map<String, HuntResultJson.Earlier> earlier;
@@ -157,10 +146,11 @@ final class HuntPrinter {
 
   /** The options of a hunt from which it draws its runs, without defaults. */
   private static String ofAllRuns(Test pattern) {
-    return RepeatCommandBuilder.options(pattern, false, Limits.DEFAULT).entrySet().stream()
-        .filter(option -> USUAL.containsKey(option.getKey()))
-        .filter(option -> !option.getValue().equals(USUAL.get(option.getKey())))
-        .map(option -> " --" + option.getKey() + " " + option.getValue())
+    RunDescription options = RunDescription.of(pattern);
+    return Stream.<RunOption<?>>of(
+            RunOptions.SYSTEM, RunOptions.NODES, RunOptions.TIME, RunOptions.RATE, RunOptions.SET)
+        .filter(option -> !options.isDefault(option))
+        .map(option -> " --" + option.name() + " " + options.text(option).orElseThrow())
         .collect(Collectors.joining());
   }
 

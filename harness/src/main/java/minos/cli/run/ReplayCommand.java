@@ -15,9 +15,9 @@ import minos.cli.ConsoleTestRun;
 import minos.cli.ExitCode;
 import minos.cli.InstalledExtensions;
 import minos.cli.options.HostsOption;
-import minos.cli.options.OptionConverters;
+import minos.cli.options.ResolvedRun;
 import minos.cli.options.ResultsOption;
-import minos.cli.options.TestOptions;
+import minos.cli.options.RunOptionsMixin;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Deployment;
 import minos.cluster.SystemUnderTest;
@@ -31,15 +31,14 @@ import minos.results.FileAccessException;
 import minos.results.RecordedRun;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
-import minos.results.RunOptionDefaults;
 import minos.results.RunOutcome;
 import minos.results.RunVerdicts;
 import minos.results.SoftwareVersions;
 import minos.run.FaultPlan;
+import minos.run.RunDescription;
+import minos.run.RunOptions;
 import minos.run.Test;
 import minos.shrink.RunSchedule;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -82,13 +81,11 @@ public final class ReplayCommand implements Callable<Integer> {
       description = "A run's folder, latest, latest-failed, or a seed for the default test.")
   private String what = RunFolder.LATEST;
 
-  @Option(
-      names = "--in",
-      paramLabel = "WORLD",
-      description = "Where to run it (default: as recorded, or sim for a seed).")
-  private @Nullable World world;
-
-  @Mixin private HostsOption hosts = new HostsOption();
+  @Mixin
+  private RunOptionsMixin place =
+      new RunOptionsMixin(
+          RunOptions.IN.help("Where to run it (default: as recorded, or sim for a seed)."),
+          RunOptions.HOSTS);
 
   @Option(
       names = "--times",
@@ -118,7 +115,7 @@ public final class ReplayCommand implements Callable<Integer> {
   public Integer call() throws BadArguments, FileAccessException, ClusterFailed {
     BadArguments.unless(slower >= 1, "--slower " + slower + ": must be at least 1");
     BadArguments.unless(times >= 1, "--times " + times + ": must be at least 1");
-    world = hosts.world(world);
+
     boolean seed = what.matches("-?\\d+");
     Optional<RunFolder> before =
         seed ? Optional.empty() : Optional.of(RunFolder.open(results.folder(), what));
@@ -171,24 +168,21 @@ public final class ReplayCommand implements Callable<Integer> {
 
   /** The default test with that seed. */
   private Test testFor(long seed) throws BadArguments {
-    TestOptions usual = new TestOptions();
-    OptionConverters.readBy(new CommandLine(usual)).parseArgs();
-    return usual.test(
-        available(catalogue.system(RunOptionDefaults.SYSTEM), world == null ? World.SIM : world),
-        seed,
-        catalogue.system(RunOptionDefaults.SYSTEM));
+    ResolvedRun usual = ResolvedRun.of(RunDescription.EMPTY, catalogue);
+    return usual.test(available(usual.system(), place.values().world().orElse(World.SIM)), seed);
   }
 
   private Test testFor(RunFolder folder) throws BadArguments, FileAccessException {
     Test test = RunInfo.read(folder).test();
     World chosen =
         available(
-            catalogue.system(test.deployment()), world == null ? test.deployment().world() : world);
+            catalogue.system(test.deployment()),
+            place.values().world().orElse(test.deployment().world()));
     if (chosen == test.deployment().world() && slower > 1) {
       throw new BadArguments(
           "--slower applies only when the run moves from sim to docker or back; drop it");
     }
-    if (chosen != test.deployment().world() || hosts.isSet()) {
+    if (chosen != test.deployment().world() || place.values().has(RunOptions.HOSTS)) {
       return inOtherWorld(RecordedRun.in(folder), chosen);
     }
     return chosen.relaysMessages() ? asRecorded(RecordedRun.in(folder)) : test;
@@ -223,25 +217,25 @@ public final class ReplayCommand implements Callable<Integer> {
     List<FaultScript.Entry> faults =
         run.faults().stream().map(entry -> entry.byRole().slower(slower)).toList();
     Test test = run.info().test();
-    Deployment there = test.deployment().in(chosen).on(hosts.of(chosen, test.deployment().nodes()));
+    Deployment there =
+        test.deployment()
+            .in(chosen)
+            .on(HostsOption.of(place.values(), chosen, test.deployment().nodes()));
     Optional<FaultScript> script =
         faults.isEmpty()
             ? Optional.empty()
             : Optional.of(new FaultScript(run.folder().faults().toString(), faults));
-    List<String> labels = script.map(FaultScript::labels).orElse(List.of());
+    FaultPlan plan = test.faults().scripted(script);
     try {
-      NamedFaults.of(labels, FaultSupport.of(catalogue.system(there), there));
+      NamedFaults.of(plan.kinds(), FaultSupport.of(catalogue.system(there), there));
     } catch (IllegalArgumentException e) {
       throw new BadArguments("in " + chosen.label() + ": " + e.getMessage());
     }
     Duration time = test.time().multipliedBy(slower);
-    return new Test(
-        there,
-        test.clients().slower(slower),
-        new FaultPlan(labels, script, test.faults().timing(), test.faults().recovery()),
-        script.map(it -> it.time(time)).orElse(time),
-        test.seed(),
-        test.partSeeds());
+    return test.with(there)
+        .with(test.clients().slower(slower))
+        .with(plan)
+        .withTime(script.map(it -> it.time(time)).orElse(time));
   }
 
   /** Compares the histories if both runs were simulated and the first one was kept. */

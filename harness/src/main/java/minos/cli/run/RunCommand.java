@@ -1,8 +1,12 @@
 package minos.cli.run;
 
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import minos.check.knossos.Knossos;
 import minos.cli.BadArguments;
 import minos.cli.Console;
@@ -13,13 +17,13 @@ import minos.cli.StatusLine;
 import minos.cli.ci.CaseRunResultFactory;
 import minos.cli.ci.CiReportOptions;
 import minos.cli.ci.RunSuiteReportWriter;
-import minos.cli.options.CheckLimitOptions;
+import minos.cli.options.FaultOptions;
+import minos.cli.options.ResolvedRun;
 import minos.cli.options.ResultsOption;
+import minos.cli.options.RunOptionsMixin;
 import minos.cli.options.SecondOpinionOptions;
-import minos.cli.options.TestOptions;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
-import minos.cluster.World;
 import minos.execution.RunListener;
 import minos.execution.RunRequest;
 import minos.generate.Seed;
@@ -27,14 +31,20 @@ import minos.report.file.RunReportWriter;
 import minos.report.terminal.VerdictLine;
 import minos.results.FileAccessException;
 import minos.results.RunOutcome;
+import minos.run.RunDescription;
+import minos.run.RunOptions;
 import minos.run.Test;
-import minos.run.Workload;
 import minos.time.Durations;
 import minos.time.RealTime;
 import minos.time.WallClock;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code minos run}: runs a test, from the start of the cluster to the verdict. */
 @Command(
@@ -62,21 +72,16 @@ public final class RunCommand implements Callable<Integer> {
   private final RealTime clock = new RealTime();
   private final Console console;
   private final InstalledExtensions catalogue;
+  private final RunDescription preset;
+  private final Consumer<Path> onReport;
 
-  @Mixin private TestOptions options = new TestOptions();
+  @Spec private @Nullable CommandSpec command;
+
+  @Mixin private RunOptionsMixin typed = new RunOptionsMixin(RunOptions.all());
 
   @Mixin private ResultsOption results = new ResultsOption();
 
-  @Mixin private CheckLimitOptions limits = new CheckLimitOptions();
-
   @Mixin private SecondOpinionOptions secondOpinion = new SecondOpinionOptions();
-
-  @Option(
-      names = "--fail-fast",
-      description =
-          "Check the history during the run and stop the clients at the first violation; then heal,"
-              + " do the final reads and check as usual.")
-  private boolean failFast;
 
   @Mixin private CiReportOptions reports = new CiReportOptions();
 
@@ -99,52 +104,74 @@ public final class RunCommand implements Callable<Integer> {
   private boolean began;
 
   public RunCommand(Console console, InstalledExtensions catalogue) {
+    this(console, catalogue, RunDescription.EMPTY, folder -> {});
+  }
+
+  /**
+   * @param preset the options that hold unless the command line has others
+   * @param onReport gets the folder of each run that has a report
+   */
+  public RunCommand(
+      Console console,
+      InstalledExtensions catalogue,
+      RunDescription preset,
+      Consumer<Path> onReport) {
     this.console = console;
     this.catalogue = catalogue;
+    this.preset = preset;
+    this.onReport = onReport;
   }
 
   @Override
   public Integer call() throws Exception {
-    SystemUnderTest system = options.system(catalogue);
-    Workload workload = catalogue.workload(options.workload(system), system);
-    options.validate(system);
-    options.load.validateSettings(workload);
-    options.addDefaults(system, workload);
-    secondOpinion.validate(workload);
+    ResolvedRun run = ResolvedRun.of(typed.values().withDefaults(preset), catalogue);
+    takeOwnDefaults(run.system());
+    secondOpinion.validate(run.workload());
     BadArguments.unless(runs >= 1, "--runs " + runs + ": must be at least 1");
     search.validate(console);
-    if (runs > 1 && options.keep) {
+    if (runs > 1 && run.options().get(RunOptions.KEEP)) {
       throw new BadArguments(
           "--keep cannot be used with --runs: only one cluster can be left running; drop one of"
               + " them");
     }
-    warnAboutNodes(system, options.nodes(system));
-    options.faults.ignoredKeys().ifPresent(console::complain);
-    WorldChoice choice = chosenWorld(system);
+    warnAboutNodes(run.system(), run.nodes());
+    FaultOptions.ignoredKeys(run.options()).ifPresent(console::complain);
+    WorldChoice choice = chosenWorld(run);
     try (Knossos knossos = secondOpinion.start()) {
       reports.replaceOldReports();
       results.prepare(console);
-      return execute(system, workload, choice, Optional.ofNullable(knossos));
+      return execute(run, choice, Optional.ofNullable(knossos));
+    }
+  }
+
+  /** A system may also have defaults for the options of this command alone, such as runs. */
+  private void takeOwnDefaults(SystemUnderTest system) {
+    Map<String, String> own = new HashMap<>(system.defaultOptions());
+    own.keySet().removeIf(name -> RunOptions.named(name).isPresent());
+    if (command != null && !own.isEmpty()) {
+      CommandLine line = command.root().commandLine();
+      line.setDefaultValueProvider(it ->
+          it instanceof OptionSpec option ? own.get(option.longestName().substring(2)) : null);
+      line.parseArgs(line.getParseResult().originalArgs().toArray(String[]::new));
     }
   }
 
   /**
    * Runs in the simulation instead if the cluster cannot be started and the user named no world.
    */
-  private int execute(
-      SystemUnderTest system, Workload workload, WorldChoice choice, Optional<Knossos> knossos)
+  private int execute(ResolvedRun run, WorldChoice choice, Optional<Knossos> knossos)
       throws BadArguments, FileAccessException, ClusterFailed {
-    RunRequest request = request(choice.world(), system, workload).confirmedBy(knossos);
+    long seed = run.options().find(RunOptions.SEED).orElseGet(RunCommand::freshSeed);
     try {
-      return execute(request, choice);
+      return execute(
+          run.request(choice.world(), seed, results.folder()).confirmedBy(knossos), choice);
     } catch (ClusterFailed e) {
-      if (began || needsContainers() || !choice.mayFallBack(system)) {
+      if (began || needsContainers(run.options()) || !choice.mayFallBack(run.system())) {
         throw e;
       }
       WorldChoice simulation = WorldChoice.simulationFor(String.valueOf(e.getMessage()));
-      options.seed = request.test().seed();
       return execute(
-          request(simulation.world(), system, workload).confirmedBy(knossos), simulation);
+          run.request(simulation.world(), seed, results.folder()).confirmedBy(knossos), simulation);
     }
   }
 
@@ -154,18 +181,8 @@ public final class RunCommand implements Callable<Integer> {
     return runs == 1 ? executeOne(request) : executeMany(request);
   }
 
-  private boolean needsContainers() {
-    return options.keep || !options.image.isEmpty();
-  }
-
-  /** Creates the request from the options; starts nothing. */
-  public RunRequest request(World world, SystemUnderTest system, Workload workload)
-      throws BadArguments {
-    long seed = options.seedOr(() -> freshSeed(WallClock.system()));
-    return RunRequest.of(options.test(world, seed, system), workload, system, results.folder())
-        .with(limits.limits())
-        .with(RunRequest.Mode.KEEP_CLUSTER, options.keep)
-        .with(RunRequest.Mode.FAIL_FAST, failFast);
+  private static boolean needsContainers(RunDescription options) {
+    return options.get(RunOptions.KEEP) || !options.get(RunOptions.IMAGE).isEmpty();
   }
 
   private void warnAboutNodes(SystemUnderTest system, int nodes) {
@@ -185,6 +202,7 @@ public final class RunCommand implements Callable<Integer> {
     RunSuiteReportWriter reported = new RunSuiteReportWriter(request.system().storeName());
     long begun = clock.nanos();
     RunOutcome outcome = new ConsoleTestRun(console).execute(request);
+    onReport.accept(outcome.folder().path());
     if (reports.isRequested()) {
       long wall = clock.nanos() - begun;
       reported.add(
@@ -197,13 +215,13 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   /** A new seed, short enough to type. */
-  private static long freshSeed(WallClock clock) {
-    return new Seed(clock.now().hashCode()).below(SEEDS);
+  private static long freshSeed() {
+    return new Seed(WallClock.system().now().hashCode()).below(SEEDS);
   }
 
-  private WorldChoice chosenWorld(SystemUnderTest system) throws BadArguments, ClusterFailed {
-    WorldChoice choice = WorldChoice.of(system, options.world);
-    if (!choice.world().runsImages() && needsContainers()) {
+  private static WorldChoice chosenWorld(ResolvedRun run) throws BadArguments, ClusterFailed {
+    WorldChoice choice = WorldChoice.of(run.system(), run.options().world().orElse(null));
+    if (!choice.world().runsImages() && needsContainers(run.options())) {
       throw new ClusterFailed(
           "--keep and --image need containers, which are not available: " + choice.why());
     }
@@ -248,6 +266,7 @@ public final class RunCommand implements Callable<Integer> {
       status.clear();
       began = true;
       text.print(result);
+      result.report().ifPresent(report -> onReport.accept(Path.of(report.folder())));
       reported.add(result.info(), result.attempt());
     });
     long wall = clock.nanos() - begun;

@@ -4,64 +4,34 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import minos.check.Limits;
 import minos.cli.BadArguments;
 import minos.cli.InstalledExtensions;
-import minos.cli.options.CheckLimitOptions;
-import minos.cli.options.OptionConverters;
-import minos.cli.options.TestOptions;
+import minos.cli.options.ResolvedRun;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
+import minos.run.RunOption;
+import minos.run.RunOptions;
 import minos.run.Test;
-import minos.run.Workload;
 import minos.suite.SuiteCase;
-import picocli.CommandLine;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.ParameterException;
 
 /** Parses the options of cases as {@code minos run} would. */
 public final class CaseParser {
   private final InstalledExtensions catalogue;
-  private final Map<Map<String, String>, RunnableCase> parsed = new HashMap<>();
+  private final Map<Map<String, String>, ResolvedRun> parsed = new HashMap<>();
   private final Map<List<String>, SystemUnderTest> systems = new HashMap<>();
-
-  /**
-   * A case whose options have been validated.
-   *
-   * @param options as in the file
-   */
-  record RunnableCase(
-      TestOptions options, Limits limits, SystemUnderTest system, Workload workload, World world) {
-
-    /**
-     * Creates the test, with the faults that its store supports where the case runs.
-     *
-     * @throws BadArguments if a fault cannot be had there
-     */
-    Test test(long seed) throws BadArguments {
-      return options.test(world, seed, system);
-    }
-  }
-
-  /** The options of a run that a suite can set. */
-  @Command
-  private static final class CaseArguments {
-    @Mixin private TestOptions test = new TestOptions();
-    @Mixin private CheckLimitOptions limits = new CheckLimitOptions();
-  }
 
   CaseParser(InstalledExtensions catalogue) {
     this.catalogue = catalogue;
   }
 
-  /** The options that a suite can set; its clusters are never kept. */
+  /**
+   * The options that a suite can set; its clusters are never kept, and it decides when runs end.
+   */
   public static List<String> optionNames() {
-    return new CommandLine(new CaseArguments())
-        .getCommandSpec().options().stream()
-            .map(option -> option.longestName().substring("--".length()))
-            .filter(name -> !name.equals("keep"))
-            .toList();
+    return RunOptions.all().stream()
+        .filter(option -> !List.of(RunOptions.KEEP, RunOptions.FAIL_FAST).contains(option))
+        .map(RunOption::name)
+        .toList();
   }
 
   /**
@@ -73,7 +43,7 @@ public final class CaseParser {
     List<String> key = List.of(name, program);
     SystemUnderTest system = systems.get(key);
     if (system == null) {
-      system = catalogue.system(name, TestOptions.words(program));
+      system = catalogue.system(name, ResolvedRun.words(program));
       systems.put(key, system);
     }
     return system;
@@ -90,45 +60,44 @@ public final class CaseParser {
    *
    * @throws BadArguments with file and line
    */
-  RunnableCase parse(SuiteCase one) throws BadArguments {
-    Map<String, String> options = new LinkedHashMap<>(one.options());
-    options.remove(SuiteCase.SEED);
-    RunnableCase meaning = parsed.get(options);
-    if (meaning == null) {
-      try {
-        meaning = parseOptions(one);
-      } catch (BadArguments | ParameterException e) {
-        throw new BadArguments(
-            one.where() + ": " + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
-      }
-      parsed.put(options, meaning);
+  ResolvedRun parse(SuiteCase one) throws BadArguments {
+    try {
+      return resolve(one);
+    } catch (BadArguments e) {
+      throw new BadArguments(
+          one.where() + ": " + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
     }
-    return meaning;
   }
 
-  private RunnableCase parseOptions(SuiteCase one) throws BadArguments {
-    CaseArguments words = new CaseArguments();
-    CommandLine line = OptionConverters.readBy(new CommandLine(words));
-    CommandLine.ParseResult unused = line.parseArgs(one.arguments().toArray(String[]::new));
-    SystemUnderTest system =
-        words.test.use(system(one.option(SuiteCase.SYSTEM), one.option(SuiteCase.PROGRAM)));
-    Workload workload = catalogue.workload(words.test.workload(system), system);
-    words.test.validate(system);
-    words.test.load.validateSettings(workload);
-    words.test.addDefaults(system, workload);
-    World world = words.test.world;
-    if (world == null || !system.worlds().contains(world)) {
-      throw new BadArguments(
-          system.name() + " does not run in " + one.option(SuiteCase.WORLD) + "; change 'in'");
+  /** As {@link #parse}, but a message does not name file and line. */
+  ResolvedRun resolve(SuiteCase one) throws BadArguments {
+    Map<String, String> texts = new LinkedHashMap<>(one.options());
+    texts.remove(SuiteCase.SEED);
+    ResolvedRun run = parsed.get(texts);
+    if (run == null) {
+      run =
+          ResolvedRun.of(
+              ResolvedRun.parse(texts),
+              system(one.option(SuiteCase.SYSTEM), one.option(SuiteCase.PROGRAM)),
+              catalogue);
+      requireRunnable(run);
+      parsed.put(texts, run);
     }
-    if (words.test.nodes(system) > 1 && !system.hasPeers()) {
-      throw new BadArguments(
-          "the servers of %s have no peers, so each is a separate store; write 'nodes: 1'"
-              .formatted(system.name()));
+    return run;
+  }
+
+  private static void requireRunnable(ResolvedRun run) throws BadArguments {
+    SystemUnderTest system = run.system();
+    World world = run.options().get(RunOptions.IN);
+    BadArguments.unless(
+        system.worlds().contains(world),
+        system.name() + " does not run in " + world.label() + "; change 'in'");
+    BadArguments.unless(
+        run.nodes() == 1 || system.hasPeers(),
+        "the servers of %s have no peers, so each is a separate store; write 'nodes: 1'"
+            .formatted(system.name()));
+    if (world.hasVirtualTime()) {
+      Test unused = run.test(world, 0);
     }
-    if (one.isSimulated()) {
-      Test unusedToo = words.test.test(world, 0, system);
-    }
-    return new RunnableCase(words.test, words.limits.limits(), system, workload, world);
   }
 }

@@ -4,9 +4,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import minos.cli.BadArguments;
+import minos.cli.options.ResolvedRun;
 import minos.cluster.SystemUnderTest;
+import minos.cluster.World;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
+import minos.run.RunOptions;
 import minos.run.Test;
 import minos.suite.SuiteCase;
 
@@ -27,29 +30,21 @@ final class CasePrerequisiteCheck {
 
   private Optional<String> obstacle(SuiteCase one) {
     try {
-      CaseParser.RunnableCase meaning = options.parse(one);
+      ResolvedRun resolved = options.resolve(one);
+      World world = resolved.options().get(RunOptions.IN);
       Optional<String> noWorld =
           worlds.computeIfAbsent(
               one.option(SuiteCase.SYSTEM) + " " + one.option(SuiteCase.WORLD),
-              world -> meaning.system().unavailable(meaning.world()));
+              key -> resolved.system().unavailable(world));
       if (noWorld.isPresent()) {
         return noWorld;
       }
       // Throws if, for example, this kernel does not support a fault.
-      Test test = meaning.test(0);
-      return one.ifAvailable() ? unpromisedFault(test, meaning.system()) : Optional.empty();
+      Test test = resolved.test(world, 0);
+      return one.ifAvailable() ? unpromisedFault(test, resolved.system()) : Optional.empty();
     } catch (BadArguments e) {
-      return Optional.of(withoutPlace(one, String.valueOf(e.getMessage())));
+      return Optional.of(String.valueOf(e.getMessage()));
     }
-  }
-
-  /**
-   * Removes the file name and line number from a message, so that equal reasons can be counted
-   * together.
-   */
-  private static String withoutPlace(SuiteCase one, String message) {
-    String place = one.where() + ": ";
-    return message.startsWith(place) ? message.substring(place.length()) : message;
   }
 
   private static Optional<String> unpromisedFault(Test test, SystemUnderTest system) {

@@ -9,8 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.cli.BadArguments;
+import minos.cli.options.ResolvedRun;
 import minos.cluster.World;
 import minos.results.FileAccessException;
+import minos.run.RunOptions;
 import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
 import minos.suite.SuiteCase;
@@ -59,8 +61,8 @@ final class CaseRunFactory {
 
   /** Whether another cluster of its store can run on this machine at the same time. */
   boolean runsSideBySide(SuiteCase one) throws BadArguments {
-    CaseParser.RunnableCase meaning = options.parse(one);
-    return meaning.system().runsSideBySide(meaning.world());
+    ResolvedRun resolved = options.parse(one);
+    return resolved.system().runsSideBySide(resolved.options().get(RunOptions.IN));
   }
 
   CaseRun start(int index, SuiteCase one, int attempt) throws FileAccessException, BadArguments {

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ExitCode;
-import minos.cli.options.TestOptions;
+import minos.cli.options.ResolvedRun;
 import minos.cluster.ClusterFailed;
 import minos.cluster.World;
 import minos.kubernetes.Kubectl;
@@ -97,7 +97,7 @@ final class KubernetesJobOptions {
     Set<Path> folders = new TreeSet<>();
     for (SuiteCase one : plan.cases()) {
       names.add(one.option("fault-script"));
-      names.addAll(TestOptions.words(one.option(SuiteCase.PROGRAM)));
+      names.addAll(ResolvedRun.words(one.option(SuiteCase.PROGRAM)));
       if (one.option(SuiteCase.SYSTEM).equals("exec")) {
         folders.add(Path.of(one.option(SuiteCase.PROGRAM)).toAbsolutePath().resolveSibling("."));
       }

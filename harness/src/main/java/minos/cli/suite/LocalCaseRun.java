@@ -7,7 +7,9 @@ import minos.check.Validity;
 import minos.check.knossos.Knossos;
 import minos.cli.BadArguments;
 import minos.cli.ci.CaseRunResultFactory;
+import minos.cli.options.ResolvedRun;
 import minos.cluster.ClusterFailed;
+import minos.cluster.World;
 import minos.execution.RunExecution;
 import minos.execution.RunListener;
 import minos.execution.RunRequest;
@@ -15,6 +17,7 @@ import minos.report.file.RunReportWriter;
 import minos.report.run.RunReport;
 import minos.results.FileAccessException;
 import minos.results.RunOutcome;
+import minos.run.RunOptions;
 import minos.run.RunResult;
 import minos.run.RunStatus;
 import minos.suite.CaseRunResult;
@@ -29,10 +32,11 @@ final class LocalCaseRun implements CaseRun {
   private volatile boolean isStarting = true;
   private final RealTime clock = new RealTime();
 
-  LocalCaseRun(CaseParser.RunnableCase meaning, long seed, Path results, Optional<Knossos> knossos)
+  LocalCaseRun(ResolvedRun resolved, long seed, Path results, Optional<Knossos> knossos)
       throws BadArguments {
     this.results = results;
-    this.isSimulated = meaning.world().hasVirtualTime();
+    World world = resolved.options().get(RunOptions.IN);
+    this.isSimulated = world.hasVirtualTime();
     RunListener started =
         new RunListener() {
           @Override
@@ -42,8 +46,8 @@ final class LocalCaseRun implements CaseRun {
         };
     this.run =
         new RunExecution(
-            RunRequest.of(meaning.test(seed), meaning.workload(), meaning.system(), results)
-                .with(meaning.limits())
+            resolved
+                .request(world, seed, results)
                 .with(RunRequest.Mode.FAIL_FAST, !isSimulated)
                 .confirmedBy(knossos),
             started);

@@ -7,17 +7,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import minos.cli.BadArguments;
-import minos.cli.options.CompletionCandidates;
 import minos.cli.options.HostsOption;
+import minos.cli.options.RunOptionsMixin;
 import minos.cluster.NodeRole;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
-import minos.results.RunOptionDefaults;
+import minos.run.RunDescription;
+import minos.run.RunOption;
+import minos.run.RunOptions;
 import minos.suite.StoreOverride;
 import minos.suite.SuiteCase;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** The options that replace the store in a suite's file. */
 final class StoreOverrideOptions {
@@ -25,56 +25,23 @@ final class StoreOverrideOptions {
   private static final List<World> PREFERRED =
       Stream.of(World.values()).sorted(Comparator.comparing(World::hasVirtualTime)).toList();
 
-  @Option(
-      names = "--system",
-      paramLabel = "NAME",
-      completionCandidates = CompletionCandidates.Systems.class,
-      description =
-          "Test this system instead of the file's. Skips cases that the system does not support,"
-              + " and cases that plant a bug.")
-  private @Nullable String system;
+  private static final List<RunOption<?>> OPTIONS =
+      List.of(
+          RunOptions.SYSTEM.help(
+              "Test this system instead of the file's. Skips cases that the system does not"
+                  + " support, and cases that plant a bug."),
+          RunOptions.PROGRAM.help(
+              "Program of that system, as in minos run; with --system exec, the file that"
+                  + " describes the store."),
+          RunOptions.IMAGE,
+          RunOptions.WORKLOAD.help("Run all cases with this workload instead of the file's."),
+          RunOptions.IN.help(
+              "Where to run all cases (default: as in the file, if the system runs there)."),
+          RunOptions.HOSTS,
+          RunOptions.NODES.help("Run all cases with this number of nodes instead of the file's."),
+          RunOptions.VAR.help("Run all cases with these values of the store's variables."));
 
-  @Option(
-      names = "--program",
-      paramLabel = "COMMAND",
-      description =
-          "Program of that system, as in minos run; with --system exec, the file that describes the"
-              + " store.")
-  private @Nullable String program;
-
-  @Option(
-      names = "--image",
-      paramLabel = "IMAGE",
-      description = "Container image to use instead of the system's own.")
-  private @Nullable String image;
-
-  @Option(
-      names = "--workload",
-      paramLabel = "NAME",
-      completionCandidates = CompletionCandidates.Workloads.class,
-      description = "Run all cases with this workload instead of the file's.")
-  private @Nullable String workload;
-
-  @Option(
-      names = "--in",
-      paramLabel = "WORLD",
-      description = "Where to run all cases (default: as in the file, if the system runs there).")
-  private @Nullable World world;
-
-  @Mixin private HostsOption hosts = new HostsOption();
-
-  @Option(
-      names = "--nodes",
-      paramLabel = "N",
-      description = "Run all cases with this number of nodes instead of the file's.")
-  private @Nullable String nodes;
-
-  @Option(
-      names = "--var",
-      paramLabel = "NAME=VALUE",
-      description =
-          "Run all cases with these values of the store's variables, separated by commas.")
-  private @Nullable String variables;
+  @Mixin private RunOptionsMixin typed = new RunOptionsMixin(OPTIONS);
 
   /**
    * Combines the options.
@@ -82,35 +49,35 @@ final class StoreOverrideOptions {
    * @throws BadArguments if the system does not exist, or its program cannot be read
    */
   StoreOverride override(CaseParser cases) throws BadArguments {
-    Map<String, String> given = given();
-    if (given.isEmpty()) {
+    if (!isSet()) {
       return StoreOverride.NONE;
     }
-    if (system == null && program != null) {
-      throw new BadArguments(
-          "--program needs the system that runs it; add --system exec, maelstrom or cs3700");
+    RunDescription given = typed.values();
+    boolean isOtherSystem = given.has(RunOptions.SYSTEM);
+    BadArguments.unless(
+        isOtherSystem || !given.has(RunOptions.PROGRAM),
+        "--program needs the system that runs it; add --system exec, maelstrom or cs3700");
+    List<String> unused = HostsOption.all(given);
+    given = given.world().isPresent() ? given.with(RunOptions.IN, given.world().get()) : given;
+    if (!isOtherSystem) {
+      return new StoreOverride(
+          inOrder(given), Stream.of(World.values()).map(World::label).toList(), Optional.empty());
     }
     SystemUnderTest tested =
-        cases.system(
-            given.getOrDefault(SuiteCase.SYSTEM, RunOptionDefaults.SYSTEM),
-            program == null ? "" : program);
-    if (tested.needsProgram() && program == null) {
+        cases.system(given.get(RunOptions.SYSTEM), given.get(RunOptions.PROGRAM));
+    BadArguments.unless(
+        !tested.needsProgram() || given.has(RunOptions.PROGRAM),
+        "--program is missing; system %s runs %s".formatted(tested.name(), tested.summary()));
+    Optional<World> foreign = given.world().filter(world -> !tested.worlds().contains(world));
+    if (foreign.isPresent()) {
       throw new BadArguments(
-          "--program is missing; system %s runs %s".formatted(tested.name(), tested.summary()));
+          "%s does not run in %s; drop --in".formatted(tested.name(), foreign.get().label()));
     }
-    if (system != null) {
-      tested.workload().ifPresent(usual -> given.putIfAbsent(SuiteCase.WORKLOAD, usual));
-    }
-    if (system != null && world != null && !tested.worlds().contains(world)) {
-      throw new BadArguments(
-          "%s does not run in %s; drop --in".formatted(tested.name(), world.label()));
-    }
+    Map<String, String> options = inOrder(given);
+    tested.workload().ifPresent(usual -> options.putIfAbsent(SuiteCase.WORKLOAD, usual));
     List<String> worlds =
-        (system == null ? Stream.of(World.values()) : PREFERRED.stream())
-            .filter(each -> system == null || tested.worlds().contains(each))
-            .map(World::label)
-            .toList();
-    return new StoreOverride(given, worlds, system == null ? Optional.empty() : ownNodes(tested));
+        PREFERRED.stream().filter(tested.worlds()::contains).map(World::label).toList();
+    return new StoreOverride(options, worlds, ownNodes(tested));
   }
 
   private static Optional<String> ownNodes(SystemUnderTest tested) {
@@ -127,26 +94,13 @@ final class StoreOverrideOptions {
 
   /** Whether any of the options is set. */
   boolean isSet() throws BadArguments {
-    return !given().isEmpty();
+    return !typed.values().texts().isEmpty();
   }
 
-  private Map<String, String> given() throws BadArguments {
-    Map<String, String> given = new LinkedHashMap<>();
-    put(given, SuiteCase.SYSTEM, system);
-    put(given, SuiteCase.PROGRAM, program);
-    put(given, "image", image);
-    put(given, SuiteCase.WORKLOAD, workload);
-    World chosen = hosts.world(world);
-    put(given, SuiteCase.WORLD, chosen == null ? null : chosen.label());
-    put(given, "hosts", hosts.isSet() ? String.join(",", hosts.all()) : null);
-    put(given, "nodes", nodes);
-    put(given, "var", variables);
-    return given;
-  }
-
-  private static void put(Map<String, String> given, String option, @Nullable Object value) {
-    if (value != null) {
-      given.put(option, value.toString());
-    }
+  /** The names of cases depend on the order of their options. */
+  private static Map<String, String> inOrder(RunDescription given) {
+    Map<String, String> texts = new LinkedHashMap<>();
+    OPTIONS.forEach(option -> given.text(option).ifPresent(text -> texts.put(option.name(), text)));
+    return texts;
   }
 }

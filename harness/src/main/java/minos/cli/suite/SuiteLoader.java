@@ -2,14 +2,17 @@ package minos.cli.suite;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import minos.cli.BadArguments;
+import minos.cli.options.ResolvedRun;
+import minos.cluster.World;
 import minos.results.FileAccessException;
-import minos.results.RunOptionDefaults;
+import minos.run.RunDescription;
+import minos.run.RunOption;
+import minos.run.RunOptions;
 import minos.suite.Quarantine;
 import minos.suite.StoreOverride;
 import minos.suite.Suite;
@@ -108,7 +111,7 @@ final class SuiteLoader {
 
   private static Optional<BadArguments> obstacle(SuiteCase one, CaseParser options) {
     try {
-      CaseParser.RunnableCase unused = options.parse(one);
+      ResolvedRun unused = options.parse(one);
       return Optional.empty();
     } catch (BadArguments e) {
       return Optional.of(e);
@@ -145,14 +148,17 @@ final class SuiteLoader {
 
   /** Default options of cases: those of {@code minos run}, but simulated and with seed 1. */
   private static Map<String, String> usual() {
-    Map<String, String> usual = new LinkedHashMap<>();
-    usual.put(SuiteCase.SYSTEM, RunOptionDefaults.SYSTEM);
-    usual.put(SuiteCase.WORKLOAD, RunOptionDefaults.WORKLOAD);
-    usual.put(SuiteCase.WORLD, "sim");
-    usual.put("faults", RunOptionDefaults.FAULTS);
-    usual.put("nodes", RunOptionDefaults.NODES);
-    usual.put(SuiteCase.TIME, RunOptionDefaults.TIME);
-    usual.put(SuiteCase.SEED, "1");
-    return usual;
+    RunDescription usual =
+        RunDescription.EMPTY.with(RunOptions.IN, World.SIM).with(RunOptions.SEED, 1L);
+    for (RunOption<?> named :
+        List.of(
+            RunOptions.SYSTEM,
+            RunOptions.WORKLOAD,
+            RunOptions.FAULTS,
+            RunOptions.NODES,
+            RunOptions.TIME)) {
+      usual = usual.withItsDefault(named);
+    }
+    return usual.texts();
   }
 }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import minos.check.StoreFailure;
 import minos.check.Validity;
 import minos.cluster.KnownBug;
+import minos.local.ShellText;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.run.EarlierOccurrences;
 import minos.report.run.RunReport;
@@ -17,7 +18,6 @@ import minos.report.run.StoreFailureTrace;
 import minos.report.terminal.CoverageText;
 import minos.report.terminal.StatisticsText;
 import minos.report.terminal.VerdictLine;
-import minos.results.RepeatCommandBuilder;
 import minos.results.runs.RunSummary;
 import minos.text.MinosCommandName;
 import minos.time.Durations;
@@ -128,8 +128,8 @@ final class VerdictSection {
   private static List<Offer> offers(RunReport run) {
     List<Offer> offers = new ArrayList<>();
     // The other commands hold paths as typed, relative to where Minos was started.
-    String started = RepeatCommandBuilder.quoted(Path.of("").toAbsolutePath().toString());
-    String folder = RepeatCommandBuilder.quoted(run.folder());
+    String started = ShellText.word(Path.of("").toAbsolutePath().toString());
+    String folder = ShellText.word(run.folder());
     offers.add(new Offer("start in", "cd " + started));
     offers.add(new Offer("repeat", run.info().repeatCommand(run.folder())));
     offers.add(new Offer("check again", MinosCommandName.get() + " check " + folder));

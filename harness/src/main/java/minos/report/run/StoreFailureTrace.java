@@ -7,9 +7,9 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import minos.check.StoreFailure;
 import minos.history.Op;
+import minos.local.ShellText;
 import minos.report.FaultPeriod;
 import minos.report.OperationSpan;
-import minos.results.RepeatCommandBuilder;
 import minos.text.MinosCommandName;
 import minos.time.Durations;
 
@@ -25,8 +25,7 @@ public final class StoreFailureTrace {
     Duration start = Duration.ofSeconds(Duration.ofNanos(startNanos(run).orElse(0)).toSeconds());
     String from = start.isZero() ? "" : " --from " + Durations.label(start);
     return StoreFailure.in(run.verdict())
-        .map(failure ->
-            MinosCommandName.get() + " trace " + RepeatCommandBuilder.quoted(run.folder()) + from);
+        .map(failure -> MinosCommandName.get() + " trace " + ShellText.word(run.folder()) + from);
   }
 
   /**

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.local.ShellText;
 import minos.report.Contradiction;
 import minos.report.Paint;
 import minos.report.WordWrap;
 import minos.report.run.RunReport;
 import minos.report.run.StoreFailureTrace;
-import minos.results.RepeatCommandBuilder;
 import minos.text.MinosCommandName;
 
 /** Formats the report of a run for a terminal. */
@@ -87,10 +87,7 @@ public final class TerminalReport {
   /** Tells where to find all operations, and how to find a smaller run. */
   private static String whereToFindAll(RunReport run) {
     return "all are in %s in the run's folder; %s shrink %s finds a smaller run"
-        .formatted(
-            RunReport.COUNTEREXAMPLE,
-            MinosCommandName.get(),
-            RepeatCommandBuilder.quoted(run.folder()));
+        .formatted(RunReport.COUNTEREXAMPLE, MinosCommandName.get(), ShellText.word(run.folder()));
   }
 
   /** Formats the content of {@code counterexample.txt}. */

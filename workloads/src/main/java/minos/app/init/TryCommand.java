@@ -1,24 +1,20 @@
 package minos.app.init;
 
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ExitCode;
 import minos.cli.options.HostsOption;
-import minos.cli.options.NodeCountChoice;
+import minos.cli.options.RunOptionsMixin;
 import minos.cluster.ClusterFailed;
-import minos.cluster.StoreChoices;
 import minos.cluster.World;
+import minos.run.RunDescription;
+import minos.run.RunOptions;
 import minos.store.StoreTrial;
 import minos.text.MinosCommandName;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -49,29 +45,14 @@ final class TryCommand implements Callable<Integer> {
               + " folder).")
   private Path file = Path.of(InitCommand.FILE);
 
-  @Option(
-      names = "--in",
-      paramLabel = "WORLD",
-      description = "Where the servers run (default: as minos run).")
-  private @Nullable World world;
-
-  @Mixin private HostsOption hosts = new HostsOption();
-
-  @Option(
-      names = "--nodes",
-      paramLabel = "N",
-      converter = NodeCountChoice.Converter.class,
-      description =
-          "Number of servers (default: 1, or all of a store with roles). Requests go to the first"
-              + " one, or with roles to the leader.")
-  private NodeCountChoice nodes = new NodeCountChoice(Map.of());
-
-  @Option(
-      names = "--var",
-      paramLabel = "NAME=VALUE",
-      split = ",",
-      description = "Value of a variable of the store description (default: its first one).")
-  private Map<String, String> variables = new TreeMap<>();
+  @Mixin
+  private RunOptionsMixin typed =
+      new RunOptionsMixin(
+          RunOptions.IN.help("Where the servers run (default: as minos run)."), RunOptions.HOSTS,
+          RunOptions.NODES.help(
+                  "Number of servers (default: 1, or all of a store with roles). Requests go to the"
+                      + " first one, or with roles to the leader."),
+              RunOptions.VAR);
 
   TryCommand(Console console) {
     this.console = console;
@@ -79,18 +60,20 @@ final class TryCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadArguments, ClusterFailed {
+    RunDescription options = typed.values();
     StoreTrial trial;
     World chosen;
     int count;
     try {
-      trial = StoreTrial.of(file, new StoreChoices(variables, nodes.counts()));
-      chosen = trial.world(Optional.ofNullable(hosts.world(world)));
-      count = trial.nodes(Optional.ofNullable(nodes.counts().get("")));
+      trial = StoreTrial.of(file, options.storeChoices());
+      chosen = trial.world(options.world());
+      count = trial.nodes(options.find(RunOptions.NODES).map(counts -> counts.get("")));
     } catch (IllegalArgumentException e) {
       throw new BadArguments(String.valueOf(e.getMessage()));
     }
     console.say("starting " + trial.name() + " ...");
-    boolean asExpected = trial.run(chosen, count, hosts.of(chosen, count), new Printer());
+    boolean asExpected =
+        trial.run(chosen, count, HostsOption.of(options, chosen, count), new Printer());
     console.say("");
     if (!asExpected) {
       console.say("Some answers were not understood as expected: correct " + file + ".");

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import minos.cli.BadArguments;
 import minos.cli.Console;
+import minos.local.ShellText;
 import minos.text.MinosCommandName;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -162,7 +163,7 @@ final class MaelstromTestCommand implements Callable<Integer> {
     List<String> words = words(notes);
     notes.addAll(unused.notes());
     notes.forEach(note -> console.complain("note: " + note));
-    console.say(MinosCommandName.get() + " " + ProgramCommandLine.line(words));
+    console.say(MinosCommandName.get() + " " + ShellText.words(words));
     return spec.root().commandLine().execute(words.toArray(String[]::new));
   }
 

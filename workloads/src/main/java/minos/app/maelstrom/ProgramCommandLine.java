@@ -3,13 +3,11 @@ package minos.app.maelstrom;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cli.BadArguments;
+import minos.local.ShellText;
 
-/**
- * Converts a command with arguments to the value of {@code --program}, and to a line for a shell.
- */
+/** Converts a command with arguments to the value of {@code --program}. */
 final class ProgramCommandLine {
   private ProgramCommandLine() {}
 
@@ -25,15 +23,6 @@ final class ProgramCommandLine {
         Files.isExecutable(program),
         "--bin %s: the file is not executable; run: chmod +x %s".formatted(file, file));
     String typed = program.getParent() == null ? "./" + file : file;
-    return line(Stream.concat(Stream.of(typed), arguments.stream()).toList());
-  }
-
-  /** Joins words to one line, with quotation marks if necessary. */
-  static String line(List<String> words) {
-    return words.stream().map(ProgramCommandLine::quoted).collect(Collectors.joining(" "));
-  }
-
-  private static String quoted(String word) {
-    return word.matches("[A-Za-z0-9_@%+=:,./-]+") ? word : "'" + word.replace("'", "'\"'\"'") + "'";
+    return ShellText.words(Stream.concat(Stream.of(typed), arguments.stream()).toList());
   }
 }

@@ -23,7 +23,7 @@ import minos.cli.check.infer.JepsenTest;
 import minos.cli.check.infer.ModelInference;
 import minos.cli.options.CheckLimitOptions;
 import minos.cli.options.CompletionCandidates;
-import minos.cli.options.TestOptions;
+import minos.cli.options.ResolvedRun;
 import minos.external.ProgramModel;
 import minos.external.UserProgram;
 import minos.history.Columns;
@@ -317,7 +317,7 @@ public final class CheckOptions {
           assumed.name(),
           new UserProgram(
               "the model '" + modelProgram + "'",
-              LocalProgram.of(TestOptions.words(modelProgram))));
+              LocalProgram.of(ResolvedRun.words(modelProgram))));
     }
     Model<?> model =
         modelJar == null ? builtInModel(assumed) : UserModelJar.model(modelJar, assumed.name());

@@ -1,4 +1,4 @@
-package minos.cli.options;
+package minos.run;
 
 import java.util.Locale;
 
@@ -8,7 +8,7 @@ public record MemorySize(long bytes) {
   /**
    * @throws IllegalArgumentException if the text is malformed; the message says what was expected
    */
-  static MemorySize parse(String text) {
+  public static MemorySize parse(String text) {
     String lower = text.toLowerCase(Locale.ROOT);
     if (!lower.matches("[1-9][0-9]{0,8}[kmg]")) {
       throw new IllegalArgumentException(
@@ -21,5 +21,14 @@ public record MemorySize(long bytes) {
           case 'm' -> number << 20;
           default -> number << 30;
         });
+  }
+
+  /** In the largest unit that gives a whole number: {@code 256m}. */
+  public String label() {
+    long kilobytes = bytes >> 10;
+    if (kilobytes % (1 << 20) == 0) {
+      return (kilobytes >> 20) + "g";
+    }
+    return kilobytes % (1 << 10) == 0 ? (kilobytes >> 10) + "m" : kilobytes + "k";
   }
 }

@@ -1,0 +1,187 @@
+package minos.cli.options;
+
+import static minos.run.RunOptions.FAIL_FAST;
+import static minos.run.RunOptions.FLAW;
+import static minos.run.RunOptions.IMAGE;
+import static minos.run.RunOptions.IN;
+import static minos.run.RunOptions.KEEP;
+import static minos.run.RunOptions.LATENCY;
+import static minos.run.RunOptions.NODES;
+import static minos.run.RunOptions.PROGRAM;
+import static minos.run.RunOptions.SEED;
+import static minos.run.RunOptions.SET;
+import static minos.run.RunOptions.SWARM;
+import static minos.run.RunOptions.SYSTEM;
+import static minos.run.RunOptions.TIME;
+import static minos.run.RunOptions.WORKLOAD;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import minos.check.anomaly.Isolation;
+import minos.cli.BadArguments;
+import minos.cli.InstalledExtensions;
+import minos.cluster.Deployment;
+import minos.cluster.SystemUnderTest;
+import minos.cluster.World;
+import minos.execution.RunRequest;
+import minos.local.CommandSplitter;
+import minos.run.FaultPlan;
+import minos.run.RunDescription;
+import minos.run.Test;
+import minos.run.Workload;
+import minos.run.WorkloadSettings;
+
+/**
+ * The description of a run with its system and workload, and with their defaults. It has no mistake
+ * that is known before the world is.
+ */
+public record ResolvedRun(
+    RunDescription options, SystemUnderTest system, Workload workload, int nodes) {
+  private static final int NODES_MAX = 99;
+
+  /** Resolves the options that the user gave. */
+  public static ResolvedRun of(RunDescription given, InstalledExtensions catalogue)
+      throws BadArguments {
+    return of(given, catalogue.system(given.get(SYSTEM), words(given.get(PROGRAM))), catalogue);
+  }
+
+  /**
+   * @param named the system that the options name, with the user's program
+   */
+  public static ResolvedRun of(
+      RunDescription given, SystemUnderTest named, InstalledExtensions catalogue)
+      throws BadArguments {
+    RunDescription options = SystemDefaults.withOptionsOf(named, given);
+    requireInRange(options);
+    SystemUnderTest system = InstalledExtensions.chosen(named, options.storeChoices());
+    String wanted = options.find(WORKLOAD).or(system::workload).orElse(options.get(WORKLOAD));
+    Workload workload = catalogue.workload(wanted, system);
+    ResolvedRun run =
+        new ResolvedRun(
+            SystemDefaults.withLoadFor(
+                system, workload, options.with(SYSTEM, system.name()).with(WORKLOAD, wanted)),
+            system,
+            workload,
+            SystemDefaults.nodes(system, options));
+    run.requireNodes();
+    run.requireSupport();
+    FaultPlan unused = FaultOptions.plan(options, system, run.nodes(), Map.of());
+    InstalledExtensions.requireFlaws(options.get(FLAW), system);
+    SettingsValidator.validate(
+        Test.of(run.options().with(IN, World.SIM).with(SEED, 0L)).clients(), workload);
+    return run;
+  }
+
+  /** Parses options that are text by name, as in a suite. */
+  public static RunDescription parse(Map<String, String> texts) throws BadArguments {
+    try {
+      return RunDescription.parse(texts);
+    } catch (IllegalArgumentException e) {
+      throw new BadArguments(String.valueOf(e.getMessage()));
+    }
+  }
+
+  static void requireInRange(RunDescription options) throws BadArguments {
+    Optional<String> mistake = options.outOfRange();
+    BadArguments.unless(mistake.isEmpty(), mistake.orElse(""));
+  }
+
+  private void requireNodes() throws BadArguments {
+    BadArguments.unless(nodes >= 1, "--nodes " + nodes + ": must be at least 1");
+    BadArguments.unless(nodes <= NODES_MAX, "--nodes " + nodes + ": must be at most " + NODES_MAX);
+    BadArguments.unless(
+        nodes >= system.minNodes(),
+        "--nodes %d: %s needs at least %d nodes"
+            .formatted(nodes, system.name(), system.minNodes()));
+    int defined = system.definedNodes().orElse(NODES_MAX);
+    BadArguments.unless(
+        nodes <= defined,
+        "--nodes %d: the program defines only %d; drop --nodes".formatted(nodes, defined));
+  }
+
+  private void requireSupport() throws BadArguments {
+    boolean isSimulated = options.world().filter(World::hasVirtualTime).isPresent();
+    BadArguments.unless(
+        !isSimulated || options.get(IMAGE).isEmpty(),
+        "--image cannot be used with --in sim, which has no containers; drop one of them");
+    BadArguments.unless(
+        !isSimulated || !options.get(KEEP),
+        "--keep cannot be used with --in sim: a simulated cluster ends with its run; drop --keep");
+    BadArguments.unless(
+        options.world().filter(World::isRemote).isEmpty() || !options.get(KEEP),
+        "--keep works only with --in docker; drop it");
+    Optional<String> supported = system.refuses(workload.name());
+    BadArguments.unless(
+        supported.isEmpty(),
+        "--workload %s: %s supports only %s"
+            .formatted(workload.name(), system.name(), supported.orElse("")));
+    BadArguments.unless(
+        system.needsProgram() || options.get(PROGRAM).isEmpty(),
+        "--program does not apply to %s; use --system exec, maelstrom or cs3700 for a program of your own"
+            .formatted(system.name()));
+    BadArguments.unless(
+        !system.needsProgram() || !options.get(PROGRAM).isBlank(),
+        "--program is missing; system %s runs %s".formatted(system.name(), system.summary()));
+    BadArguments.unless(
+        !options.get(SET).containsKey(WorkloadSettings.PIPELINE) || system.pipelinesRequests(),
+        "--set %s: clients of %s wait for each response; drop this setting"
+            .formatted(WorkloadSettings.PIPELINE, system.name()));
+  }
+
+  /**
+   * The test in a world, with the faults that the store supports there.
+   *
+   * @throws BadArguments if an option or a fault is not available in that world
+   */
+  public Test test(World world, long seed) throws BadArguments {
+    BadArguments.unless(
+        world.hasVirtualTime() || !options.get(SWARM),
+        "--swarm works only in the simulation; add --in sim");
+    BadArguments.unless(
+        world.relaysMessages() || !options.has(LATENCY),
+        "--latency works only between processes on this machine; add --in process");
+    FaultPlan plan = FaultOptions.plan(options, system, nodes, system.lacks(world));
+    Test test = Test.of(options.with(IN, world).with(SEED, seed).with(NODES, Map.of("", nodes)));
+    Deployment deployment =
+        test.deployment()
+            .running(words(options.get(PROGRAM)))
+            .numberedFrom(FirstNodeNumber.first(system, nodes, plan))
+            .of(system)
+            .on(HostsOption.of(options, world, nodes));
+    Isolation promised =
+        system.isolation().flatMap(Isolation::named).orElse(Isolation.STRICT_SERIALIZABLE);
+    // A fault script may need more than the default time.
+    Duration time =
+        options
+            .find(TIME)
+            .or(() -> plan.script().map(script -> script.time(test.time())))
+            .orElse(test.time());
+    return test.with(deployment).with(test.clients().promising(promised)).with(plan).withTime(time);
+  }
+
+  /**
+   * @param results the folder of all runs
+   */
+  public RunRequest request(World world, long seed, Path results) throws BadArguments {
+    return RunRequest.of(test(world, seed), workload, system, results)
+        .with(options.limits())
+        .with(RunRequest.Mode.KEEP_CLUSTER, options.get(KEEP))
+        .with(RunRequest.Mode.FAIL_FAST, options.get(FAIL_FAST));
+  }
+
+  /** Splits the value of {@code --program}, unless all of it is the name of a file. */
+  public static List<String> words(String program) throws BadArguments {
+    if (new File(program).isFile()) {
+      return List.of(program);
+    }
+    try {
+      return CommandSplitter.of(program);
+    } catch (IllegalArgumentException e) {
+      throw new BadArguments("--program " + program + ": " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package minos.cli.options;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import minos.cli.BadArguments;
+import minos.run.OptionType;
+import minos.run.RunDescription;
+import minos.run.RunOption;
+import minos.run.RunOptions;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Spec;
+
+/** Gives a command some of the {@link RunOptions}. */
+@Command
+public final class RunOptionsMixin {
+  private final List<RunOption<?>> options;
+  private final Map<String, OptionSpec> specs = new HashMap<>();
+
+  public RunOptionsMixin(RunOption<?>... options) {
+    this(List.of(options));
+  }
+
+  public RunOptionsMixin(List<RunOption<?>> options) {
+    this.options = options;
+  }
+
+  /** Called by picocli, before it adds the options of this mixin to the command. */
+  @Spec
+  void declare(CommandSpec mixin) {
+    for (RunOption<?> option : options) {
+      OptionSpec spec = spec(option);
+      specs.put(option.name(), spec);
+      mixin.addOption(spec);
+    }
+  }
+
+  /**
+   * The options that the user typed.
+   *
+   * @throws BadArguments if a value is out of range
+   */
+  public RunDescription values() throws BadArguments {
+    RunDescription values = RunDescription.EMPTY;
+    for (RunOption<?> option : options) {
+      Object typed = Objects.requireNonNull(specs.get(option.name())).getValue();
+      for (Object text : typed instanceof List<?> all ? all : Stream.ofNullable(typed).toList()) {
+        values = values.withText(option, text.toString());
+      }
+    }
+    ResolvedRun.requireInRange(values);
+    return values;
+  }
+
+  private static OptionSpec spec(RunOption<?> option) {
+    OptionSpec.Builder spec = OptionSpec.builder("--" + option.name()).description(option.help());
+    if (option.type().form() == OptionType.Form.FLAG) {
+      return spec.type(Boolean.class).build();
+    }
+    // The text is kept; it is parsed here only so that picocli reports a mistake as it does others.
+    spec.paramLabel(option.label())
+        .type(String.class)
+        .completionCandidates(CompletionCandidates.of(option))
+        .converters(
+            OptionConverters.keepingMessage(text -> {
+              Object unused = option.parse(text);
+              return text;
+            }));
+    if (option.type().form() != OptionType.Form.SINGLE) {
+      spec.type(List.class).auxiliaryTypes(String.class);
+    }
+    return spec.splitRegex(option.type().form() == OptionType.Form.COMMA_SEPARATED ? "," : "")
+        .build();
+  }
+}

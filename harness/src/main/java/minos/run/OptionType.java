@@ -1,0 +1,178 @@
+package minos.run;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import minos.cluster.Latency;
+import minos.cluster.StoreChoices;
+import minos.cluster.World;
+import minos.fault.schedule.SchedulePattern;
+import minos.text.ClosestMatch;
+import minos.time.Durations;
+
+/**
+ * How the values of an option are read from text, and written as text that gives the same value.
+ *
+ * @param parser throws {@link IllegalArgumentException} with what it expected
+ * @param merger combines an earlier value with a later one, or a default with a chosen one
+ */
+public record OptionType<T>(
+    Form form, Function<String, T> parser, Function<T, String> printer, BinaryOperator<T> merger) {
+  /** How an option stands on a command line. */
+  public enum Form {
+    /** {@code --time 5s} */
+    SINGLE,
+    /** {@code --swarm} */
+    FLAG,
+    /** {@code --flaw RD01 --flaw CL01} */
+    REPEATED,
+    /** {@code --set a=1,b=2}, which may also be repeated. */
+    COMMA_SEPARATED
+  }
+
+  /** A comma outside of double quotes: {@code a="x,y",b=2} has two parts. */
+  private static final Pattern COMMA = Pattern.compile(",(?=([^\"]*\"[^\"]*\")*[^\"]*$)");
+
+  static final OptionType<String> TEXT = single(text -> text, text -> text);
+  static final OptionType<Path> FILE = single(Path::of, Path::toString);
+  static final OptionType<Integer> COUNT =
+      single(number(Integer::valueOf, "a whole number"), Object::toString);
+  static final OptionType<Long> SEED =
+      single(number(Long::valueOf, "a whole number"), Object::toString);
+  static final OptionType<Double> RATE =
+      single(number(Double::valueOf, "a number"), OptionType::decimal);
+  static final OptionType<Duration> DURATION = single(Durations::parse, Durations::label);
+  static final OptionType<MemorySize> MEMORY = single(MemorySize::parse, MemorySize::label);
+  static final OptionType<Latency> LATENCY = single(Latency::parse, Latency::label);
+  static final OptionType<World> WORLD = single(OptionType::world, World::label);
+  static final OptionType<SchedulePattern> SCHEDULE =
+      single(OptionType::schedule, SchedulePattern::label);
+
+  /** As {@link StoreChoices#counts}: {@code 5}, or {@code coordinator=3,storage=5}. */
+  static final OptionType<Map<String, Integer>> NODE_COUNTS =
+      single(
+          OptionType::nodeCounts,
+          counts -> counts.containsKey("") ? String.valueOf(counts.get("")) : pairsText(counts));
+
+  static final OptionType<Boolean> FLAG =
+      new OptionType<>(Form.FLAG, Boolean::valueOf, Object::toString, (first, last) -> last);
+
+  static final OptionType<Map<String, String>> PAIRS =
+      new OptionType<>(
+          Form.COMMA_SEPARATED, OptionType::pairs, OptionType::pairsText, OptionType::union);
+
+  static final OptionType<PartSeeds> PART_SEEDS =
+      new OptionType<>(
+          Form.COMMA_SEPARATED,
+          OptionType::partSeeds,
+          PartSeeds::label,
+          (first, last) -> new PartSeeds(union(first.values(), last.values())));
+
+  static OptionType<List<String>> list(Form form) {
+    return new OptionType<>(
+        form,
+        text -> List.of(COMMA.split(text)),
+        all -> String.join(",", all),
+        (first, last) -> Stream.concat(first.stream(), last.stream()).toList());
+  }
+
+  private static <T> OptionType<T> single(Function<String, T> parser, Function<T, String> printer) {
+    return new OptionType<>(Form.SINGLE, parser, printer, (first, last) -> last);
+  }
+
+  private static <T> Function<String, T> number(Function<String, T> parser, String expected) {
+    return text -> {
+      try {
+        return parser.apply(text);
+      } catch (NumberFormatException e) {
+        throw new IllegalArgumentException("'" + text + "' is not " + expected, e);
+      }
+    };
+  }
+
+  private static String decimal(double number) {
+    boolean isWhole = Double.isFinite(number) && number == Math.rint(number);
+    return isWhole ? Long.toString((long) number) : Double.toString(number);
+  }
+
+  private static World world(String text) {
+    List<String> labels = Stream.of(World.values()).map(World::label).toList();
+    int index = labels.indexOf(text.toLowerCase(Locale.ROOT));
+    if (index < 0) {
+      throw new IllegalArgumentException(
+          "'%s' is not one of %s".formatted(text, String.join(", ", labels)));
+    }
+    return World.values()[index];
+  }
+
+  private static SchedulePattern schedule(String text) {
+    List<String> known = Stream.of(SchedulePattern.values()).map(SchedulePattern::label).toList();
+    return SchedulePattern.byLabel(text)
+        .orElseThrow(() ->
+            new IllegalArgumentException(ClosestMatch.unknownMessage("schedule", text, known)));
+  }
+
+  private static Map<String, Integer> nodeCounts(String text) {
+    if (text.matches("[+-]?\\d{1,9}")) {
+      return Map.of("", Integer.valueOf(text));
+    }
+    Map<String, Integer> counts = new LinkedHashMap<>();
+    for (String pair : text.split(",", -1)) {
+      String[] words = pair.strip().split("=", 2);
+      if (words.length < 2
+          || words[0].isEmpty()
+          || !words[1].matches("\\d{1,9}")
+          || counts.put(words[0], Integer.valueOf(words[1])) != null) {
+        throw new IllegalArgumentException(
+            "'" + text + "' is not a number, or numbers by role such as coordinator=3,storage=5");
+      }
+    }
+    return counts;
+  }
+
+  private static Map<String, String> pairs(String text) {
+    Map<String, String> pairs = new LinkedHashMap<>();
+    for (String pair : List.of(COMMA.split(text))) {
+      int equals = pair.indexOf('=');
+      if (equals < 0) {
+        throw new IllegalArgumentException("'" + pair + "' has no value; write NAME=VALUE");
+      }
+      pairs.put(pair.substring(0, equals), pair.substring(equals + 1));
+    }
+    return pairs;
+  }
+
+  private static String pairsText(Map<String, ?> values) {
+    return values.entrySet().stream()
+        .map(each -> each.getKey() + "=" + each.getValue())
+        .collect(Collectors.joining(","));
+  }
+
+  private static PartSeeds partSeeds(String text) {
+    List<String> known = Stream.of(PartSeeds.Part.values()).map(PartSeeds.Part::label).toList();
+    PartSeeds seeds = PartSeeds.NONE;
+    for (Map.Entry<String, String> each : pairs(text).entrySet()) {
+      int index = known.indexOf(each.getKey());
+      if (index < 0) {
+        throw new IllegalArgumentException(
+            ClosestMatch.unknownMessage("part", each.getKey(), known));
+      }
+      seeds = seeds.with(PartSeeds.Part.values()[index], SEED.parser().apply(each.getValue()));
+    }
+    return seeds;
+  }
+
+  private static <K, V> Map<K, V> union(Map<K, V> first, Map<K, V> last) {
+    Map<K, V> all = new LinkedHashMap<>(first);
+    all.putAll(last);
+    return all;
+  }
+}

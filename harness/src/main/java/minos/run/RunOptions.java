@@ -1,0 +1,295 @@
+package minos.run;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import minos.check.Limits;
+import minos.cluster.Deployment;
+import minos.cluster.Latency;
+import minos.cluster.World;
+import minos.fault.schedule.SchedulePattern;
+import minos.local.ShellText;
+
+/**
+ * The options of a run, each declared once. The command line, suites, JUnit, {@code run.json} and
+ * the command that repeats a run all take them from here, in this order.
+ */
+public final class RunOptions {
+  private static final int CONCURRENCY_MAX = 10_000;
+  private static final Map<String, RunOption<?>> BY_NAME = new LinkedHashMap<>();
+
+  public static final RunOption<World> IN =
+      add(
+          RunOption.of("in", OptionType.WORLD, "WORLD")
+              .storedIn(test -> test.deployment().world())
+              .help(
+                  "Where the nodes run: docker, sim, process (on this machine), ssh, kubernetes, or attach"
+                      + " (default: docker if available, else sim)."));
+
+  public static final RunOption<List<String>> HOSTS =
+      add(
+          RunOption.of("hosts", OptionType.list(OptionType.Form.COMMA_SEPARATED), "HOST")
+              .byDefault(List.of())
+              .storedIn(test -> test.deployment().hosts())
+              .help(
+                  "Machines for the nodes, as ssh names them; implies --in ssh. HOST=10.0.0.1 gives"
+                      + " the address at which the others reach one."));
+
+  public static final RunOption<String> SYSTEM =
+      add(
+          RunOption.of("system", OptionType.TEXT, "NAME")
+              .byDefault("raft-kv")
+              .storedIn(test -> test.deployment().system())
+              .help("System under test (default: {default}; see: minos list)."));
+
+  public static final RunOption<String> WORKLOAD =
+      add(
+          RunOption.of("workload", OptionType.TEXT, "NAME")
+              .byDefault("register")
+              .storedIn(test -> test.clients().workload())
+              .help(
+                  "What clients do (default: {default}, or one that the system supports; see: minos"
+                      + " list)."));
+
+  public static final RunOption<Map<String, Integer>> NODES =
+      add(
+          RunOption.of("nodes", OptionType.NODE_COUNTS, "N")
+              .byDefault(Map.of("", 5))
+              .storedIn(test -> nodeCounts(test.deployment()))
+              .help(
+                  "Number of nodes (default: {default}, or 1 if the servers have no peers). With"
+                      + " roles, of the one that clients talk to, or of any: storage=5."));
+
+  public static final RunOption<Map<String, String>> VAR =
+      add(
+          RunOption.of("var", OptionType.PAIRS, "NAME=VALUE")
+              .byDefault(Map.of())
+              .storedIn(test -> new TreeMap<>(test.deployment().variables()))
+              .help("Value of a variable of the store description (default: its first one)."));
+
+  public static final RunOption<Duration> RECOVERY =
+      add(
+          duration("recovery", "30s")
+              .optionalIn(test -> test.faults().recovery())
+              .help(
+                  "Fail (exit code 1) unless clients are served again within this time after all"
+                      + " faults were healed (default: exit code 2 after 30s, or longer if elections"
+                      + " are slow)."));
+
+  public static final RunOption<Path> FAULT_SCRIPT =
+      add(
+          RunOption.of("fault-script", OptionType.FILE, "FILE")
+              .optionalIn(test -> test.faults().script().map(script -> Path.of(script.source())))
+              .help(
+                  "Inject the faults in an earlier run's faults.json at the same times, instead of"
+                      + " --faults."));
+
+  public static final RunOption<SchedulePattern> FAULT_SCHEDULE =
+      add(
+          RunOption.of("fault-schedule", OptionType.SCHEDULE, "NAME")
+              .byDefault(SchedulePattern.TURNS)
+              .storedIn(test -> test.faults().timing().pattern())
+              .help(
+                  "Schedule of the faults (default: {default}; dense for a described store unless"
+                      + " you choose faults; see: minos list)."));
+
+  public static final RunOption<Duration> FAULT_INTERVAL =
+      add(
+          duration("fault-interval", "10s")
+              .optionalIn(test -> test.faults().timing().interval())
+              .help("Average time from one fault to the next (default: 8s, less in short runs)."));
+
+  public static final RunOption<String> FAULTS =
+      add(
+          RunOption.of("faults", OptionType.TEXT, "LIST|available|all|none")
+              .byDefault("partition,kill,pause")
+              .storedIn(test -> test.faults().label())
+              .help("Faults to inject (default: {default}; available for a described store)."));
+
+  public static final RunOption<Duration> TIME =
+      add(
+          duration("time", "30s")
+              .byDefault(Duration.ofSeconds(30))
+              .storedIn(Test::time)
+              .help(
+                  "How long clients send operations: 500ms, 30s, 5m, 1h; simulated time with --in"
+                      + " sim (default: {default}, or longer if --fault-script needs it)."));
+
+  public static final RunOption<Integer> CONCURRENCY =
+      add(
+          count("concurrency")
+              .mustBe(count -> count <= CONCURRENCY_MAX, "at most " + CONCURRENCY_MAX)
+              .byDefault(10)
+              .storedIn(test -> test.clients().concurrency())
+              .help(
+                  "Number of concurrent clients (default: {default}; 30 under dense faults, unless"
+                      + " clients are programs)."));
+
+  public static final RunOption<Double> RATE =
+      add(
+          RunOption.of("rate", OptionType.RATE, "OPS")
+              .mustBe(
+                  rate -> rate >= 0 && Double.isFinite(rate),
+                  "a number of operations per second, or 0 for as many as possible")
+              .byDefault(100.0)
+              .storedIn(test -> test.clients().rate())
+              .help(
+                  "Operations per second, over all clients; 0 for as many as possible (default:"
+                      + " {default}). Under dense faults a limit, below which the rate follows the"
+                      + " store (default: 150)."));
+
+  public static final RunOption<Integer> KEYS =
+      add(
+          count("keys")
+              .byDefault(5)
+              .storedIn(test -> test.clients().keys())
+              .help(
+                  "Number of objects (default: {default}; under dense faults 2, each replaced after"
+                      + " a few changes)."));
+
+  public static final RunOption<Map<String, String>> SET =
+      add(
+          RunOption.of("set", OptionType.PAIRS, "NAME=VALUE")
+              .byDefault(Map.of())
+              .storedIn(test ->
+                  new TreeMap<>(RunChecker.otherSettings(test.clients().settings()).values()))
+              .help(
+                  "Setting of a workload, such as max-txn-length=2 or availability=total (all"
+                      + " operations must succeed). See: minos list."));
+
+  public static final RunOption<String> CHECKS =
+      add(
+          RunOption.of("checks", OptionType.TEXT, "NAME,...")
+              .storedIn(test -> RunChecker.option(test.clients().settings()))
+              .help(
+                  "Aggregate checks to run instead of the workload's checker, for a store that"
+                      + " promises less, such as at-least-once (see: minos list)."));
+
+  public static final RunOption<Long> SEED =
+      add(
+          RunOption.of("seed", OptionType.SEED, "N")
+              .storedIn(Test::seed)
+              .help("Random seed (default: new each run)."));
+
+  public static final RunOption<PartSeeds> PART_SEED =
+      add(
+          RunOption.of("part-seed", OptionType.PART_SEEDS, "PART=N")
+              .byDefault(PartSeeds.NONE)
+              .storedIn(Test::partSeeds)
+              .help(
+                  "Random seed of only one part of the run, to repeat the others: faults,"
+                      + " operations, or network (with --in sim)."));
+
+  public static final RunOption<List<String>> FLAW =
+      add(
+          RunOption.of("flaw", OptionType.list(OptionType.Form.REPEATED), "ID")
+              .byDefault(List.of())
+              .storedIn(test -> test.deployment().flaws())
+              .help("Plant a known bug in every node, to see Minos find it (see: minos list)."));
+
+  public static final RunOption<String> IMAGE =
+      add(
+          RunOption.of("image", OptionType.TEXT, "IMAGE")
+              .byDefault("")
+              .storedIn(test -> test.deployment().image())
+              .help("Container image to use instead of the system's own."));
+
+  public static final RunOption<String> PROGRAM =
+      add(
+          RunOption.of("program", OptionType.TEXT, "COMMAND")
+              .byDefault("")
+              .storedIn(test -> ShellText.words(test.deployment().program()))
+              .help(
+                  "Command that starts a node of your own store: --program './kv --debug'; with"
+                      + " --system exec, the file that describes the store."));
+
+  public static final RunOption<Latency> LATENCY =
+      add(
+          RunOption.of("latency", OptionType.LATENCY, "100ms")
+              .optionalIn(test -> test.deployment().latency())
+              .help(
+                  "Message latency between nodes, such as 100ms, uniform:100ms or"
+                      + " exponential:100ms; with --in process only (default: as in a fast local"
+                      + " network)."));
+
+  public static final RunOption<Boolean> SWARM =
+      add(
+          flag("swarm")
+              .storedIn(test -> test.deployment().swarm())
+              .help(
+                  "Also draw the settings of network, disks and servers from the seed, with --in"
+                      + " sim only."));
+
+  public static final RunOption<Boolean> KEEP =
+      add(flag("keep").help("Leave the cluster running at the end, with --in docker only."));
+
+  public static final RunOption<Boolean> FAIL_FAST =
+      add(
+          flag("fail-fast")
+              .help(
+                  "Check the history during the run and stop the clients at the first violation;"
+                      + " then heal, do the final reads and check as usual."));
+
+  public static final RunOption<Duration> CHECK_BUDGET =
+      add(
+          RunOption.of("check-budget", OptionType.DURATION, "60s")
+              .byDefault(Limits.DEFAULT.time())
+              .help("Time limit for checking a history (default: 60s)."));
+
+  public static final RunOption<MemorySize> CHECK_MEMORY =
+      add(
+          RunOption.of("check-memory", OptionType.MEMORY, "256m")
+              .byDefault(new MemorySize(Limits.DEFAULT.memoryBytes()))
+              .help("Memory limit for the search on one object (default: {default})."));
+
+  private RunOptions() {}
+
+  public static List<RunOption<?>> all() {
+    return List.copyOf(BY_NAME.values());
+  }
+
+  /**
+   * @param name without dashes
+   */
+  public static Optional<RunOption<?>> named(String name) {
+    return Optional.ofNullable(BY_NAME.get(name));
+  }
+
+  /** The command line for options that are text by name, as in a suite. */
+  public static List<String> arguments(Map<String, String> options) {
+    List<String> words = new ArrayList<>();
+    // A suite.json of a later version may have options that this one does not know.
+    options.forEach((name, text) ->
+        words.addAll(named(name).map(it -> it.arguments(text)).orElse(List.of("--" + name, text))));
+    return words;
+  }
+
+  private static <T> RunOption<T> add(RunOption<T> option) {
+    BY_NAME.put(option.name(), option);
+    return option;
+  }
+
+  private static RunOption<Duration> duration(String name, String example) {
+    return RunOption.of(name, OptionType.DURATION, example)
+        .mustBe(time -> !time.isZero(), "longer than 0, such as " + example);
+  }
+
+  private static RunOption<Integer> count(String name) {
+    return RunOption.of(name, OptionType.COUNT, "N").mustBe(count -> count >= 1, "at least 1");
+  }
+
+  private static RunOption<Boolean> flag(String name) {
+    return RunOption.of(name, OptionType.FLAG, "").byDefault(false);
+  }
+
+  private static Map<String, Integer> nodeCounts(Deployment deployment) {
+    return deployment.roles().areNamed()
+        ? deployment.roles().counts()
+        : Map.of("", deployment.nodes());
+  }
+}
