@@ -255,14 +255,11 @@ public record NamedFaults(String name, List<Fault> faults) {
   private static NamedFaults named(String name, FaultSupport support) {
     List<Fault> meant = meantBy(name, support);
     if (meant.isEmpty() && name.equals(Fault.Family.CUSTOM.label())) {
-      throw new IllegalArgumentException(
-          "fault "
-              + name
-              + " "
-              + UNAVAILABLE
-              + support
-                  .lacks()
-                  .getOrDefault(Capability.CUSTOM_FAULTS, "the store defines no faults itself"));
+      throw new FaultUnavailableException(
+          name,
+          support
+              .lacks()
+              .getOrDefault(Capability.CUSTOM_FAULTS, "the store defines no faults itself"));
     }
     if (meant.isEmpty()) {
       String guess =
@@ -274,7 +271,7 @@ public record NamedFaults(String name, List<Fault> faults) {
     }
     List<Fault> possible = meant.stream().filter(support::supports).toList();
     if (possible.isEmpty()) {
-      throw new IllegalArgumentException("fault " + name + " " + obstacle(meant, support));
+      throw refusal(name, meant, support);
     }
     return new NamedFaults(name, possible);
   }
@@ -307,13 +304,16 @@ public record NamedFaults(String name, List<Fault> faults) {
         : ofType;
   }
 
-  private static String obstacle(List<Fault> meant, FaultSupport support) {
+  private static IllegalArgumentException refusal(
+      String name, List<Fault> meant, FaultSupport support) {
     return meant.stream()
         .flatMap(fault -> support.whyUnsupported(fault).stream())
         .findFirst()
-        .map(reason -> UNAVAILABLE + reason)
+        .<IllegalArgumentException>map(reason -> new FaultUnavailableException(name, reason))
         .orElseGet(() ->
-            "has no effect on " + count(support.nodesOf(meant.getFirst())) + ": " + advice(meant));
+            new IllegalArgumentException(
+                "fault %s has no effect on %s: %s"
+                    .formatted(name, count(support.nodesOf(meant.getFirst())), advice(meant))));
   }
 
   private static String count(int nodes) {

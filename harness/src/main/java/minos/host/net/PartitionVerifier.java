@@ -64,27 +64,32 @@ record PartitionVerifier(List<Direction> directions) {
 
   /** The directions of links that are wrongly open or cut, or without proof: one line each. */
   List<String> unproven(Grudge grudge) {
-    List<String> lines = new ArrayList<>();
+    return gaps(grudge).stream().map(Gap::text).toList();
+  }
+
+  /** What is wrong with one direction, and whether lost probes may explain it. */
+  private record Gap(String text, boolean lacksProbes) {}
+
+  private List<Gap> gaps(Grudge grudge) {
+    List<Gap> gaps = new ArrayList<>();
     for (Direction direction : directions) {
       boolean cut = grudge.cuts(direction.source(), direction.target());
       if (direction.dropped() != cut) {
-        lines.add(
-            direction.arrow()
-                + (cut ? " should be cut but is open" : " is cut but should be open"));
+        String wrong = cut ? " should be cut but is open" : " is cut but should be open";
+        gaps.add(new Gap(direction.arrow() + wrong, false));
       } else if (direction.packets() <= 0) {
-        lines.add(direction.arrow() + ": no packet arrived");
+        gaps.add(new Gap(direction.arrow() + ": no packet arrived", true));
       } else if (cut && rejects(grudge, direction) && direction.rejected() <= 0) {
-        lines.add(direction.arrow() + ": no connection was reset");
+        gaps.add(new Gap(direction.arrow() + ": no connection was reset", true));
       }
     }
-    return lines;
+    return gaps;
   }
 
   /** The lines of {@link #unproven} as one message, with the remedy if probes were lost. */
   String failure(Grudge grudge) {
-    List<String> lines = unproven(grudge);
-    boolean lacksProbes = lines.stream().anyMatch(line -> line.contains(": no "));
-    return String.join("; ", lines) + (lacksProbes ? PartitionScripts.PROBE_HINT : "");
+    boolean lacksProbes = gaps(grudge).stream().anyMatch(Gap::lacksProbes);
+    return String.join("; ", unproven(grudge)) + (lacksProbes ? PartitionScripts.PROBE_HINT : "");
   }
 
   private static boolean rejects(Grudge grudge, Direction direction) {
