@@ -90,18 +90,8 @@ public enum Capability {
    * runs on.
    */
   public boolean needsHelp() {
-    return switch (this) {
-      case KILL_FOR_GOOD, WIPE, WIPE_RESTART, POWER_LOSS, TORN_WRITES, CRASH_POINT -> true;
-      case CLOCK_WALL, CLOCK_RATE, HELD_DATA, POD_DELETION -> true;
-      case DISK_ROT, DISK_SLOW, DISK_TROUBLE -> true;
-      case MEMBERSHIP, MEMBER_ROLES, SPARES, UPGRADE, CUSTOM_FAULTS -> true;
-      case PARTITION, REJECT, PARTITION_CLIENT -> false;
-      case PACKETS_LOSS, PACKETS_DELAY, PACKETS_DUPLICATE -> false;
-      case PACKETS_NETEM, PACKETS_HALF_OPEN, PACKETS_RATE -> false;
-      case KILL, PAUSE, STOP, CPU, MEMORY -> false;
-      case LOG_FILES, SNAPSHOT_FILES -> false; // only a system with DISK_ROT can lack one
-      case LEARNERS, TRANSFER -> false; // likewise with MEMBER_ROLES
-    };
+    // Files, learners and transfers can be lacking only where DISK_ROT or MEMBER_ROLES is not.
+    return !Capabilities.WITHOUT_HELP.contains(this);
   }
 
   /** The name of the capability in lists. */

@@ -5,14 +5,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import minos.cluster.capability.ClientRouting;
-import minos.cluster.capability.NodeCounts;
 import minos.cluster.capability.PlantableFlaws;
-import minos.cluster.capability.RunDefaults;
-import minos.cluster.capability.StorePromises;
 import minos.cluster.capability.StoreVariants;
-import minos.cluster.capability.WorldSupport;
 import minos.time.Time;
 
 /**
@@ -21,14 +18,164 @@ import minos.time.Time;
  * <p>{@link #start} must return only when every node is running, or throw after removing everything
  * that it created.
  */
-public interface SystemUnderTest
-    extends WorldSupport,
-        NodeCounts,
-        RunDefaults,
-        ClientRouting,
-        StorePromises,
-        StoreVariants,
-        PlantableFlaws {
+public interface SystemUnderTest extends ClientRouting, StoreVariants, PlantableFlaws {
+  /** The name that users select the system by: {@code raft-kv}, {@code etcd}. */
+  String name();
+
+  Set<World> worlds();
+
+  /** Whether its servers run before and after a run, which only connects to them. */
+  default boolean isAttached() {
+    return false;
+  }
+
+  /**
+   * Why the system cannot currently run in a world, and what to do about it, in one line; empty if
+   * it can. Called only for {@link #worlds()}; takes at most seconds and starts nothing.
+   */
+  default Optional<String> unavailable(World world) {
+    return Optional.empty();
+  }
+
+  /**
+   * Whether several of its clusters can run on one machine at the same time, which those with fixed
+   * ports cannot.
+   */
+  default boolean runsSideBySide(World world) {
+    return true;
+  }
+
+  /**
+   * The capabilities that it currently lacks in a world, each with the reason in one line, such as
+   * a missing kernel module or permission. Faults that need them are refused before anything is
+   * started. Called only if the system is available; takes at most seconds.
+   */
+  default Map<Capability, String> lacks(World world) {
+    return Capabilities.lacksWithoutHelp(name());
+  }
+
+  /**
+   * How faults are injected in a world, by capability, if there are several ways. Called only if
+   * the system is available.
+   */
+  default Map<Capability, String> means(World world) {
+    return Map.of();
+  }
+
+  /** The faults that the store defines itself, by name, with one sentence each; usually none. */
+  default Map<String, String> customFaults() {
+    return Map.of();
+  }
+
+  /**
+   * Removes what killed runs left behind; recognizes it by its labels and removes nothing else.
+   *
+   * @param broken abandoned runs with active faults; their kept clusters are healed
+   * @return the actions taken, one line each
+   * @throws ClusterFailed if something could not be removed
+   */
+  default List<String> removeLeftovers(World world, List<BrokenOff> broken) throws ClusterFailed {
+    return List.of();
+  }
+
+  /**
+   * Whether the nodes form a cluster. If not, each node is a store of its own, and only one is
+   * started by default.
+   */
+  default boolean hasPeers() {
+    return true;
+  }
+
+  /**
+   * Whether the store is known to need a majority of its nodes, so that an even number of them
+   * tolerates no more failures than one node fewer.
+   */
+  default boolean needsMajority() {
+    return false;
+  }
+
+  /** The number in the name of the first node: 1 for {@code n1}. */
+  default int firstNode() {
+    return 1;
+  }
+
+  /** The smallest number of nodes with which the store starts. */
+  default int minNodes() {
+    return 1;
+  }
+
+  /** The number of nodes if the program of the user defines them; empty if any number works. */
+  default OptionalInt definedNodes() {
+    return OptionalInt.empty();
+  }
+
+  /**
+   * The default of {@code --faults}; empty for the same default as other systems. For systems that
+   * need not tolerate the usual faults.
+   */
+  default Optional<String> faults() {
+    return Optional.empty();
+  }
+
+  /**
+   * Defaults of further options of {@code minos run}, by name without dashes. Anything that the
+   * user chooses takes precedence.
+   */
+  default Map<String, String> defaultOptions() {
+    return Map.of();
+  }
+
+  /** The default of {@code --workload}; empty for the same default as other systems. */
+  default Optional<String> workload() {
+    return Optional.empty();
+  }
+
+  /**
+   * The workloads that the system supports, if it does not support this one; otherwise empty.
+   *
+   * @return the workloads that it supports, for the user; empty if this one is among them
+   */
+  default Optional<String> refuses(String workload) {
+    return Optional.empty();
+  }
+
+  /**
+   * The isolation level that the system promises for transactions, such as {@code serializable};
+   * empty for strictly serializable.
+   */
+  default Optional<String> isolation() {
+    return Optional.empty();
+  }
+
+  /**
+   * The checks that replace those of a workload because the store promises less, as {@code
+   * --checks} takes them; usually none.
+   */
+  default Optional<String> promisedChecks(String workload) {
+    return Optional.empty();
+  }
+
+  /**
+   * Why the store promises nothing under a family of faults, such as {@code kill}; usually empty.
+   * Suites skip such cases, but users may still ask for them.
+   */
+  default Optional<String> promisesNothingUnder(String family) {
+    return Optional.empty();
+  }
+
+  /**
+   * Whether its simulated nodes run code that is not part of Minos. Then each run checks their
+   * invariants, and Minos runs a seed twice to see that the code is deterministic.
+   */
+  default boolean simulatesForeignCode() {
+    return false;
+  }
+
+  /** The known bug that explains a violation; empty if it is not known. */
+  default Optional<KnownBug> explain(ObservedViolation violation) {
+    return Optional.empty();
+  }
+
   /** A description for lists and help, in one sentence. */
   String summary();
 

@@ -1,9 +1,9 @@
 package minos.docker;
 
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import minos.cluster.Capabilities;
 import minos.cluster.Capability;
 import minos.docker.engine.VolumeAccessCheck;
 
@@ -15,7 +15,12 @@ public final class EngineFaultLimits {
    * @param image has the tools for network faults
    */
   public static Map<Capability, String> of(String image) {
-    Map<Capability, String> lacks = new EnumMap<>(Capability.class);
+    Map<Capability, String> lacks =
+        Capabilities.lacksAllBut(
+            List.of(
+                Capabilities.WITHOUT_HELP, Capabilities.DISKS_AND_CLOCKS, Capabilities.OF_STORE),
+            "containers do not support it");
+    lacks.put(Capability.POD_DELETION, "only Kubernetes has pods");
     lacks.putAll(Kernel.of(image).lacks());
     lacks.put(
         Capability.HELD_DATA, "only the relay between processes can hold the data of a connection");

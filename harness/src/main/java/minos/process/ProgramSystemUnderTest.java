@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import minos.cluster.BrokenOff;
+import minos.cluster.Capabilities;
 import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
-import minos.cluster.capability.WorldSupport;
 
 /** A system whose nodes are plain programs of the user. */
 public interface ProgramSystemUnderTest extends SystemUnderTest {
@@ -29,7 +29,7 @@ public interface ProgramSystemUnderTest extends SystemUnderTest {
 
   /** The faults that no plain program can have, with the reasons. */
   static Map<Capability, String> lacksOfPrograms(String system) {
-    Map<Capability, String> lacks = WorldSupport.lacksWithoutHelp(system);
+    Map<Capability, String> lacks = Capabilities.lacksWithoutHelp(system);
     lacks.put(Capability.CPU, "CPU and memory limits need containers");
     lacks.put(Capability.MEMORY, "CPU and memory limits need containers");
     return lacks;

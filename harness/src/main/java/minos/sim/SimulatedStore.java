@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import minos.cluster.Capabilities;
 import minos.cluster.Capability;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
@@ -70,13 +71,15 @@ public class SimulatedStore implements SystemUnderTest {
 
   /** The faults that no simulated node has, each with the reason. */
   public static Map<Capability, String> lacksInSimulation() {
-    return Map.of(
-        Capability.POD_DELETION,
-        "only Kubernetes has pods",
-        Capability.MEMORY,
-        "simulated nodes have no memory limit",
-        Capability.HELD_DATA,
-        "simulated nodes have no connections that could hold data");
+    Map<Capability, String> lacks =
+        Capabilities.lacksAllBut(
+            List.of(
+                Capabilities.WITHOUT_HELP, Capabilities.DISKS_AND_CLOCKS, Capabilities.OF_STORE),
+            "simulated nodes do not support it");
+    lacks.put(Capability.POD_DELETION, "only Kubernetes has pods");
+    lacks.put(Capability.MEMORY, "simulated nodes have no memory limit");
+    lacks.put(Capability.HELD_DATA, "simulated nodes have no connections that could hold data");
+    return lacks;
   }
 
   @Override

@@ -110,7 +110,7 @@ public final class RaftKv implements SystemUnderTest {
       lacks.keySet().removeAll(RaftKvWorlds.BUILT_IN);
       return lacks;
     }
-    lacks.put(Capability.POD_DELETION, "only Kubernetes has pods");
+
     lacks.putAll(
         world.runsImages()
             ? EngineFaultLimits.of(RaftKvImage.NAME)

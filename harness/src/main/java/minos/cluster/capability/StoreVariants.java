@@ -25,7 +25,10 @@ public interface StoreVariants {
     return Map.of();
   }
 
-  /** The names of those {@linkplain WorldSupport#customFaults custom faults} that a role has. */
+  /**
+   * The names of those {@linkplain minos.cluster.SystemUnderTest#customFaults custom faults} that a
+   * role has.
+   */
   default Set<String> customFaultsOfRole(String role) {
     return Set.of();
   }

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.cluster.Capabilities;
 import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
@@ -78,16 +79,10 @@ public abstract class RemoteServers extends HostServers<RemoteNode> {
    * @param hosts what they are, such as {@code pods}
    */
   public static Map<Capability, String> lacksInAnyWorld(boolean isAttached, String hosts) {
-    Map<Capability, String> lacks = new EnumMap<>(Capability.class);
-    Stream.of(Capability.values())
-        .forEach(it ->
-            lacks.put(
-                it,
-                "Minos cannot inject it into "
-                    + hosts
-                    + "; define it in 'faults', or use --in docker"));
-    lacks.keySet().removeAll(NETWORK_FAULTS);
-    lacks.remove(Capability.PAUSE);
+    Map<Capability, String> lacks =
+        Capabilities.lacksAllBut(
+            List.of(Set.copyOf(NETWORK_FAULTS), Set.of(Capability.PAUSE)),
+            "Minos cannot inject it into " + hosts + "; define it in 'faults', or use --in docker");
     if (isAttached) {
       OF_OWN_SERVERS.forEach(it ->
           lacks.put(

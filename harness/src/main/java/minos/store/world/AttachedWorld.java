@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import minos.cluster.Capabilities;
 import minos.cluster.Capability;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
@@ -41,8 +41,8 @@ public final class AttachedWorld implements StoreWorld {
 
   @Override
   public Map<Capability, String> lacks(Optional<StoreDescription> store) {
-    return StoreWorld.lacksAllBut(
-        Set.of(),
+    return Capabilities.lacksAllBut(
+        List.of(),
         "Minos only connects to attached servers; define it in 'faults', or name their machines"
             + " with --hosts");
   }

@@ -1,12 +1,9 @@
 package minos.store.world;
 
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.Set;
-import java.util.stream.Stream;
 import minos.cluster.BrokenOff;
 import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
@@ -48,15 +45,6 @@ public interface StoreWorld {
             () -> new IllegalArgumentException("a described store cannot run in " + world.label()));
   }
 
-  /** The result of {@link #lacks} for a world with few faults. */
-  static Map<Capability, String> lacksAllBut(Set<Capability> available, String why) {
-    Map<Capability, String> lacks = new EnumMap<>(Capability.class);
-    Stream.of(Capability.values())
-        .filter(it -> !available.contains(it))
-        .forEach(it -> lacks.put(it, why));
-    return lacks;
-  }
-
   World world();
 
   /** What {@link #runs} asks for, for messages. */
@@ -70,7 +58,7 @@ public interface StoreWorld {
         .allMatch(role -> world().runsImages() ? role.hasImage() : role.hasCommand());
   }
 
-  /** See {@link minos.cluster.capability.WorldSupport#unavailable}. */
+  /** See {@link minos.cluster.SystemUnderTest#unavailable}. */
   default Optional<String> unavailable() {
     return Optional.empty();
   }
@@ -88,12 +76,12 @@ public interface StoreWorld {
    */
   Map<Capability, String> lacks(Optional<StoreDescription> store);
 
-  /** See {@link minos.cluster.capability.WorldSupport#means}. */
+  /** See {@link minos.cluster.SystemUnderTest#means}. */
   default Map<Capability, String> means() {
     return Map.of();
   }
 
-  /** See {@link minos.cluster.capability.WorldSupport#removeLeftovers}. */
+  /** See {@link minos.cluster.SystemUnderTest#removeLeftovers}. */
   default List<String> removeLeftovers(List<BrokenOff> broken) throws ClusterFailed {
     return List.of();
   }
