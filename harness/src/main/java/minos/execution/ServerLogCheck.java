@@ -147,20 +147,13 @@ final class ServerLogCheck {
   /** Whether a fault may have restarted the server between two lines. */
   private boolean isRestarted(String node, long from, long to) {
     return faults.stream()
-        .filter(fault -> endsProcesses(fault.fault().family()))
+        .filter(fault -> !fault.fault().family().has(Fault.Family.Trait.KEEPS_PROCESSES))
         .filter(fault -> fault.nodes().isEmpty() || fault.nodes().contains(node))
         .anyMatch(fault -> {
           Long healed = fault.healedNanos();
           return fault.askedNanos() <= to + INEXACT_NANOS
               && (healed == null || healed >= from - INEXACT_NANOS);
         });
-  }
-
-  private static boolean endsProcesses(Fault.Family family) {
-    return switch (family) {
-      case PARTITION, PACKETS, PAUSE -> false;
-      case KILL, CLOCK, DISK, CRASH, WIPE, MEMBERS, RESOURCES, UPGRADE, CUSTOM -> true;
-    };
   }
 
   static String quoted(NodeLogMerger.Line line) {

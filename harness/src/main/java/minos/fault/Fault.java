@@ -123,23 +123,47 @@ public sealed interface Fault {
 
   /** A group of faults that one operation heals together. */
   enum Family {
-    PARTITION("stop-partition"),
-    PACKETS("stop-packets"),
-    KILL("start"),
-    PAUSE("resume"),
-    CLOCK("reset-clock"),
-    DISK("heal-disk"),
-    CRASH("restart"),
-    WIPE("readmit"),
-    MEMBERS("restore-members"),
-    RESOURCES("free-resources"),
-    UPGRADE("downgrade"),
-    CUSTOM("heal-custom");
+    PARTITION("stop-partition", Trait.REQUIRED, Trait.KEEPS_PROCESSES),
+    PACKETS("stop-packets", Trait.KEEPS_PROCESSES),
+    KILL("start", Trait.TAKES_NODES_DOWN),
+    PAUSE("resume", Trait.KEEPS_PROCESSES),
+    CLOCK("reset-clock", Trait.INSIDE_PROCESS),
+    DISK("heal-disk", Trait.REQUIRED, Trait.INSIDE_PROCESS, Trait.HEALED_BY_RESTART),
+    CRASH("restart", Trait.TAKES_NODES_DOWN, Trait.INSIDE_PROCESS, Trait.HEALED_BY_RESTART),
+    WIPE("readmit", Trait.TAKES_NODES_DOWN),
+    MEMBERS("restore-members", Trait.REQUIRED),
+    RESOURCES("free-resources", Trait.HEALED_BY_RESTART),
+    UPGRADE("downgrade", Trait.REQUIRED, Trait.NODE_BY_NODE),
+    CUSTOM("heal-custom", Trait.REQUIRED, Trait.NODE_BY_NODE);
+
+    /** What schedules and checks need to know of a family. */
+    public enum Trait {
+      /** A run cannot pass without it: partitions, and what a store has only if it is described. */
+      REQUIRED,
+      /** No process is restarted, neither by the fault nor by its healing. */
+      KEEPS_PROCESSES,
+      /** Its nodes are down until it is healed. */
+      TAKES_NODES_DOWN,
+      /** Healing may restart its nodes, which also ends a kill of them. */
+      HEALED_BY_RESTART,
+      /** See {@link Family#isInsideProcess}. */
+      INSIDE_PROCESS,
+      /** See {@link Family#isNodeByNode}. */
+      NODE_BY_NODE
+    }
 
     private final String healing;
 
-    Family(String healing) {
+    @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable set
+    private final Set<Trait> traits;
+
+    Family(String healing, Trait... traits) {
       this.healing = healing;
+      this.traits = Set.of(traits);
+    }
+
+    public boolean has(Trait trait) {
+      return traits.contains(trait);
     }
 
     /** The name of the family in the form that users write. */
@@ -151,10 +175,7 @@ public sealed interface Fault {
      * Whether these faults change only a process, so that they end when the process is restarted.
      */
     public boolean isInsideProcess() {
-      return switch (this) {
-        case CLOCK, DISK, CRASH -> true;
-        case PARTITION, PACKETS, KILL, PAUSE, WIPE, MEMBERS, RESOURCES, UPGRADE, CUSTOM -> false;
-      };
+      return has(Trait.INSIDE_PROCESS);
     }
 
     /**
@@ -162,7 +183,7 @@ public sealed interface Fault {
      * take longer with more nodes.
      */
     public boolean isNodeByNode() {
-      return this == UPGRADE || this == CUSTOM;
+      return has(Trait.NODE_BY_NODE);
     }
 
     /** The name of the operation in the history that heals these faults. */

@@ -55,20 +55,13 @@ final class FaultScriptConflicts {
   }
 
   private static Optional<String> onOneNode(Entry open, Entry next, String nodes) {
-    if (isDownBy(open.fault().family())
+    if (open.fault().family().has(Family.Trait.TAKES_NODES_DOWN)
         && next.fault().type().requiredState() != TargetChooser.RequiredState.ANY) {
       return Optional.of(nodes + " is down at that time");
     }
     return open.fault().family() == next.fault().family() && open.fault().family() != Family.MEMBERS
         ? Optional.of(nodes + " can have only one such fault at a time")
         : Optional.empty();
-  }
-
-  private static boolean isDownBy(Family family) {
-    return switch (family) {
-      case KILL, CRASH, WIPE -> true;
-      case PARTITION, PACKETS, PAUSE, CLOCK, DISK, MEMBERS, RESOURCES, UPGRADE, CUSTOM -> false;
-    };
   }
 
   private static boolean isSameTrouble(Fault open, Fault next) {

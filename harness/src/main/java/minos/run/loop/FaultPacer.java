@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import minos.cluster.StoreEvent;
 import minos.cluster.capability.LeaderSource;
 import minos.fault.Fault;
@@ -39,15 +38,6 @@ final class FaultPacer {
   private static final long FIRST_CHANGE_NANOS = 20_000_000_000L;
 
   private static final int REPEATS_MAX = 2;
-
-  /** Partitions, and the families that a store has only if the user has described them. */
-  private static final Set<Fault.Family> REQUIRED =
-      Set.of(
-          Fault.Family.PARTITION,
-          Fault.Family.DISK,
-          Fault.Family.MEMBERS,
-          Fault.Family.UPGRADE,
-          Fault.Family.CUSTOM);
 
   private final RunPlan plan;
   private final Nemesis nemesis;
@@ -170,7 +160,7 @@ final class FaultPacer {
   boolean lacksRequiredKind() {
     return !plan.faults().needsEachKind()
         && schedule.isReactive()
-        && untested.stream().anyMatch(kind -> REQUIRED.contains(kind.family()));
+        && untested.stream().anyMatch(kind -> kind.family().has(Fault.Family.Trait.REQUIRED));
   }
 
   /** Whether the only fault of a kind took so long to inject that the load would end with it. */

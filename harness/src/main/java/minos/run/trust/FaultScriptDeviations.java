@@ -61,12 +61,15 @@ final class FaultScriptDeviations {
    * @param all faults of the run
    */
   private static List<String> cutShort(FaultRecord killed, List<FaultRecord> all) {
-    Set<String> down = started(killed, Family.KILL);
+    Set<String> down =
+        killed.fault().family() == Family.KILL
+                && killed.fault().type() != BuiltInFaultType.KILL_FOR_GOOD
+            ? killed.nodes()
+            : Set.of();
     return all.stream()
         .filter(other -> !down.isEmpty() && endsWithin(other, killed))
-        .filter(other ->
-            !Collections.disjoint(
-                down, started(other, Family.CRASH, Family.DISK, Family.RESOURCES)))
+        .filter(other -> other.fault().family().has(Family.Trait.HEALED_BY_RESTART))
+        .filter(other -> !Collections.disjoint(down, other.nodes()))
         .map(other ->
             "Fault %s at %s ended early: at %s its nodes were restarted to heal %s."
                 .formatted(
@@ -83,17 +86,6 @@ final class FaultScriptDeviations {
     return end != null
         && end > fault.askedNanos()
         && end < Objects.requireNonNullElse(fault.healedNanos(), Long.MAX_VALUE);
-  }
-
-  /**
-   * The nodes that are restarted when this fault is healed; empty if it belongs to none of the
-   * given families.
-   */
-  private static Set<String> started(FaultRecord fault, Family... families) {
-    return fault.fault().type() != BuiltInFaultType.KILL_FOR_GOOD
-            && List.of(families).contains(fault.fault().family())
-        ? fault.nodes()
-        : Set.of();
   }
 
   private static String neverBegun(
