@@ -5,14 +5,14 @@ package minos.cluster;
  * a later attempt does not make up for this one.
  */
 public final class FaultDisproven extends FaultNotInjected {
-  private static final String MARK = "disproven: ";
 
   public FaultDisproven(String why) {
-    super(MARK + why);
+    super("disproven: " + why);
   }
 
-  /** Whether an error, as the record of a fault keeps it, is of this kind. */
-  public static boolean isIn(String error) {
-    return error.contains(MARK);
+  /** Whether a failure is of this kind, or was caused by one. */
+  public static boolean isCauseOf(Throwable failure) {
+    Throwable cause = failure.getCause();
+    return failure instanceof FaultDisproven || (cause != null && isCauseOf(cause));
   }
 }

@@ -130,7 +130,7 @@ class NamedFaultsTest {
     assertEquals(
         "fault pause-one is not available here: nothing can stop it",
         assertThrows(
-                IllegalArgumentException.class, () -> NamedFaults.parse("kill,pause-one", noPause))
+                FaultUnavailableException.class, () -> NamedFaults.parse("kill,pause-one", noPause))
             .getMessage());
     assertEquals(1, NamedFaults.parse("kill", noPause).size());
   }

@@ -10,7 +10,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import minos.cluster.FaultDisproven;
 import minos.cluster.Roles;
 import minos.fault.Fault;
 import minos.fault.FaultExposure;
@@ -207,7 +206,7 @@ final class FaultLog {
                   was.fault(),
                   was.value(),
                   was.askedNanos(),
-                  outcome.errors().stream().anyMatch(FaultDisproven::isIn)
+                  outcome.disproves()
                       ? was.injection().with(null, was.injection().evidence())
                       : was.injection(),
                   new FaultRecord.Proof(

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import minos.cluster.Client.Completion;
+import minos.cluster.FaultDisproven;
 import minos.fault.FaultExposure;
 import minos.fault.FaultValue;
 import minos.history.Op;
@@ -18,19 +19,33 @@ import org.jspecify.annotations.Nullable;
  * @param value for the history: nodes, or each node with what was done to it
  * @param evidence what was observed, also if only a part succeeded
  * @param errors what failed
+ * @param disproves whether a healing has shown that its fault had no effect
  */
 record FaultOutcome(
     @Nullable FaultValue value,
     List<String> evidence,
     List<String> errors,
-    FaultExposure exposure) {
+    FaultExposure exposure,
+    boolean disproves) {
+  FaultOutcome(
+      @Nullable FaultValue value,
+      List<String> evidence,
+      List<String> errors,
+      FaultExposure exposure) {
+    this(value, evidence, errors, exposure, false);
+  }
 
   FaultOutcome(@Nullable FaultValue value, List<String> evidence, List<String> errors) {
     this(value, evidence, errors, FaultExposure.FULL);
   }
 
   FaultOutcome with(FaultExposure other) {
-    return new FaultOutcome(value, evidence, errors, other);
+    return new FaultOutcome(value, evidence, errors, other, disproves);
+  }
+
+  /** Adds a failure to the errors. */
+  FaultOutcome and(Exception cause) {
+    return and(failed(cause));
   }
 
   /** The outcome of a healing that has succeeded. */
@@ -46,7 +61,12 @@ record FaultOutcome(
    * @param value what was tried
    */
   static FaultOutcome failed(@Nullable FaultValue value, Exception cause) {
-    return new FaultOutcome(value, List.of(), List.of(error(cause)));
+    return new FaultOutcome(
+        value,
+        List.of(),
+        List.of(error(cause)),
+        FaultExposure.FULL,
+        FaultDisproven.isCauseOf(cause));
   }
 
   static String error(Exception cause) {
@@ -69,7 +89,7 @@ record FaultOutcome(
   FaultOutcome withNotes(List<String> notes) {
     List<String> all = new ArrayList<>(notes);
     all.addAll(evidence);
-    return new FaultOutcome(value, all, errors, exposure);
+    return new FaultOutcome(value, all, errors, exposure, disproves);
   }
 
   /** Adds the evidence and the errors of another outcome. */
@@ -78,7 +98,8 @@ record FaultOutcome(
         value,
         Stream.concat(evidence.stream(), other.evidence.stream()).toList(),
         Stream.concat(errors.stream(), other.errors.stream()).toList(),
-        exposure);
+        exposure,
+        disproves || other.disproves);
   }
 
   /**

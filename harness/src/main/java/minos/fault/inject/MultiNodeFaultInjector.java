@@ -110,7 +110,7 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
 
   private FaultOutcome healEach(Set<String> nodes, Set<String> untouched) {
     List<String> evidence = new ArrayList<>();
-    List<String> errors = new ArrayList<>();
+    FaultOutcome failures = FaultOutcome.healed(List.of());
     for (Node node : cluster.nodes()) {
       if (nodes.contains(node.name())) {
         try {
@@ -118,10 +118,10 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
           affected.remove(node.name());
           delayed.remove(node.name());
         } catch (FaultNotInjected e) {
-          errors.add(FaultOutcome.error(e));
+          failures = failures.and(e);
         }
       }
     }
-    return new FaultOutcome(null, evidence, errors);
+    return FaultOutcome.healed(evidence).and(failures);
   }
 }

@@ -12,7 +12,7 @@ import minos.fault.NodeAction;
 final class NodeProcessController {
   private final List<String> changed = new ArrayList<>();
   private final List<String> evidence = new ArrayList<>();
-  private final List<String> errors = new ArrayList<>();
+  private FaultOutcome failures = FaultOutcome.healed(List.of());
 
   void changeIf(State broken, Node node, NodeAction act, State wanted) {
     try {
@@ -23,7 +23,7 @@ final class NodeProcessController {
         evidence.add(node.name() + ": " + state);
       }
     } catch (FaultNotInjected e) {
-      errors.add(FaultOutcome.error(e));
+      failures = failures.and(e);
     }
   }
 
@@ -32,7 +32,7 @@ final class NodeProcessController {
     try {
       evidence.add(node.name() + ": " + node.state());
     } catch (FaultNotInjected e) {
-      errors.add(FaultOutcome.error(e));
+      failures = failures.and(e);
     }
   }
 
@@ -44,15 +44,17 @@ final class NodeProcessController {
         changed.add(node.name());
         evidence.add(node.name() + ": " + state);
       } else {
-        errors.add(node.name() + " is " + state + ", not " + wanted);
+        failures =
+            failures.and(new FaultNotInjected(node.name() + " is " + state + ", not " + wanted));
       }
     } catch (FaultNotInjected e) {
-      errors.add(FaultOutcome.error(e));
+      failures = failures.and(e);
     }
   }
 
   FaultOutcome outcome() {
     return new FaultOutcome(
-        new FaultValue.Nodes(List.copyOf(changed)), List.copyOf(evidence), List.copyOf(errors));
+            new FaultValue.Nodes(List.copyOf(changed)), List.copyOf(evidence), List.of())
+        .and(failures);
   }
 }

@@ -110,7 +110,7 @@ final class UpgradeInjector implements TargetedFaultInjector {
    */
   FaultOutcome heal(ActiveFaults active) {
     List<String> evidence = new ArrayList<>();
-    List<String> errors = new ArrayList<>();
+    FaultOutcome failures = FaultOutcome.healed(List.of());
     for (Node node : cluster.nodes()) {
       String before = former.get(node.name());
       if (before != null && !active.nodes(Family.UPGRADE).contains(node.name())) {
@@ -118,11 +118,11 @@ final class UpgradeInjector implements TargetedFaultInjector {
           evidence.add(heal(node, before, active));
           former.remove(node.name());
         } catch (FaultNotInjected e) {
-          errors.add(FaultOutcome.error(e));
+          failures = failures.and(e);
         }
       }
     }
-    return new FaultOutcome(null, evidence, errors);
+    return FaultOutcome.healed(evidence).and(failures);
   }
 
   private String heal(Node node, String before, ActiveFaults active) throws FaultNotInjected {
