@@ -101,7 +101,7 @@ public record StoreTrial(StoreDescription store) {
    * @throws IllegalArgumentException with the reason if that is not possible
    */
   public World world(Optional<World> asked) {
-    DescribedStoreSystem system = new DescribedStoreSystem(Optional.of(store));
+    DescribedStoreSystem system = new DescribedStoreSystem(store);
     World world = asked.orElseGet(() -> usualWorld(system));
     if (!system.worlds().contains(world)) {
       throw new IllegalArgumentException(

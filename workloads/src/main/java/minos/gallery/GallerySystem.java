@@ -43,7 +43,7 @@ final class GallerySystem extends DescribedStoreSystem {
 
   private GallerySystem(
       GalleryStore store, GalleryVersion version, StoreCache cache, StoreDescription described) {
-    super(Optional.of(described));
+    super(described);
     this.store = store;
     this.version = version;
     this.cache = cache;
@@ -142,8 +142,7 @@ final class GallerySystem extends DescribedStoreSystem {
     } catch (IOException | SQLException e) {
       throw new ClusterFailed("cannot use the JDBC driver of " + name() + ": " + e.getMessage(), e);
     }
-    return new DescribedStoreSystem(
-            Optional.of(read(folder.resolve(version.description()), Map.of())))
+    return new DescribedStoreSystem(read(folder.resolve(version.description()), Map.of()))
         .choosing(new StoreChoices(variables(), roles().counts()))
         .start(setup, time);
   }

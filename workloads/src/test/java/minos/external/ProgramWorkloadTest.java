@@ -79,8 +79,7 @@ class ProgramWorkloadTest {
   @ParameterizedTest(name = "{0} servers: {1}")
   @CsvSource({"1, VALID", "2, INVALID"})
   void tells_a_correct_store_from_a_wrong_one(int servers, Validity expected) throws Exception {
-    DescribedStoreSystem store =
-        new DescribedStoreSystem(Optional.of(StoreDescriptionParser.read(LEDGER)));
+    DescribedStoreSystem store = new DescribedStoreSystem(StoreDescriptionParser.read(LEDGER));
     Workload ledger = store.ownWorkloads().getFirst();
     History history = perform(store, servers, ledger);
 

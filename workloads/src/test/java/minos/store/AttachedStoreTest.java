@@ -152,7 +152,7 @@ class AttachedStoreTest {
   @Test
   void is_healed_when_its_cluster_is_closed_during_a_fault() throws Exception {
     SystemUnderTest system =
-        new DescribedStoreSystem()
+        new ExecSystem()
             .bringing(
                 List.of(
                     store(

@@ -188,7 +188,7 @@ class DescribedStoreSystemTest {
   }
 
   private static SystemUnderTest bringing(String file) {
-    return new DescribedStoreSystem().bringing(List.of(file));
+    return new ExecSystem().bringing(List.of(file));
   }
 
   private String file(String content) throws Exception {

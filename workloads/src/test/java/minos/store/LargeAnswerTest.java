@@ -151,8 +151,7 @@ class LargeAnswerTest {
     Time time = new RealTime();
     Setup setup = new Setup("test", new Deployment("exec", World.ATTACH, 1, List.of(), ""), 1);
     List<Client.Completion> ended = new ArrayList<>();
-    try (Cluster cluster =
-            new DescribedStoreSystem().bringing(List.of(describe(kind))).start(setup, time);
+    try (Cluster cluster = new ExecSystem().bringing(List.of(describe(kind))).start(setup, time);
         Client client = cluster.open(0)) {
       while (ended.size() < 2 && ended.stream().noneMatch(it -> it.type() == Op.Type.OK)) {
         int before = ended.size();

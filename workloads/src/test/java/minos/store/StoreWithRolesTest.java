@@ -130,7 +130,7 @@ class StoreWithRolesTest {
   private Cluster start(Map<String, String> variables) throws Exception {
     Path file = Files.writeString(folder.resolve("store.yaml"), STORE);
     SystemUnderTest store =
-        new DescribedStoreSystem()
+        new ExecSystem()
             .bringing(List.of(file.toString()))
             .choosing(new StoreChoices(variables, Map.of()));
     return store.start(

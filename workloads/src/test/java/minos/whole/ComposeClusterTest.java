@@ -11,7 +11,7 @@ import minos.cluster.Node;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.docker.Images;
-import minos.store.DescribedStoreSystem;
+import minos.store.ExecSystem;
 import minos.time.RealTime;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -57,7 +57,7 @@ class ComposeClusterTest {
     Files.writeString(folder.resolve("compose.yaml"), COMPOSE.replace("IMAGE", Images.BASE));
     Files.writeString(folder.resolve("db.conf"), "original\n");
     SystemUnderTest store =
-        new DescribedStoreSystem()
+        new ExecSystem()
             .bringing(List.of(Files.writeString(folder.resolve("store.yaml"), STORE).toString()));
     Deployment deployment = new Deployment("exec", World.DOCKER, 1, List.of(), "").of(store);
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import minos.cluster.World;
-import minos.store.DescribedStoreSystem;
+import minos.store.ExecSystem;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -38,7 +38,7 @@ class RealStoresTest {
   @ParameterizedTest
   @MethodSource("descriptions")
   void is_short_and_good_for_processes_and_containers(Path file) throws IOException {
-    var worlds = new DescribedStoreSystem().bringing(List.of(file.toString())).worlds();
+    var worlds = new ExecSystem().bringing(List.of(file.toString())).worlds();
 
     assertTrue(worlds.contains(World.DOCKER), worlds::toString);
     assertTrue(

@@ -17,7 +17,7 @@ import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.fault.FaultRecord;
 import minos.host.cluster.ServerLocation;
-import minos.store.DescribedStoreSystem;
+import minos.store.ExecSystem;
 import minos.store.description.StoreDescription;
 import minos.store.parse.StoreDescriptionParser;
 import minos.store.request.RequestSender;
@@ -164,6 +164,6 @@ class FaultCommandInjectorTest {
 
   private SystemUnderTest store(String yaml) throws Exception {
     String file = Files.writeString(folder.resolve("store.yaml"), yaml).toString();
-    return new DescribedStoreSystem().bringing(List.of(file));
+    return new ExecSystem().bringing(List.of(file));
   }
 }

@@ -21,7 +21,7 @@ import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
 import minos.history.Op;
 import minos.run.RunResult;
-import minos.store.DescribedStoreSystem;
+import minos.store.ExecSystem;
 import minos.systems.InstalledInterpreter;
 import minos.systems.maelstrom.ProgramRun;
 import minos.time.RealTime;
@@ -132,7 +132,7 @@ class ExternalProgramClientTest {
     List<Object> results = new ArrayList<>();
     Setup setup = new Setup("test", new Deployment("exec", World.PROCESS, 1, List.of(), ""), 1);
 
-    try (Cluster cluster = new DescribedStoreSystem().bringing(List.of(file)).start(setup, time);
+    try (Cluster cluster = new ExecSystem().bringing(List.of(file)).start(setup, time);
         Client client = cluster.open(0)) {
       for (long key = 1; key <= 3; key++) {
         Op read = new Op(key, 0, 0, Op.Type.INVOKE, "read", key, null, Map.of());
@@ -147,7 +147,7 @@ class ExternalProgramClientTest {
   private ProgramRun run(String program, String operations, String workload) throws Exception {
     String file = describe(program, operations);
     return ProgramRun.of(
-        new DescribedStoreSystem().bringing(List.of(file)), workload, List.of(file), 1, "none", 1);
+        new ExecSystem().bringing(List.of(file)), workload, List.of(file), 1, "none", 1);
   }
 
   /** Writes the client program and the description of its store, and returns the latter's path. */

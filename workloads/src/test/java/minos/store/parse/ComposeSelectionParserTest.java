@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import minos.store.DescribedStoreSystem;
 import minos.store.compose.ComposeService;
 import minos.store.description.StoreDescription;
@@ -55,7 +54,7 @@ class ComposeSelectionParserTest {
 
   @Test
   void has_partitions_by_default_since_containers_need_no_links_for_them() throws Exception {
-    DescribedStoreSystem system = new DescribedStoreSystem(Optional.of(read("compose: c.yml")));
+    DescribedStoreSystem system = new DescribedStoreSystem(read("compose: c.yml"));
 
     assertEquals("partition,kill,pause", system.faults().orElseThrow());
   }

@@ -15,7 +15,7 @@ import minos.check.Validity;
 import minos.fault.FaultRecord;
 import minos.host.cluster.ServerLocation;
 import minos.local.LocalProgram;
-import minos.store.DescribedStoreSystem;
+import minos.store.ExecSystem;
 import minos.store.description.StoreDescription;
 import minos.store.description.StoreVersion;
 import minos.store.description.StoreVersions;
@@ -117,7 +117,7 @@ class StoreVersionParserTest {
 
     ProgramRun run =
         ProgramRun.of(
-            new DescribedStoreSystem().bringing(List.of(file.toString())),
+            new ExecSystem().bringing(List.of(file.toString())),
             "read-write",
             List.of(file.toString()),
             1,

@@ -1,0 +1,135 @@
+package minos.store;
+
+import java.io.IOException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import minos.cluster.BrokenOff;
+import minos.cluster.Capability;
+import minos.cluster.Cluster;
+import minos.cluster.ClusterFailed;
+import minos.cluster.StoreChoices;
+import minos.cluster.SystemUnderTest;
+import minos.cluster.World;
+import minos.fault.NamedFaults;
+import minos.fault.schedule.SchedulePattern;
+import minos.store.description.StoreDescription;
+import minos.store.parse.StoreDescriptionParser;
+import minos.store.world.StoreWorld;
+import minos.time.Time;
+import minos.yaml.MalformedYamlException;
+
+/**
+ * The entry {@code exec} of the catalogue: what is known of any described store. Its program makes
+ * it a {@link DescribedStoreSystem}.
+ */
+public class ExecSystem implements SystemUnderTest {
+  @Override
+  public String name() {
+    return "exec";
+  }
+
+  @Override
+  public String summary() {
+    return "your store, described in the --program file; in docker if that names an image";
+  }
+
+  @Override
+  public SystemUnderTest bringing(List<String> program) {
+    if (program.isEmpty()) {
+      return this;
+    }
+    String file = String.join(" ", program);
+    try {
+      return new DescribedStoreSystem(StoreDescriptionParser.read(Path.of(file)));
+    } catch (MalformedYamlException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    } catch (IOException | InvalidPathException e) {
+      throw new IllegalArgumentException(
+          "--program "
+              + file
+              + ": cannot read this file; --system exec needs a store description such as"
+              + " docs/programs/store.yaml",
+          e);
+    }
+  }
+
+  @Override
+  public boolean clientsSwitchNodes() {
+    return true;
+  }
+
+  @Override
+  public boolean needsProgram() {
+    return true;
+  }
+
+  /**
+   * The default faults; includes partitions only if they are available wherever the store may run.
+   */
+  @Override
+  public Optional<String> faults() {
+    boolean canPartition =
+        worlds().contains(World.PROCESS)
+            ? !lacks(World.PROCESS).containsKey(Capability.PARTITION)
+            : hasPeers();
+    String promised =
+        Stream.of("partition", "kill", "pause")
+            .skip(canPartition ? 0 : 1)
+            .filter(family -> promisesNothingUnder(family).isEmpty())
+            .collect(Collectors.joining(","));
+    return Optional.of(promised.isEmpty() ? "none" : promised);
+  }
+
+  @Override
+  public Map<Capability, String> means(World world) {
+    return StoreWorld.of(world).means();
+  }
+
+  @Override
+  public Optional<String> unavailable(World world) {
+    return StoreWorld.of(world).unavailable();
+  }
+
+  @Override
+  public List<String> removeLeftovers(World world, List<BrokenOff> broken) throws ClusterFailed {
+    return StoreWorld.of(world).removeLeftovers(broken);
+  }
+
+  @Override
+  public SystemUnderTest choosing(StoreChoices choices) {
+    return this;
+  }
+
+  /** The strongest test that Minos knows. */
+  @Override
+  public Map<String, String> defaultOptions() {
+    return Map.of("faults", NamedFaults.AVAILABLE, "fault-schedule", SchedulePattern.DENSE.label());
+  }
+
+  @Override
+  public Set<World> worlds() {
+    return StoreWorld.all().stream().map(StoreWorld::world).collect(Collectors.toSet());
+  }
+
+  @Override
+  public Map<Capability, String> lacks(World world) {
+    return lacks(world, Optional.empty());
+  }
+
+  static Map<Capability, String> lacks(World world, Optional<StoreDescription> store) {
+    Map<Capability, String> lacks = StoreWorld.of(world).lacks(store);
+    lacks.put(Capability.SPARES, "the store has no spare nodes");
+    return lacks;
+  }
+
+  @Override
+  public Cluster start(Setup setup, Time time) throws ClusterFailed {
+    throw new ClusterFailed("--system exec needs a store description; add --program FILE");
+  }
+}
