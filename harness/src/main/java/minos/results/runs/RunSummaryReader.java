@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.StringJoiner;
+import minos.json.JsonTrees;
 import minos.results.VerdictJson;
 import minos.schema.StoredJsonFormat;
 import minos.schema.UnreadableJsonException;
@@ -77,8 +77,8 @@ final class RunSummaryReader {
             test.path("workload").asText(),
             test.path("in").asText(),
             test.path("nodes").asInt(),
-            joined(test.path("faults")),
-            joined(test.path("flaws")),
+            String.join(",", JsonTrees.texts(test.path("faults"))),
+            String.join(",", JsonTrees.texts(test.path("flaws"))),
             test.path("seed").asLong(),
             run.path("versions").path("minos").asText()),
         new RunSummary.Outcome(
@@ -106,12 +106,6 @@ final class RunSummaryReader {
       longest = longest == null ? nanos : Math.max(longest, nanos);
     }
     return longest;
-  }
-
-  private static String joined(JsonNode array) {
-    StringJoiner joined = new StringJoiner(",");
-    array.forEach(each -> joined.add(each.asText()));
-    return joined.toString();
   }
 
   private static Head head(Path file) throws IOException {

@@ -89,8 +89,9 @@ public final class AttemptJson {
 
   static CaseRunResult read(JsonNode node) {
     return new CaseRunResult(
-        CaseRunResult.Ending.valueOf(SuiteJson.text(node, "ending").toUpperCase(Locale.ROOT)),
-        SuiteJson.list(node.path("why")),
+        CaseRunResult.Ending.valueOf(
+            JsonTrees.requiredText(node, "ending").toUpperCase(Locale.ROOT)),
+        JsonTrees.texts(node.path("why")),
         SuiteJson.optional(node, "command"),
         SuiteJson.optional(node, "folder"),
         SuiteJson.optional(node, "fingerprint")
@@ -103,7 +104,7 @@ public final class AttemptJson {
                     SuiteJson.optional(node, KNOWN_BUG))),
         SuiteJson.optional(node, SECOND_OPINION),
         new CaseRunResult.Times(
-            Instant.parse(SuiteJson.text(node, "ended")),
+            Instant.parse(JsonTrees.requiredText(node, "ended")),
             Duration.ofMillis(node.path("wallMillis").asLong()),
             Duration.ofMillis(node.path("checkMillis").asLong())),
         figures(node),

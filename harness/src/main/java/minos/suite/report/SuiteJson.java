@@ -66,24 +66,24 @@ public final class SuiteJson {
    */
   public static SuiteReport read(String source, String text) {
     JsonNode root = StoredJsonFormat.SUITE.read(source, text);
-    String suite = text(root, "suite");
+    String suite = JsonTrees.requiredText(root, "suite");
     List<CaseReport> cases = new ArrayList<>();
     root.path("cases").forEach(each -> cases.add(caseReport(suite, each)));
     return new SuiteReport(
         new SuiteReport.Request(
             suite,
-            text(root, "file"),
-            text(root, "digest"),
+            JsonTrees.requiredText(root, "file"),
+            JsonTrees.requiredText(root, "digest"),
             optional(root, "shard").map(shard -> SuiteShard.parse(shard, Map.of())),
             Optional.of(root.path("budgetMillis"))
                 .filter(JsonNode::isNumber)
                 .map(millis -> Duration.ofMillis(millis.asLong())),
             Optional.of(root.path(MUST_RUN)).filter(JsonNode::isObject).map(SuiteJson::mustRun)),
-        Instant.parse(text(root, "started")),
+        Instant.parse(JsonTrees.requiredText(root, "started")),
         Duration.ofMillis(root.path("wallMillis").asLong()),
         root.path("complete").asBoolean(),
         JsonTrees.textFields(root.path("versions")),
-        list(root.path("findings")),
+        JsonTrees.texts(root.path("findings")),
         cases);
   }
 
@@ -93,7 +93,7 @@ public final class SuiteJson {
   }
 
   private static RequiredCases mustRun(JsonNode node) {
-    return new RequiredCases(node.path("share").asDouble(), list(node.path("cases")));
+    return new RequiredCases(node.path("share").asDouble(), JsonTrees.texts(node.path("cases")));
   }
 
   static JsonNode parse(String text) {
@@ -132,34 +132,24 @@ public final class SuiteJson {
     SuiteCase plain =
         new SuiteCase(
                 suite,
-                text(node, "name"),
+                JsonTrees.requiredText(node, "name"),
                 JsonTrees.textFields(node.path("options")),
-                SuiteCase.Expectation.valueOf(text(node, "expects").toUpperCase(Locale.ROOT)),
+                SuiteCase.Expectation.valueOf(
+                    JsonTrees.requiredText(node, "expects").toUpperCase(Locale.ROOT)),
                 node.path("ifAvailable").asBoolean(),
-                text(node, "where"))
+                JsonTrees.requiredText(node, "where"))
             .withAttempts(node.path(ATTEMPTS_MAX).asInt(1));
     SuiteCase one = optional(node, "store").map(plain::withStoreName).orElse(plain);
     List<CaseRunResult> attempts = new ArrayList<>();
     node.path("attempts").forEach(attempt -> attempts.add(AttemptJson.read(attempt)));
     return new CaseReport(
         one,
-        CaseStatus.labelled(text(node, "standing")),
+        CaseStatus.labelled(JsonTrees.requiredText(node, "standing")),
         optional(node, "reason").orElse(""),
         attempts);
   }
 
-  static String text(JsonNode node, String field) {
-    return optional(node, field)
-        .orElseThrow(() -> new IllegalArgumentException("missing text field '" + field + "'"));
-  }
-
   static Optional<String> optional(JsonNode node, String field) {
     return Optional.of(node.path(field)).filter(JsonNode::isTextual).map(JsonNode::textValue);
-  }
-
-  static List<String> list(JsonNode array) {
-    List<String> values = new ArrayList<>();
-    array.forEach(element -> values.add(element.asText()));
-    return List.copyOf(values);
   }
 }
