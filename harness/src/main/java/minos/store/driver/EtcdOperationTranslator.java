@@ -4,9 +4,7 @@ import static minos.json.JsonTrees.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,6 +13,7 @@ import minos.cluster.Client.Completion;
 import minos.cluster.OperationArguments;
 import minos.cluster.UnreadableAnswerException;
 import minos.history.Op;
+import minos.text.Base64Text;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,7 +79,7 @@ record EtcdOperationTranslator(
   }
 
   private static EtcdOperationTranslator put(Op op, String key, String value) {
-    return change(op, "/v3/kv/put", keyed(key).put("value", base64(value)));
+    return change(op, "/v3/kv/put", keyed(key).put("value", Base64Text.encode(value)));
   }
 
   private static EtcdOperationTranslator change(Op op, String path, ObjectNode body) {
@@ -99,11 +98,11 @@ record EtcdOperationTranslator(
             keyed(key)
                 .put("target", "VALUE")
                 .put("result", "EQUAL")
-                .put("value", base64(expected)));
+                .put("value", Base64Text.encode(expected)));
     transaction
         .putArray("success")
         .addObject()
-        .set("request_put", keyed(key).put("value", base64(next)));
+        .set("request_put", keyed(key).put("value", Base64Text.encode(next)));
     return new EtcdOperationTranslator(
         op,
         "/v3/kv/txn",
@@ -119,17 +118,21 @@ record EtcdOperationTranslator(
   static ObjectNode range(String prefix) {
     int last = prefix.length() - 1;
     return keyed(prefix)
-        .put("range_end", base64(prefix.substring(0, last) + (char) (prefix.charAt(last) + 1)));
+        .put(
+            "range_end",
+            Base64Text.encode(prefix.substring(0, last) + (char) (prefix.charAt(last) + 1)));
   }
 
   private static ObjectNode keyed(String key) {
-    return JSON.createObjectNode().put("key", base64(key));
+    return JSON.createObjectNode().put("key", Base64Text.encode(key));
   }
 
   private static Answer valueRead(JsonNode body) {
     JsonNode found = body.path("kvs").path(0);
     return Answer.ok(
-        found.isMissingNode() ? null : Long.valueOf(text(found.path("value").asText())));
+        found.isMissingNode()
+            ? null
+            : Long.valueOf(Base64Text.decode(found.path("value").asText())));
   }
 
   private static Answer elements(JsonNode body, String prefix) {
@@ -137,7 +140,8 @@ record EtcdOperationTranslator(
     body.path("kvs")
         .forEach(found ->
             elements.add(
-                Long.valueOf(text(found.path("key").asText()).substring(prefix.length()))));
+                Long.valueOf(
+                    Base64Text.decode(found.path("key").asText()).substring(prefix.length()))));
     return Answer.ok(elements.stream().sorted().toList());
   }
 
@@ -189,13 +193,5 @@ record EtcdOperationTranslator(
 
   private Completion ended(Op.Type type, String why, String node) {
     return new Completion(type, op.value(), new TreeMap<>(Map.of("error", why, "node", node)));
-  }
-
-  static String base64(String text) {
-    return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
-  }
-
-  static String text(String base64) {
-    return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
   }
 }

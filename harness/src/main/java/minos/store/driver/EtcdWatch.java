@@ -15,6 +15,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import minos.json.JsonTrees;
+import minos.text.Base64Text;
 import org.apache.hc.core5.io.Closer;
 
 /**
@@ -125,7 +126,7 @@ final class EtcdWatch implements AutoCloseable {
                   .map(key ->
                       List.of(
                           key.path("mod_revision").asLong(),
-                          Long.valueOf(EtcdOperationTranslator.text(key.path("value").asText()))))
+                          Long.valueOf(Base64Text.decode(key.path("value").asText()))))
                   .toList());
         }
       }

@@ -6,8 +6,6 @@ import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +15,7 @@ import java.util.stream.Stream;
 import minos.cluster.Client.Completion;
 import minos.cluster.UnreadableAnswerException;
 import minos.history.Op;
+import minos.text.Base64Text;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,7 +141,7 @@ public record RequestDescription(
       throw new IllegalArgumentException("no value");
     }
     return value.filter(Place::base64).isPresent()
-        ? number(decoded(found.asText()))
+        ? number(Base64Text.decode(found.asText()))
         : ClientProgramProtocol.exact(found);
   }
 
@@ -177,7 +176,7 @@ public record RequestDescription(
     }
     return found.isNull()
         ? null
-        : number(value.get().base64() ? decoded(found.asText()) : found.asText());
+        : number(value.get().base64() ? Base64Text.decode(found.asText()) : found.asText());
   }
 
   /** The term that the request {@code leads} shows; empty if the server does not lead. */
@@ -209,10 +208,6 @@ public record RequestDescription(
   private static String unquoted(String text) {
     boolean quoted = text.length() > 1 && text.startsWith("\"") && text.endsWith("\"");
     return quoted ? text.substring(1, text.length() - 1) : text;
-  }
-
-  private static String decoded(String base64) {
-    return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
   }
 
   /**

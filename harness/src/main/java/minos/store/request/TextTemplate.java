@@ -1,7 +1,5 @@
 package minos.store.request;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +11,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.text.Base64Text;
 
 /**
  * A text with placeholders such as {@code {id}}, {@code {key|base64}} for base64, or {@code
@@ -134,13 +133,9 @@ public record TextTemplate(String text, boolean isScript) {
     if (value == null) {
       throw new IllegalArgumentException("no value for " + place.group());
     }
-    String encoded = place.group(2) == null ? value : base64(value);
+    String encoded = place.group(2) == null ? value : Base64Text.encode(value);
     return isScript && !LIST.matcher(name).matches()
         ? ShellQuoting.quote(encoded, text.substring(0, place.start()))
         : encoded;
-  }
-
-  private static String base64(String text) {
-    return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
   }
 }

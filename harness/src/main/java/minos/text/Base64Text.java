@@ -1,0 +1,20 @@
+package minos.text;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+
+/** Converts between a text in UTF-8 and its base64 form. */
+public final class Base64Text {
+  private Base64Text() {}
+
+  public static String encode(String text) {
+    return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * @throws IllegalArgumentException if the argument is not base64
+   */
+  public static String decode(String base64) {
+    return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
+  }
+}
