@@ -253,6 +253,10 @@ public final class RunOptions {
     return List.copyOf(BY_NAME.values());
   }
 
+  public static List<RunOption<?>> allBut(RunOption<?>... excluded) {
+    return all().stream().filter(option -> !List.of(excluded).contains(option)).toList();
+  }
+
   /**
    * @param name without dashes
    */

@@ -68,7 +68,11 @@ public final class SimBenchCommand implements Callable<Integer> {
   private final Console console;
   private final InstalledExtensions catalogue;
 
-  @Mixin private RunOptionsMixin typed = new RunOptionsMixin(RunOptions.all());
+  @Mixin
+  private RunOptionsMixin typed =
+      new RunOptionsMixin(
+          RunOptions.allBut(
+              RunOptions.FAIL_FAST, RunOptions.CHECK_BUDGET, RunOptions.CHECK_MEMORY));
 
   @Option(
       names = "--runs",

@@ -28,8 +28,7 @@ public final class CaseParser {
    * The options that a suite can set; its clusters are never kept, and it decides when runs end.
    */
   public static List<String> optionNames() {
-    return RunOptions.all().stream()
-        .filter(option -> !List.of(RunOptions.KEEP, RunOptions.FAIL_FAST).contains(option))
+    return RunOptions.allBut(RunOptions.KEEP, RunOptions.FAIL_FAST).stream()
         .map(RunOption::name)
         .toList();
   }
