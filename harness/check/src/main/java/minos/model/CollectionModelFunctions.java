@@ -41,9 +41,4 @@ final class CollectionModelFunctions {
   static boolean foundNone(String f, Call call) {
     return call.f().equals(f) && call.known() && call.result() == null;
   }
-
-  static IllegalArgumentException unknown(Model<?> model, String known, Call call) {
-    return new IllegalArgumentException(
-        "%s supports %s, not %s".formatted(model.name(), known, call.f()));
-  }
 }

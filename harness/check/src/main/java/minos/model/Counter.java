@@ -34,7 +34,7 @@ public record Counter(long initialCount) implements Model<Long> {
       return Optional.of(Math.addExact(count, added.get()));
     }
     if (!call.f().equals("read")) {
-      throw CollectionModelFunctions.unknown(this, "add, increment, decrement and read", call);
+      throw new UnknownOperationException(this, "add, increment, decrement and read", call);
     }
     if (!call.known() || call.result() == null) {
       return Optional.of(count);

@@ -37,8 +37,7 @@ public record Elements() implements Model<Set<Object>> {
       case "add" -> after(said, !there, there ? set : with(set, element));
       case "remove" -> after(said, there, there ? without(set, element) : set);
       case "contains" -> after(said, there, set);
-      default ->
-          throw CollectionModelFunctions.unknown(this, "add, remove, contains and read", call);
+      default -> throw new UnknownOperationException(this, "add, remove, contains and read", call);
     };
   }
 

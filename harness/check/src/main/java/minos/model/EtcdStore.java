@@ -64,7 +64,7 @@ public final class EtcdStore implements Model<EtcdStore.State> {
         yield changed(new State(state.revision(), state.entries(), more), call, call.result());
       }
       case "revoke" -> changed(revoked(state, number(call.argument())), call, call.result());
-      default -> throw CollectionModelFunctions.unknown(this, "range, txn, grant and revoke", call);
+      default -> throw new UnknownOperationException(this, "range, txn, grant and revoke", call);
     };
   }
 

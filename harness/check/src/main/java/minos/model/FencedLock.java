@@ -34,7 +34,7 @@ public record FencedLock() implements Model<FencedLock.State> {
       case "acquire" -> acquire(state, call);
       case "release" -> release(state, call);
       case "read" -> read(state, call);
-      default -> throw CollectionModelFunctions.unknown(this, "acquire, release and read", call);
+      default -> throw new UnknownOperationException(this, "acquire, release and read", call);
     };
   }
 

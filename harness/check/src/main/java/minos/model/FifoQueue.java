@@ -25,7 +25,7 @@ public record FifoQueue() implements Model<List<Object>> {
     return switch (call.f()) {
       case "enqueue" -> CollectionModelFunctions.append(this, queue, call);
       case "dequeue" -> CollectionModelFunctions.take(queue, 0, call);
-      default -> throw CollectionModelFunctions.unknown(this, "enqueue and dequeue", call);
+      default -> throw new UnknownOperationException(this, "enqueue and dequeue", call);
     };
   }
 

@@ -24,7 +24,7 @@ public record GrowOnlySet() implements Model<Set<Object>> {
     return switch (call.f()) {
       case "add" -> Optional.of(Elements.with(set, CollectionModelFunctions.element(this, call)));
       case "read" -> Elements.read(set, call);
-      default -> throw CollectionModelFunctions.unknown(this, "add and read", call);
+      default -> throw new UnknownOperationException(this, "add and read", call);
     };
   }
 

@@ -24,7 +24,7 @@ public record ListAppend() implements Model<List<Object>> {
     return switch (call.f()) {
       case "append" -> CollectionModelFunctions.append(this, list, call);
       case "read" -> read(list, call);
-      default -> throw CollectionModelFunctions.unknown(this, "append and read", call);
+      default -> throw new UnknownOperationException(this, "append and read", call);
     };
   }
 

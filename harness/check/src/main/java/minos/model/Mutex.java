@@ -23,7 +23,7 @@ public record Mutex() implements Model<Boolean> {
     return switch (call.f()) {
       case "acquire" -> held ? Optional.empty() : Optional.of(true);
       case "release" -> held ? Optional.of(false) : Optional.empty();
-      default -> throw CollectionModelFunctions.unknown(this, "acquire and release", call);
+      default -> throw new UnknownOperationException(this, "acquire and release", call);
     };
   }
 
@@ -33,7 +33,7 @@ public record Mutex() implements Model<Boolean> {
     return switch (call.f()) {
       case "acquire" -> Optional.of(Access.swap(FREE, HELD));
       case "release" -> Optional.of(Access.swap(HELD, FREE));
-      default -> throw CollectionModelFunctions.unknown(this, "acquire and release", call);
+      default -> throw new UnknownOperationException(this, "acquire and release", call);
     };
   }
 

@@ -29,7 +29,7 @@ public record OldValueStore(OneValue.Deed returning, @Nullable Object atFirst)
     OneValue.Deed deed =
         PLAIN
             .deed(call.f())
-            .orElseThrow(() -> CollectionModelFunctions.unknown(this, PLAIN.deeds(), call));
+            .orElseThrow(() -> new UnknownOperationException(this, PLAIN.deeds(), call));
     Optional<Optional<Object>> after =
         deed == OneValue.Deed.READ
             ? Optional.of(state)

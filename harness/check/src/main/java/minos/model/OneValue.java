@@ -64,7 +64,7 @@ public abstract sealed class OneValue implements Model<Optional<Object>>
   }
 
   private Deed named(Call call) {
-    return deed(call.f()).orElseThrow(() -> CollectionModelFunctions.unknown(this, deeds(), call));
+    return deed(call.f()).orElseThrow(() -> new UnknownOperationException(this, deeds(), call));
   }
 
   private boolean isAppend(Call call) {

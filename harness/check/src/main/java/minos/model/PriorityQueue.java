@@ -27,7 +27,7 @@ public record PriorityQueue() implements Model<List<Object>> {
     return switch (call.f()) {
       case "enqueue" -> Optional.of(inserted(queue, call));
       case "dequeue" -> CollectionModelFunctions.take(queue, 0, call);
-      default -> throw CollectionModelFunctions.unknown(this, "enqueue and dequeue", call);
+      default -> throw new UnknownOperationException(this, "enqueue and dequeue", call);
     };
   }
 

@@ -25,7 +25,7 @@ public record Stack() implements Model<List<Object>> {
     return switch (call.f()) {
       case "push" -> CollectionModelFunctions.append(this, stack, call);
       case "pop" -> CollectionModelFunctions.take(stack, stack.size() - 1, call);
-      default -> throw CollectionModelFunctions.unknown(this, "push and pop", call);
+      default -> throw new UnknownOperationException(this, "push and pop", call);
     };
   }
 

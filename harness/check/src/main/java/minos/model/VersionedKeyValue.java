@@ -29,7 +29,7 @@ public record VersionedKeyValue() implements Model<VersionedRegister.State> {
           !call.known() || versioned(call, call.result()).equals(state)
               ? Optional.of(state)
               : Optional.empty();
-      default -> throw CollectionModelFunctions.unknown(this, "get and put", call);
+      default -> throw new UnknownOperationException(this, "get and put", call);
     };
   }
 

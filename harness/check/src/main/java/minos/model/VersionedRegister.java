@@ -33,7 +33,7 @@ public record VersionedRegister() implements Model<VersionedRegister.State> {
       case "write" -> changed(state, call, part(call, call.argument(), 1));
       case "cas" -> cas(state, call);
       case "read" -> !call.known() || fits(state, call) ? Optional.of(state) : Optional.empty();
-      default -> throw CollectionModelFunctions.unknown(this, "read, write and cas", call);
+      default -> throw new UnknownOperationException(this, "read, write and cas", call);
     };
   }
 

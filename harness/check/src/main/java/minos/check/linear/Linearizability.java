@@ -30,15 +30,16 @@ public final class Linearizability implements Checker {
   /**
    * How each object is checked.
    *
+   * @param name of the verdict; that on an object adds its key
    * @param acceptsUnread whether an object is valid if no operation observed its state; otherwise
    *     unknown
    * @param onlySearch whether to skip the specialized algorithms
    * @param brief whether to leave out the counterexample
    */
-  record Options(boolean acceptsUnread, boolean onlySearch, boolean brief) {}
+  record Options(String name, boolean acceptsUnread, boolean onlySearch, boolean brief) {}
 
   public Linearizability(Model<?> model) {
-    this(model, new Options(false, false, false), 1);
+    this(model, new Options(NAME, false, false, false), 1);
   }
 
   private Linearizability(Model<?> model, Options options, int threads) {
@@ -53,13 +54,13 @@ public final class Linearizability implements Checker {
    * unknown.
    */
   public static Linearizability ofRecorded(Model<?> model) {
-    return new Linearizability(model, new Options(true, false, false), 1);
+    return new Linearizability(model, new Options(NAME, true, false, false), 1);
   }
 
   /** A copy for runs with so many objects that clients cannot read each of them. */
   public Linearizability acceptingUnread() {
     return new Linearizability(
-        model, new Options(true, options.onlySearch(), options.brief()), threads);
+        model, new Options(name(), true, options.onlySearch(), options.brief()), threads);
   }
 
   /** Whether an object is valid even if no operation observed its state. */
@@ -70,18 +71,26 @@ public final class Linearizability implements Checker {
   /** A copy that does not use the specialized algorithms, for a second opinion. */
   public Linearizability onlySearching() {
     return new Linearizability(
-        model, new Options(options.acceptsUnread(), true, options.brief()), threads);
+        model, new Options(name(), options.acceptsUnread(), true, options.brief()), threads);
   }
 
   @Override
   public Linearizability brief() {
     return new Linearizability(
-        model, new Options(options.acceptsUnread(), options.onlySearch(), true), threads);
+        model, new Options(name(), options.acceptsUnread(), options.onlySearch(), true), threads);
   }
 
   /** A copy that checks several objects at the same time; the result is the same. */
   public Linearizability onThreads(int number) {
     return new Linearizability(model, options, number);
+  }
+
+  /** A copy whose verdicts have another name, for a checker that is built on this one. */
+  public Linearizability named(String name) {
+    return new Linearizability(
+        model,
+        new Options(name, options.acceptsUnread(), options.onlySearch(), options.brief()),
+        threads);
   }
 
   /** A copy for another model. */
@@ -95,19 +104,19 @@ public final class Linearizability implements Checker {
 
   @Override
   public String name() {
-    return NAME;
+    return options.name();
   }
 
   /** Checks each object separately, and returns one result for each. */
   @Override
   public Verdict check(Columns columns, Budget budget) {
     if (columns.keys() == 0 && options.acceptsUnread() && !columns.isEmpty()) {
-      return Verdict.valid(NAME);
+      return Verdict.valid(name());
     }
     CallsByObject layout = new CallsByObject(model, columns);
     return ModelTrust.confirm(
         model,
-        Verdict.of(NAME, new ObjectCheckScheduler(layout, budget, threads, options).check()));
+        Verdict.of(name(), new ObjectCheckScheduler(layout, budget, threads, options).check()));
   }
 
   /**

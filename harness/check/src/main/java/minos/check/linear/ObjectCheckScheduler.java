@@ -94,7 +94,7 @@ final class ObjectCheckScheduler {
 
   private void check(int object, long nanos, long bytes) {
     Object key = columns.keyAt(object);
-    String name = key == null ? Linearizability.NAME : Linearizability.NAME + " key " + key;
+    String name = key == null ? options.name() : options.name() + " key " + key;
     SearchBudget searchBudget = new SearchBudget(nanos, budget, bytes);
     try {
       verdicts[object] = new ObjectCheck(layout, object, searchBudget, options).check(name);

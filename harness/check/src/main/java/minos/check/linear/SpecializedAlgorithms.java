@@ -1,6 +1,8 @@
 package minos.check.linear;
 
 import java.util.Optional;
+import java.util.function.Function;
+import minos.check.calls.Calls;
 import minos.check.calls.CallsByObject;
 import minos.check.special.SpecializedAlgorithm;
 import minos.check.special.collection.AppendOnlyListAlgorithm;
@@ -13,6 +15,7 @@ import minos.model.Counter;
 import minos.model.FifoQueue;
 import minos.model.GrowOnlySet;
 import minos.model.ListAppend;
+import minos.model.Model;
 import minos.model.PriorityQueue;
 import minos.model.Stack;
 
@@ -22,16 +25,37 @@ public final class SpecializedAlgorithms {
 
   /** Returns the algorithm; empty if there is none, or if the calls do not meet its conditions. */
   public static Optional<SpecializedAlgorithm> of(CallsByObject layout, int key) {
-    return switch (layout.model()) {
-      case FifoQueue queue -> FifoQueueAlgorithm.of(layout.callsWithoutUnknown(key, ""));
-      case Stack stack -> StackAlgorithm.of(layout.callsWithoutUnknown(key, ""));
-      case PriorityQueue queue -> PriorityQueueAlgorithm.of(layout.callsWithoutUnknown(key, ""));
-      case GrowOnlySet set -> GrowOnlySetAlgorithm.of(layout.callsWithoutUnknown(key, "read"));
-      case ListAppend list -> AppendOnlyListAlgorithm.of(layout.callsWithoutUnknown(key, "read"));
+    return factory(layout.model()).flatMap(factory -> factory.create(layout, key));
+  }
+
+  /** Whether a model has an algorithm, whatever the calls are. */
+  public static boolean existsFor(Model<?> model) {
+    return factory(model).isPresent();
+  }
+
+  private interface Factory {
+    Optional<SpecializedAlgorithm> create(CallsByObject layout, int key);
+  }
+
+  private static Optional<Factory> factory(Model<?> model) {
+    return switch (model) {
+      case FifoQueue queue -> factory("", FifoQueueAlgorithm::of);
+      case Stack stack -> factory("", StackAlgorithm::of);
+      case PriorityQueue queue -> factory("", PriorityQueueAlgorithm::of);
+      case GrowOnlySet set -> factory("read", GrowOnlySetAlgorithm::of);
+      case ListAppend list -> factory("read", AppendOnlyListAlgorithm::of);
       case Counter counter ->
-          FixedIncrementCounterAlgorithm.of(
-              layout.callsWithoutUnknown(key, "read"), counter.initialCount());
+          factory(
+              "read", calls -> FixedIncrementCounterAlgorithm.of(calls, counter.initialCount()));
       default -> Optional.empty();
     };
+  }
+
+  /**
+   * @param read the operation that is left out if its outcome is unknown; empty if there is none
+   */
+  private static Optional<Factory> factory(
+      String read, Function<Calls, Optional<SpecializedAlgorithm>> algorithm) {
+    return Optional.of((layout, key) -> algorithm.apply(layout.callsWithoutUnknown(key, read)));
   }
 }

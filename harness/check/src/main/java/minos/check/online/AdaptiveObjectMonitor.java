@@ -7,18 +7,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import minos.check.Budget;
+import minos.check.linear.SpecializedAlgorithms;
 import minos.check.search.SearchBudget;
 import minos.history.Op;
 import minos.history.Operation;
-import minos.model.Counter;
 import minos.model.Elements;
-import minos.model.FifoQueue;
-import minos.model.GrowOnlySet;
-import minos.model.ListAppend;
 import minos.model.Model;
 import minos.model.OneValue;
-import minos.model.PriorityQueue;
-import minos.model.Stack;
 
 /**
  * Checks one object while operations arrive, with the best method for it: {@link
@@ -78,13 +73,7 @@ final class AdaptiveObjectMonitor implements ObjectMonitor {
   }
 
   private static boolean hasOwnAlgorithm(Model<?> model) {
-    return model instanceof Elements
-        || model instanceof FifoQueue
-        || model instanceof GrowOnlySet
-        || model instanceof ListAppend
-        || model instanceof Counter
-        || model instanceof Stack
-        || model instanceof PriorityQueue;
+    return model instanceof Elements || SpecializedAlgorithms.existsFor(model);
   }
 
   private RecheckingObjectMonitor gathered() {

@@ -29,10 +29,14 @@ public final class BoundedStaleness implements Checker {
   private final Model<?> model;
 
   private BoundedStaleness(
-      String name, String allowance, Checker linear, Optional<Duration> age, Model<?> model) {
+      String name,
+      String allowance,
+      Linearizability linear,
+      Optional<Duration> age,
+      Model<?> model) {
     this.name = name;
     this.allowance = allowance;
-    this.linear = linear;
+    this.linear = linear.named(name);
     this.age = age;
     this.model = model;
   }
@@ -70,7 +74,7 @@ public final class BoundedStaleness implements Checker {
   @Override
   public Verdict check(Columns history, Budget budget) {
     if (age.isEmpty()) {
-      return renamed(ModelTrust.confirm(model, linear.check(history, budget)));
+      return withAllowance(ModelTrust.confirm(model, linear.check(history, budget)));
     }
     if (history.events() > 0 && history.time(0) == history.time(history.events() - 1)) {
       return Verdict.unknown(name, "Not checked: the history has no times.");
@@ -79,31 +83,30 @@ public final class BoundedStaleness implements Checker {
       IntPredicate isRead =
           op -> history.isOk(op) && model.onlyReads(CallsByObject.call(history, op));
       Columns older = history.withEarlierBegins(isRead, age.get().toNanos());
-      return renamed(linear.check(older, budget));
+      return withAllowance(linear.check(older, budget));
     } catch (IllegalArgumentException e) {
       return Verdict.unknown(name, "Not checked: %s.".formatted(e.getMessage()));
     }
   }
 
-  private Verdict renamed(Verdict verdict) {
-    List<String> reasons = verdict.reasons().stream().map(this::allowing).toList();
-    List<Verdict> parts = verdict.parts().stream().map(this::renamed).toList();
-    Optional<Counterexample> found = verdict.counterexample().map(this::allowing);
-    String as = verdict.checker().replaceFirst("linearizable", name);
-    return new Verdict(verdict.validity(), as, reasons, parts, found);
+  /** Adds to each reason that stale reads were allowed. */
+  private Verdict withAllowance(Verdict verdict) {
+    if (!verdict.parts().isEmpty()) {
+      return Verdict.of(name, verdict.parts().stream().map(this::withAllowance).toList());
+    }
+    return new Verdict(
+        verdict.validity(),
+        verdict.checker(),
+        verdict.reasons().stream().map(reason -> allowance + reason).toList(),
+        List.of(),
+        verdict.counterexample().map(this::withAllowance));
   }
 
-  private Counterexample allowing(Counterexample example) {
+  private Counterexample withAllowance(Counterexample example) {
     return new Counterexample(
         example.refused(),
         example.possible(),
         new Certificate.Told(
-            "too old a read", example.certificate().operations(), allowing(example.sentence())));
-  }
-
-  private String allowing(String reason) {
-    return reason.startsWith("linearizable key")
-        ? reason.replaceFirst("linearizable (key [^:]*: )", name + " $1" + allowance)
-        : allowance + reason;
+            "too old a read", example.certificate().operations(), allowance + example.sentence()));
   }
 }

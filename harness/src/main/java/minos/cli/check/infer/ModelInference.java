@@ -26,6 +26,7 @@ import minos.model.Mutex;
 import minos.model.OldValueStore;
 import minos.model.OneValue;
 import minos.model.PriorityQueue;
+import minos.model.UnknownOperationException;
 import minos.model.VersionedKeyValue;
 import minos.model.VersionedRegister;
 import org.jspecify.annotations.Nullable;
@@ -186,24 +187,24 @@ public final class ModelInference {
             .orElseThrow();
     String names =
         guess.calls.stream().map(Call::f).distinct().sorted().collect(Collectors.joining(", "));
-    Optional<String> shape =
+    Optional<RuntimeException> shape =
         guess.calls.stream().anyMatch(call -> isUnknownName(nearest, call))
             ? Optional.empty()
             : guess.calls.stream().flatMap(call -> objection(nearest, call).stream()).findFirst();
     return shape
         .map(why ->
             "no model fits the values of its operations (%s); the nearest is %s, but %.200s"
-                .formatted(names, nearest.name(), why))
+                .formatted(names, nearest.name(), why.getMessage()))
         .orElse(
             ("no model supports all of its operations (%s); see minos list, and map other names"
-                 + " with --fields, such as enqueue=offer, or use a --consistency or --checks that"
-                 + " needs no model")
+                    + " with --fields, such as enqueue=offer, or use a --consistency or --checks that"
+                    + " needs no model")
                 .formatted(names));
   }
 
   private static boolean isUnknownName(Model<?> model, Call call) {
     Call bare = new Call(call.f(), 1L, false, null);
-    return objection(model, bare).filter(why -> why.endsWith(", not " + call.f())).isPresent();
+    return objection(model, bare).filter(UnknownOperationException.class::isInstance).isPresent();
   }
 
   private boolean fits(Class<?> kind) {
@@ -265,12 +266,12 @@ public final class ModelInference {
     return calls.stream().allMatch(call -> objection(model, call).isEmpty());
   }
 
-  private static <S> Optional<String> objection(Model<S> model, Call call) {
+  private static <S> Optional<RuntimeException> objection(Model<S> model, Call call) {
     try {
       model.step(model.initial(), call);
       return Optional.empty();
     } catch (IllegalArgumentException | ArithmeticException e) {
-      return Optional.of(String.valueOf(e.getMessage()));
+      return Optional.of(e);
     }
   }
 }
