@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import minos.check.StoreFailure;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.linear.Linearizability;
@@ -17,7 +16,6 @@ import minos.check.online.LinearizabilityViolation;
 import minos.cluster.Capability;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
-import minos.cluster.Sighting;
 import minos.cluster.UnexpectedReplyException;
 import minos.fault.FaultRecord;
 import minos.fault.NamedFaults;
@@ -30,10 +28,11 @@ import minos.results.logs.NodeEventReader;
 import minos.run.Coverage;
 import minos.run.RunPlan;
 import minos.run.RunResult;
-import minos.run.loop.FinalRequestCheck;
-import minos.run.loop.Runner;
+import minos.run.loop.ClusterRun;
+import minos.run.loop.ClusterRun.FinalCheck;
 import minos.run.trust.AvailabilityCheck;
 import minos.run.trust.NotTestedFinder;
+import minos.run.trust.RunFindings;
 import minos.run.trust.RunTrustCheck;
 import minos.time.Time;
 import minos.time.WallClock;
@@ -48,17 +47,13 @@ final class LoadPhase {
    */
   private static final Duration LIVE_REST = Duration.ofSeconds(10);
 
-  /** In simulated time, as in a hunt. */
-  private static final Duration SETTLE_LIMIT = Duration.ofSeconds(10);
-
-  private static final String INVARIANTS = "invariants";
-
   private static final MinosLog LOG = MinosLog.of(LoadPhase.class);
 
   private final RunRequest request;
   private final RunListener listener;
   private final SecretMasker secrets;
-  private final AtomicReference<Optional<Runner>> runner = new AtomicReference<>(Optional.empty());
+  private final AtomicReference<Optional<ClusterRun>> runner =
+      new AtomicReference<>(Optional.empty());
   private volatile boolean stopAsked;
 
   /**
@@ -83,7 +78,7 @@ final class LoadPhase {
   /** Ends the load soon, or as soon as it begins. Thread-safe. */
   void stop() {
     stopAsked = true;
-    runner.get().ifPresent(Runner::stop);
+    runner.get().ifPresent(ClusterRun::stop);
   }
 
   /**
@@ -112,27 +107,21 @@ final class LoadPhase {
           new NotTestedFinder(request.run(), request.run().support(cluster.lacks()), plan.faults());
       NotTestedText.sentences(finder.requiredButImpossible())
           .forEach(why -> listener.warning(secrets.mask("this run cannot pass. " + why)));
-      Runner active = runner(plan, cluster, time, sink, journal, live);
+      ClusterRun active = runner(plan, cluster, time, sink, journal, live);
       RunInfo begun = withStartTime(info, active);
       runner.set(Optional.of(active));
       if (stopAsked) {
         active.stop();
       }
       listener.phase("running");
-      RunResult loaded = active.run();
-      RunResult result =
-          new FinalRequestCheck(cluster, time, plan, () -> stopAsked)
-              .complete(loaded, active.unusedLoad());
+      RunFindings findings = active.run(request.run(), finalCheck());
+      RunResult result = findings.result();
       live.ifPresent(LiveChecker::close);
       List<NotTested> notTested =
           finder.after(result).stream().map(entry -> entry.mapTexts(secrets::mask)).toList();
       Verdict trust =
           RunTrustCheck.requiring(
-              request.checksInvariants()
-                  ? withInvariants(cluster, result)
-                  : RunTrustCheck.of(result),
-              notTested,
-              result.stopped());
+              findings.verdict(request.checksInvariants()), notTested, result.stopped());
       Verdict runVerdict =
           cluster
               .foreignCall()
@@ -143,7 +132,7 @@ final class LoadPhase {
               .withMessages(cluster.messages())
               .withFlawDeviations(cluster.flawDeviations())
               .withLoad(result.phases().getFirst().endNanos()),
-          secrets.mask(stopped(withAvailability(runVerdict, result), live)),
+          secrets.mask(withStopReason(withAvailability(runVerdict, result), result, live)),
           result.faults().stream().map(secrets::mask).toList(),
           result.operations().coverage().with(notTested),
           live);
@@ -172,7 +161,7 @@ final class LoadPhase {
     }
   }
 
-  private Runner runner(
+  private ClusterRun runner(
       RunPlan plan,
       Cluster cluster,
       Time time,
@@ -180,7 +169,7 @@ final class LoadPhase {
       ActiveFaultJournal journal,
       Optional<LiveChecker> live) {
     Consumer<Op> taker = live.<Consumer<Op>>map(sink::andThen).orElse(sink);
-    return new Runner(
+    return new ClusterRun(
         plan,
         cluster,
         time,
@@ -189,7 +178,7 @@ final class LoadPhase {
         status -> {
           live.ifPresent(checker -> listener.checked(checker.progress()));
           listener.status(status);
-          stopIfExtinct(cluster);
+          stopIfAllNodesExited(cluster);
         });
   }
 
@@ -197,7 +186,7 @@ final class LoadPhase {
    * Ends the run if all nodes have exited for good: clients would only wait for timeouts, and final
    * reads would be repeated in vain.
    */
-  private void stopIfExtinct(Cluster cluster) {
+  private void stopIfAllNodesExited(Cluster cluster) {
     if (!stopAsked && cluster.isExtinct()) {
       listener.notice("ending the run: all nodes have exited");
       stop();
@@ -223,59 +212,24 @@ final class LoadPhase {
     LOG.info("{}", found.sentence());
     if (request.failFast()) {
       listener.notice("stopping at " + found.seen() + ": " + found.sentence());
-      runner.get().ifPresent(Runner::stop);
+      runner.get().ifPresent(ClusterRun::stop);
     }
   }
 
   /**
-   * Makes the verdict invalid if the nodes broke an invariant or ended by themselves, which clients
-   * may not notice.
+   * A simulated run that searches for bugs of the nodes, or repeats one, ends like a trial of a
+   * hunt. Other runs lose no nodes at their end: a user's store need not tolerate that.
    */
-  private Verdict withInvariants(Cluster cluster, RunResult result) {
-    Verdict honest = RunTrustCheck.of(result);
-    Optional<Verdict> broken =
-        cluster
-            .sighting()
-            .map(Sighting::sentence)
-            .or(() -> unrest(cluster, result))
-            .map(why -> Verdict.invalid(INVARIANTS, why));
-    return broken.isEmpty() && result.servers().deaths().isEmpty()
-        ? honest
-        : new Verdict(
-            Validity.INVALID,
-            RunVerdicts.RUN,
-            Stream.concat(
-                    broken.stream().flatMap(it -> it.reasons().stream()), honest.reasons().stream())
-                .toList(),
-            Stream.concat(broken.stream(), honest.parts().stream().map(LoadPhase::withoutExcuse))
-                .toList());
-  }
-
-  /**
-   * Why the nodes of a user's store do not settle after a complete run; a node that stays behind is
-   * invisible to clients.
-   */
-  private Optional<String> unrest(Cluster cluster, RunResult result) {
-    boolean shouldSettle =
-        request.system().simulatesForeignCode()
-            && !result.stopped()
-            && result.servers().deaths().isEmpty()
-            && result.faults().stream().allMatch(fault -> fault.healed() || fault.hitNobody());
-    return !shouldSettle || cluster.await(SETTLE_LIMIT, () -> cluster.unrest().isEmpty())
-        ? Optional.empty()
-        : cluster
-            .unrest()
-            .map(why ->
-                "The nodes have not settled %d s after the final reads: %s."
-                    .formatted(SETTLE_LIMIT.toSeconds(), why));
-  }
-
-  /** Makes a part of the verdict invalid if it reports that a server failed. */
-  private static Verdict withoutExcuse(Verdict part) {
-    return StoreFailure.in(part)
-        .filter(failure -> failure == StoreFailure.SERVER_FAILED)
-        .map(failure -> failure.verdict(Validity.INVALID, part.checker(), part.reasons()))
-        .orElse(part);
+  private FinalCheck finalCheck() {
+    boolean searchesBugs =
+        request.modes().contains(RunRequest.Mode.CHECK_INVARIANTS)
+            || request.test().deployment().swarm();
+    if (searchesBugs && request.test().isSimulated()) {
+      return FinalCheck.LIVENESS;
+    }
+    return request.system().simulatesForeignCode()
+        ? FinalCheck.REQUESTS_AND_SETTLING
+        : FinalCheck.REQUESTS;
   }
 
   /** Makes the verdict invalid if fewer operations succeeded than the test requires. */
@@ -296,22 +250,11 @@ final class LoadPhase {
         .orElse(runVerdict);
   }
 
-  private Verdict stopped(Verdict runVerdict, Optional<LiveChecker> live) {
-    Optional<String> why =
-        live.flatMap(LiveChecker::violation)
-            .filter(found -> request.failFast())
-            .map(found ->
-                "%s at %s. %s".formatted(RunTrustCheck.STOPPED, found.seen(), found.sentence()));
-    return why.map(reason ->
-            new Verdict(
-                runVerdict.validity().and(Validity.UNKNOWN),
-                RunVerdicts.RUN,
-                Stream.concat(
-                        Stream.of(reason),
-                        runVerdict.reasons().stream()
-                            .filter(other -> !other.startsWith(RunTrustCheck.STOPPED)))
-                    .toList(),
-                runVerdict.parts()))
+  /** Names the violation at which {@code --fail-fast} has stopped the run, if it has. */
+  private Verdict withStopReason(Verdict runVerdict, RunResult result, Optional<LiveChecker> live) {
+    return live.flatMap(LiveChecker::violation)
+        .filter(found -> request.failFast())
+        .map(found -> RunTrustCheck.stoppedAt(runVerdict, result, found.seen(), found.sentence()))
         .orElse(runVerdict);
   }
 
@@ -319,7 +262,7 @@ final class LoadPhase {
    * Adds the start time, unless the run is simulated; with it, timestamps of the nodes are
    * converted to times in the run.
    */
-  private RunInfo withStartTime(RunInfo info, Runner active) {
+  private RunInfo withStartTime(RunInfo info, ClusterRun active) {
     Instant began = WallClock.system().now().minusNanos(active.nanos());
     return request.test().isSimulated() ? info : info.with(NodeEventReader.BEGAN, began.toString());
   }

@@ -20,15 +20,16 @@ import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.UnexpectedReplyException;
+import minos.fault.inject.ActiveFaultJournal;
 import minos.history.History;
 import minos.history.Op;
-import minos.run.RunResult;
 import minos.run.RunnableTest;
 import minos.run.Test;
 import minos.run.Workload;
+import minos.run.loop.ClusterRun;
+import minos.run.loop.ClusterRun.FinalCheck;
 import minos.run.loop.RunAbortedException;
-import minos.run.loop.Runner;
-import minos.run.trust.RunTrustCheck;
+import minos.run.trust.RunFindings;
 import minos.time.CpuTime;
 import minos.time.RealTime;
 import minos.time.Time;
@@ -116,37 +117,25 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
     List<Op> history = new ArrayList<>();
     try (Cluster cluster = system.start(setup, time)) {
 
-      Runner runner =
-          new Runner(run.plan(cluster), cluster, time, history::add, status -> requireTime(isOver));
-      RunResult result = runner.run();
-      long ended = time.nanos();
+      ClusterRun active =
+          new ClusterRun(
+              run.plan(cluster),
+              cluster,
+              time,
+              history::add,
+              ActiveFaultJournal.NONE,
+              status -> requireTime(isOver));
+      RunFindings findings =
+          active.run(
+              run,
+              detectors.contains(BugDetector.LIVENESS) ? FinalCheck.LIVENESS : FinalCheck.NONE);
 
       Verdict ofHistory = check(run.checker(), history);
-      Map<BugDetector, Detection> seen = new EnumMap<>(BugDetector.class);
-      if (ofHistory.validity() == Validity.INVALID) {
-        seen.put(BugDetector.HISTORY, new Detection(ended, "the history violates its model"));
-      }
-      if (!result.servers().deaths().isEmpty()) {
-        seen.put(
-            BugDetector.NODE,
-            new Detection(
-                cluster.firstDeath().orElse(ended), result.servers().deaths().getFirst()));
-      }
       requireTime(isOver);
-      if (detectors.contains(BugDetector.LIVENESS)) {
-        new ClusterRecoveryCheck(cluster, workload, test.clients().options(test.seed()))
-            .violation(result)
-            .ifPresent(why -> seen.put(BugDetector.LIVENESS, new Detection(ended, why)));
-      }
-      cluster
-          .sighting()
-          .ifPresent(sighting ->
-              seen.put(
-                  BugDetector.INVARIANT,
-                  new Detection(sighting.nanos(), sighting.property() + ": " + sighting.what())));
+      Map<BugDetector, Detection> seen = detections(ofHistory, findings, cluster);
       seen.keySet().retainAll(detectors);
       Optional<String> doubt =
-          seen.isEmpty() ? doubt(ofHistory, RunTrustCheck.of(result)) : Optional.empty();
+          seen.isEmpty() ? doubt(ofHistory, findings.verdict(false)) : Optional.empty();
       return new Outcome(
           seen, doubt, cluster.flawDeviations(), time.nanos(), CpuTime.nanos() - begun);
     } catch (UnexpectedReplyException e) {
@@ -162,6 +151,30 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
           time.nanos(),
           CpuTime.nanos() - begun);
     }
+  }
+
+  private static Map<BugDetector, Detection> detections(
+      Verdict ofHistory, RunFindings findings, Cluster cluster) {
+    long ended = findings.endNanos();
+    Map<BugDetector, Detection> seen = new EnumMap<>(BugDetector.class);
+    if (ofHistory.validity() == Validity.INVALID) {
+      seen.put(BugDetector.HISTORY, new Detection(ended, "the history violates its model"));
+    }
+    List<String> deaths = findings.result().servers().deaths();
+    if (!deaths.isEmpty()) {
+      seen.put(
+          BugDetector.NODE, new Detection(cluster.firstDeath().orElse(ended), deaths.getFirst()));
+    }
+    findings
+        .livenessFailure()
+        .ifPresent(why -> seen.put(BugDetector.LIVENESS, new Detection(ended, why)));
+    findings
+        .brokenInvariant()
+        .ifPresent(it ->
+            seen.put(
+                BugDetector.INVARIANT,
+                new Detection(it.nanos(), it.property() + ": " + it.what())));
+    return seen;
   }
 
   private static Optional<String> doubt(Verdict ofHistory, Verdict ofRun) {

@@ -54,7 +54,7 @@ public record FailureReproducer(
       SystemUnderTest system,
       BooleanSupplier isOver) {
     RunSchedule asking = RunSchedule.of(test, history, faults, true);
-    // Liveness comes last: it is checked only after the run, so a replay does not show it.
+    // Liveness comes last: its check kills nodes, which the other detectors must not depend on.
     Set<BugDetector> during = EnumSet.complementOf(EnumSet.of(BugDetector.LIVENESS));
     Map<BugDetector, Trial.Detection> early =
         detections(asking, test, workload, system, during, isOver);

@@ -20,6 +20,9 @@ import minos.generate.Generators;
 import minos.history.Op;
 import minos.run.NodeSwitches;
 import minos.run.RunPlan;
+import minos.run.readback.ChangedObjects;
+import minos.run.readback.ObjectReads;
+import minos.run.readback.ReadBackRounds;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 

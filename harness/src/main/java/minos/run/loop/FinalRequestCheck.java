@@ -28,8 +28,7 @@ import minos.time.Time;
  *
  * @param isStopped whether to end early, because the user has stopped the run
  */
-public record FinalRequestCheck(
-    Cluster cluster, Time time, RunPlan plan, BooleanSupplier isStopped) {
+record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSupplier isStopped) {
   private static final Duration RETRY = Duration.ofMillis(200);
 
   /**
@@ -52,7 +51,7 @@ public record FinalRequestCheck(
    * @param unused see {@link Runner#unusedLoad()}. Each attempt takes a new operation from it,
    *     since a store may refuse to add the same element twice
    */
-  public RunResult complete(RunResult result, Generator unused) {
+  RunResult complete(RunResult result, Generator unused) {
     RunResult.Recovery recovery = result.recovery();
     boolean isServed = recovery.reads().succeeded() > 0 && recovery.reads().missing().isEmpty();
     if (!isServed || plan.operations().script().isPresent()) {

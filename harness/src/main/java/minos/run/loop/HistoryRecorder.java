@@ -11,6 +11,7 @@ import minos.history.Op;
 import minos.run.Coverage;
 import minos.run.OperationEffect;
 import minos.run.RunResult;
+import minos.run.readback.ChangedObjects;
 import minos.time.Time;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;

@@ -49,14 +49,14 @@ public final class Runner {
   private final LeaderRecorder leaders;
   private final Ticks ticks = new Ticks();
   private final List<RunResult.Span> phases = new ArrayList<>();
-  private Generator lastReads = Generators.nothing();
+  private Generator loadFinalReads = Generators.nothing();
   private Generator unusedLoad = Generators.nothing();
   private Optional<FinalReadRunner> finalReads = Optional.empty();
   private Phase phase = Phase.LOAD;
   private long phaseBegan;
 
-  private long endedASecondAgo;
-  private long endedLastSecond;
+  private long completedBeforeLastSecond;
+  private long completedInLastSecond;
   private volatile boolean stopAsked;
 
   /** Creates a run whose cluster ends with this process, so that its faults need no journal. */
@@ -149,7 +149,7 @@ public final class Runner {
   private GeneratedOperationStarter generatedLoad() {
     GeneratedOperationStarter generated =
         new GeneratedOperationStarter(
-            plan.operations().load(), processes, time, recorder, (asked, said) -> {});
+            plan.operations().load(), processes, time, recorder, (request, response) -> {});
     return plan.clients().areRouted()
         ? generated
             .keeping(processes.reserve())
@@ -185,7 +185,7 @@ public final class Runner {
   }
 
   /** The operations that the load would have continued with; no client has used their values. */
-  public Generator unusedLoad() {
+  Generator unusedLoad() {
     return unusedLoad;
   }
 
@@ -209,7 +209,7 @@ public final class Runner {
       case LOAD -> {
         if (stopAsked || isLoadOver()) {
           unusedLoad = load.unused();
-          lastReads = load.stop();
+          loadFinalReads = load.stop();
           faults.stop();
           enter(Phase.DRAIN);
         }
@@ -239,18 +239,19 @@ public final class Runner {
 
   private boolean isLoadOver() {
     boolean scripted = plan.operations().script().isPresent() || plan.faults().script().isPresent();
-    boolean faultsToCome = scripted && !faults.isOver();
+    boolean faultsPending = scripted && !faults.isOver();
     long planned = plan.time().toNanos();
-    long beyond = recorder.nanos() - planned;
-    return beyond >= EXTRA_NANOS_MAX
-        || (beyond >= 0 && !faults.needsMoreLoad(planned, beyond))
-        || (load.isEmpty() && processes.open() == 0 && !faultsToCome);
+    long overtime = recorder.nanos() - planned;
+    return overtime >= EXTRA_NANOS_MAX
+        || (overtime >= 0 && !faults.needsMoreLoad(planned, overtime))
+        || (load.isEmpty() && processes.open() == 0 && !faultsPending);
   }
 
   private void beginFinalReads() {
-
     Generator last =
-        plan.clients().areRouted() ? NodeSwitches.atEachNode(nodes, lastReads) : lastReads;
+        plan.clients().areRouted()
+            ? NodeSwitches.atEachNode(nodes, loadFinalReads)
+            : loadFinalReads;
     Generator all = Generators.sequence(plan.operations().finalReads(), last);
     FinalReadRunner reads =
         new FinalReadRunner(all, plan, processes, time, recorder, cluster.takeover());
@@ -263,7 +264,7 @@ public final class Runner {
     phases.add(new RunResult.Span(phase, phaseBegan, now));
     phase = next;
     phaseBegan = now;
-    tellStatus();
+    reportStatus();
   }
 
   /** Runs every 100 ms, so that a phase ends even if no other task wakes the loop. */
@@ -276,9 +277,9 @@ public final class Runner {
           reads -> reads.finishWithin(plan.limits().recoveryWhenStopped().toNanos()));
     }
     if (ticks.beginsSecond(recorder.nanos())) {
-      endedLastSecond = recorder.ended() - endedASecondAgo;
-      endedASecondAgo = recorder.ended();
-      tellStatus();
+      completedInLastSecond = recorder.ended() - completedBeforeLastSecond;
+      completedBeforeLastSecond = recorder.ended();
+      reportStatus();
       leaders.read();
       clocks.read();
     } else {
@@ -287,13 +288,13 @@ public final class Runner {
     time.after(ticks.awaitNext(recorder.nanos()), this::tick);
   }
 
-  private void tellStatus() {
+  private void reportStatus() {
     listener.accept(
         new RunStatus(
             phase,
             recorder.nanos(),
             recorder.counts(),
-            endedLastSecond,
+            completedInLastSecond,
             nemesis.inForce(),
             leaders.current()));
   }
@@ -339,11 +340,11 @@ public final class Runner {
   }
 
   /** What each node answered to final reads, or its state if it is not running. */
-  private Map<String, String> answers(Map<String, String> toReads) {
-    String otherwise = toReads.isEmpty() ? "running" : "no answer";
+  private Map<String, String> answers(Map<String, String> byNode) {
+    String otherwise = byNode.isEmpty() ? "running" : "no answer";
     Map<String, String> answers = new LinkedHashMap<>();
     for (Node node : cluster.nodes()) {
-      answers.put(node.name(), state(node).orElse(toReads.getOrDefault(node.name(), otherwise)));
+      answers.put(node.name(), state(node).orElse(byNode.getOrDefault(node.name(), otherwise)));
     }
     return answers;
   }

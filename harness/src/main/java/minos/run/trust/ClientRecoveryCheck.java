@@ -129,7 +129,7 @@ public final class ClientRecoveryCheck {
                 : String.join(" and ", change.leaders()) + " began to lead");
   }
 
-  private static String listed(List<Invocation> reads) {
+  static String listed(List<Invocation> reads) {
     String some =
         reads.stream().limit(NAMED_MAX).map(ClientRecoveryCheck::described).collect(joining(", "));
     return reads.size() <= NAMED_MAX ? some : some + " and " + (reads.size() - NAMED_MAX) + " more";

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 import minos.check.StoreFailure;
 import minos.check.Validity;
@@ -19,8 +20,6 @@ import minos.untested.NotTestedText;
  * nodes did not serve clients, its result is unknown instead of valid.
  */
 public final class RunTrustCheck {
-  /** How the reason begins that a run is incomplete. */
-  public static final String STOPPED = "The run was stopped";
 
   private static final double NANOS_PER_SECOND = 1e9;
   private static final String FAULTS = "faults";
@@ -148,13 +147,28 @@ public final class RunTrustCheck {
             .tooFew(result.recovery().reads().succeeded(), " under load")
             .map(List::of)
             .orElseGet(() -> Stream.concat(neverSucceeded(result), stalls(result)).toList());
-    if (!result.stopped() || result.recovery().extinct()) {
-      return reasons;
-    }
-    String stopped =
-        "%s after %s, before it was complete."
-            .formatted(STOPPED, seconds(result.phases().getFirst().endNanos()));
-    return Stream.concat(reasons.stream(), Stream.of(stopped)).toList();
+    return Stream.concat(reasons.stream(), stopReason(result).stream()).toList();
+  }
+
+  private static Optional<String> stopReason(RunResult result) {
+    return result.stopped() && !result.recovery().extinct()
+        ? Optional.of(
+            "The run was stopped after %s, before it was complete."
+                .formatted(seconds(result.phases().getFirst().endNanos())))
+        : Optional.empty();
+  }
+
+  /**
+   * A copy of the verdict on a run that first says why it was stopped, instead of only that it was.
+   *
+   * @param cause a sentence
+   */
+  public static Verdict stoppedAt(Verdict trust, RunResult result, String when, String cause) {
+    List<String> reasons = new ArrayList<>(trust.reasons());
+    stopReason(result).ifPresent(reasons::remove);
+    reasons.addFirst("The run was stopped at %s. %s".formatted(when, cause));
+    return new Verdict(
+        trust.validity().and(Validity.UNKNOWN), trust.checker(), reasons, trust.parts());
   }
 
   private static Stream<String> neverSucceeded(RunResult result) {

@@ -1,4 +1,4 @@
-package minos.run.loop;
+package minos.run.readback;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ import minos.run.NodeSwitches;
  * round gets one read in the next, and none after a while: it may be a follower that refuses all
  * reads, and thousands of refusals would only fill the history.
  */
-final class ReadBackRounds {
+public final class ReadBackRounds {
   /** Small enough that a node which begins to hang costs only a few timeouts. */
   private static final int READS_PER_NODE = 60;
 
@@ -41,7 +41,7 @@ final class ReadBackRounds {
   /**
    * @param answered nodes that have answered one of the workload's own final reads
    */
-  ReadBackRounds(
+  public ReadBackRounds(
       Collection<String> names,
       Set<String> answered,
       Function<String, Stream<Invocation>> reads,
@@ -59,12 +59,12 @@ final class ReadBackRounds {
   }
 
   /** Whether a node is worth asking at once; if not, the next round should follow a pause. */
-  boolean isFlowing() {
+  public boolean isFlowing() {
     return nodes.values().stream().anyMatch(node -> node.answeredLastRound && !node.left.isEmpty());
   }
 
   /** The reads of the next round; empty if all are done, or their nodes are given up. */
-  List<Invocation> next(long nanos) {
+  public List<Invocation> next(long nanos) {
     boolean severalAnswer = nodes.values().stream().filter(node -> node.hasAnswered).count() > 1;
     long patience = severalAnswer ? takeoverNanos : SHORT_WAIT_NANOS;
     List<Invocation> round = new ArrayList<>();
@@ -82,7 +82,7 @@ final class ReadBackRounds {
     return round;
   }
 
-  void ended(Invocation read, Op.Type outcome, long nanos) {
+  public void ended(Invocation read, Op.Type outcome, long nanos) {
     NodeReads node = Objects.requireNonNull(nodes.get(read.extra().get(Client.CONTINUE_AT)));
     if (outcome == Op.Type.OK) {
       node.lastSuccessNanos = nanos;

@@ -1,4 +1,4 @@
-package minos.hunt;
+package minos.run.trust;
 
 import java.time.Duration;
 import java.util.HashSet;
@@ -21,9 +21,9 @@ import minos.run.Workload;
  * Checks that a cluster recovers after all faults were healed and clients are idle: first with all
  * nodes, then with only a majority of them.
  */
-record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.Options options) {
+public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.Options options) {
   /** Virtual time in which nodes must settle: several election timeouts and a snapshot. */
-  private static final Duration REST = Duration.ofSeconds(10);
+  private static final Duration SETTLE_LIMIT = Duration.ofSeconds(10);
 
   /**
    * The time limit for a response; enough for several messages, and for a request to a node that
@@ -43,24 +43,41 @@ record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.Options
    * @param result of the run that has just ended
    * @return what is wrong; empty if nothing is
    */
-  Optional<String> violation(RunResult result) {
+  public Optional<String> violation(RunResult result) {
     if (!result.recovery().reads().missing().isEmpty()) {
-      return Optional.of("no response after healing: " + result.recovery().reads().missing());
+      return Optional.of(
+          "no response after healing: "
+              + ClientRecoveryCheck.listed(result.recovery().reads().missing()));
     }
     Optional<String> wrong = unrest().or(this::unansweredOperation);
     if (wrong.isPresent()) {
       return wrong;
     }
     try {
-      killSome();
+      killMinority();
     } catch (FaultNotInjected e) {
       return Optional.of("after healing: " + e.getMessage());
     }
     return unrest().map(why -> "with a minority down: " + why);
   }
 
+  /**
+   * Checks only that the nodes settle; a node that stays behind is invisible to clients.
+   *
+   * @return a sentence; empty if they do, or if a crash or a fault that is left may prevent it
+   */
+  public Optional<String> unsettled(RunResult result) {
+    boolean shouldSettle =
+        result.servers().deaths().isEmpty()
+            && result.faults().stream().allMatch(fault -> fault.healed() || fault.hitNobody());
+    return (shouldSettle ? unrest() : Optional.<String>empty())
+        .map(why ->
+            "The nodes have not settled %d s after the final reads: %s."
+                .formatted(SETTLE_LIMIT.toSeconds(), why));
+  }
+
   private Optional<String> unrest() {
-    return cluster.await(REST, () -> cluster.unrest().isEmpty())
+    return cluster.await(SETTLE_LIMIT, () -> cluster.unrest().isEmpty())
         ? Optional.empty()
         : cluster.unrest();
   }
@@ -111,7 +128,7 @@ record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.Options
    * request to remove a node may arrive after the one that added it, and then the others must form
    * a majority alone.
    */
-  private void killSome() throws FaultNotInjected {
+  private void killMinority() throws FaultNotInjected {
     List<Node> voters = voters();
     for (Node voter : voters) {
       if (voter.state() != Node.State.RUNNING) {

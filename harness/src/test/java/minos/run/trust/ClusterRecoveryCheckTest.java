@@ -1,4 +1,4 @@
-package minos.hunt;
+package minos.run.trust;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

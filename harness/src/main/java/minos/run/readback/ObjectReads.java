@@ -1,4 +1,4 @@
-package minos.run.loop;
+package minos.run.readback;
 
 import java.util.Arrays;
 import java.util.HashMap;
@@ -15,12 +15,12 @@ import minos.run.OperationEffect;
  * Makes reads of any object after the pattern of a workload's own final reads, which cover only its
  * first objects. So no workload has to remember what it has changed.
  */
-final class ObjectReads {
+public final class ObjectReads {
   /** By the kind of object; empty if its reads differ, so that Minos cannot tell which one fits. */
   private final Map<String, Optional<Invocation>> patterns = new HashMap<>();
 
   /** Remembers a final read of the workload. */
-  void add(Invocation read) {
+  public void add(Invocation read) {
     boolean isOfOne =
         read.key() instanceof Long
             && read.value() == null
@@ -34,12 +34,12 @@ final class ObjectReads {
   }
 
   /** Whether a read leaves its object as it is, so that it can be repeated at each node. */
-  static boolean isPure(Invocation read) {
+  public static boolean isPure(Invocation read) {
     return !OperationEffect.of(read.f(), read.value()).changes();
   }
 
   /** The reads of these objects; leaves out those for which the workload has none. */
-  Stream<Invocation> of(Stream<ChangedObjects.Changed> objects) {
+  public Stream<Invocation> of(Stream<ChangedObjects.Changed> objects) {
     return objects
         .flatMap(object ->
             patterns.getOrDefault(object.kind(), Optional.empty()).stream()

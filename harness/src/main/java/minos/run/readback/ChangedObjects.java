@@ -1,4 +1,4 @@
-package minos.run.loop;
+package minos.run.readback;
 
 import java.util.Collection;
 import java.util.HashSet;
@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * The objects that clients have tried to change, and where each was read after the last healing.
  * Failed changes count, too: a store may apply what it has refused. Used on the run's event loop.
  */
-final class ChangedObjects {
-  static final String DEQUEUE = "dequeue";
+public final class ChangedObjects {
+  public static final String DEQUEUE = "dequeue";
 
   /** Stands for all nodes: a queue can be emptied only once. */
   private static final String EVERYWHERE = "*";
@@ -46,14 +46,14 @@ final class ChangedObjects {
   }
 
   /** An object, and the {@linkplain #kind kind} of the operations that changed it. */
-  record Changed(Object key, String kind) {}
+  public record Changed(Object key, String kind) {}
 
   /** Tells operations apart that need different reads, such as those of lists and of counters. */
   static String kind(String f, Map<String, Object> extra) {
     return ((f.equals("txn") ? "txn " : "") + extra.getOrDefault("object", "")).intern();
   }
 
-  void invoked(Op op) {
+  public void invoked(Op op) {
     if (!isLoadOver && OperationEffect.of(op.f(), op.value()).changes()) {
       for (Object key : OperationEffect.objects(op, false)) {
         State state = objects.computeIfAbsent(key, any -> new State(kind(op.f(), op.extra())));
@@ -63,7 +63,7 @@ final class ChangedObjects {
     }
   }
 
-  void failed(Op invocation) {
+  public void failed(Op invocation) {
     if (!isLoadOver && OperationEffect.of(invocation.f(), invocation.value()).changes()) {
       OperationEffect.objects(invocation, false)
           .forEach(key -> Objects.requireNonNull(objects.get(key)).mayHaveApplied--);
@@ -71,14 +71,14 @@ final class ChangedObjects {
   }
 
   /** From now on reads count, and changes do not. */
-  void beginFinalReads() {
+  public void beginFinalReads() {
     isLoadOver = true;
   }
 
   /**
    * @param node that has answered; empty if that is unknown
    */
-  void succeeded(Op invocation, @Nullable Object result, String node) {
+  public void succeeded(Op invocation, @Nullable Object result, String node) {
     if (!isLoadOver || !OperationEffect.of(invocation.f(), invocation.value()).reads()) {
       return;
     }
@@ -98,12 +98,12 @@ final class ChangedObjects {
   }
 
   /** The objects that no final read has shown, the oldest first. */
-  Stream<Changed> unread() {
+  public Stream<Changed> unread() {
     return select(this::isUnread);
   }
 
   /** The objects that no final read at this node has shown, the oldest first. */
-  Stream<Changed> unreadAt(String node) {
+  public Stream<Changed> unreadAt(String node) {
     return select(state -> isUnreadAt(node, state));
   }
 
@@ -128,7 +128,7 @@ final class ChangedObjects {
    *
    * @param nodes those at which objects were to be read
    */
-  Coverage.ReadBack count(Collection<String> nodes) {
+  public Coverage.ReadBack count(Collection<String> nodes) {
     Map<String, Long> byNode = new LinkedHashMap<>();
     nodes.forEach(node -> byNode.put(node, count(state -> !isUnreadAt(node, state))));
     return new Coverage.ReadBack(count(state -> true), count(state -> !isUnread(state)), byNode);
