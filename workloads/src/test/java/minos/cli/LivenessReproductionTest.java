@@ -1,5 +1,8 @@
 package minos.cli;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import minos.check.Validity;
