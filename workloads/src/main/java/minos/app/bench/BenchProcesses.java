@@ -2,31 +2,16 @@ package minos.app.bench;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import minos.local.LocalProgram;
 
 /** The named processes of a benchmark, which are stopped when it ends. */
 final class BenchProcesses implements AutoCloseable {
-  private static final int FIRST_PORT = 20_000;
-  private static final int PORTS = 12_000;
-
-  /**
-   * The offset of the next port to try; its first value depends on the process id, so that two
-   * benchmarks at the same time use different ports.
-   */
-  private static final AtomicInteger NEXT_PORT =
-      new AtomicInteger((int) (ProcessHandle.current().pid() * 16 % PORTS));
-
   private final Path folder;
   private final Map<String, Process> running = new LinkedHashMap<>();
 
@@ -100,20 +85,6 @@ final class BenchProcesses implements AutoCloseable {
   /** The CPU time of a process so far; 0 once it has exited. */
   static long cpuNanos(ProcessHandle process) {
     return process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
-  }
-
-  /** Finds free ports on loopback, below the range that systems use for outgoing connections. */
-  static List<Integer> freePorts(int count) throws IOException {
-    List<Integer> free = new ArrayList<>();
-    while (free.size() < count) {
-      int port = FIRST_PORT + Math.floorMod(NEXT_PORT.getAndIncrement(), PORTS);
-      try (ServerSocket probe = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-        free.add(probe.getLocalPort());
-      } catch (BindException e) {
-        // In use: try the next one.
-      }
-    }
-    return free;
   }
 
   @Override

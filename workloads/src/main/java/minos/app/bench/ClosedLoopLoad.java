@@ -34,8 +34,8 @@ final class ClosedLoopLoad {
     this.cpu = cpu;
   }
 
-  BenchResult run(List<BenchConnection> lanes, BenchLoad load) throws IOException {
-    try (Selector selector = begin(lanes, load)) {
+  BenchResult run(List<BenchConnection> connections, BenchLoad load) throws IOException {
+    try (Selector selector = begin(connections, load)) {
       LatencySamples ignored = new LatencySamples();
       keepGoing(selector, load, until(load.warmUp()), () -> ignored);
       failed = 0;
@@ -45,7 +45,7 @@ final class ClosedLoopLoad {
       keepGoing(selector, load, until(load.time()), () -> samples);
       double seconds = (clock.getAsLong() - begun) / 1e9;
       long cpuNanos = cpu.getAsLong() - cpuBefore;
-      drain(selector, lanes);
+      drain(selector, connections);
       return BenchResult.of(samples, seconds, cpuNanos, failed);
     }
   }
@@ -58,20 +58,20 @@ final class ClosedLoopLoad {
    *     comparable
    */
   void run(
-      List<BenchConnection> lanes,
+      List<BenchConnection> connections,
       BenchLoad load,
       BooleanSupplier goesOn,
       Supplier<LatencySamples> samples)
       throws IOException {
-    try (Selector selector = begin(lanes, load)) {
+    try (Selector selector = begin(connections, load)) {
       failed = 0;
       keepGoing(selector, load, () -> failed == 0 && goesOn.getAsBoolean(), samples);
       Optional<ClientResponse> refusal =
-          lanes.stream().flatMap(lane -> lane.refusal().stream()).findFirst();
+          connections.stream().flatMap(connection -> connection.refusal().stream()).findFirst();
       if (refusal.isPresent()) {
         throw new IOException(why(refusal.get()));
       }
-      drain(selector, lanes);
+      drain(selector, connections);
     }
   }
 
@@ -96,12 +96,12 @@ final class ClosedLoopLoad {
         + "; the machine is overloaded, try again when it is idle";
   }
 
-  private Selector begin(List<BenchConnection> lanes, BenchLoad load) throws IOException {
+  private Selector begin(List<BenchConnection> connections, BenchLoad load) throws IOException {
     Selector selector = Selector.open();
-    for (BenchConnection lane : lanes) {
-      lane.channel().configureBlocking(false);
-      lane.channel().register(selector, SelectionKey.OP_READ, lane);
-      lane.begin(load.perConnection(), load.kind(), clock.getAsLong());
+    for (BenchConnection connection : connections) {
+      connection.channel().configureBlocking(false);
+      connection.channel().register(selector, SelectionKey.OP_READ, connection);
+      connection.begin(load.perConnection(), load.kind(), clock.getAsLong());
     }
     return selector;
   }
@@ -120,10 +120,10 @@ final class ClosedLoopLoad {
   }
 
   /** Waits for the last requests, so that the next measurement starts with none outstanding. */
-  private void drain(Selector selector, List<BenchConnection> lanes) throws IOException {
+  private void drain(Selector selector, List<BenchConnection> connections) throws IOException {
     LatencySamples ignored = new LatencySamples();
     long end = clock.getAsLong() + DRAIN_NANOS;
-    while (!lanes.stream().allMatch(BenchConnection::isAtRest)) {
+    while (!connections.stream().allMatch(BenchConnection::isAtRest)) {
       if (clock.getAsLong() > end) {
         throw new IOException("requests without an answer 5 s after the last one was sent");
       }

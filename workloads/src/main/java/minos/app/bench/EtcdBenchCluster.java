@@ -8,12 +8,14 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import minos.local.FreePorts;
+import minos.local.LocalProgram;
 
 /** Starts three servers of the installed etcd with default settings, for comparison. */
 final class EtcdBenchCluster implements BenchCluster, AutoCloseable {
@@ -23,24 +25,24 @@ final class EtcdBenchCluster implements BenchCluster, AutoCloseable {
   private final Path folder;
   private final BenchProcesses processes;
   private final H2loadClient client;
-  private final Retry pause;
-  private final List<Integer> ports;
+  private final Retry retry;
+  private final List<Integer> ports = new ArrayList<>();
 
   EtcdBenchCluster(Path folder, LongSupplier clock) throws IOException {
     this.folder = folder;
     this.processes = new BenchProcesses(folder);
     this.client = new H2loadClient(folder);
-    this.pause = new Retry(clock);
-    this.ports = BenchProcesses.freePorts(2 * SERVERS);
+    this.retry = new Retry(clock);
+    for (int i = 0; i < 2 * SERVERS; i++) {
+      ports.add(FreePorts.find());
+    }
   }
 
   /** The required programs that are not on the PATH. */
   static List<String> missing() {
-    String path = Optional.ofNullable(System.getenv("PATH")).orElse("");
+    String path = System.getenv().getOrDefault("PATH", "");
     return Stream.of("etcd", "h2load")
-        .filter(program ->
-            Stream.of(path.split(":", -1))
-                .noneMatch(place -> Files.isExecutable(Path.of(place, program))))
+        .filter(program -> LocalProgram.find(program, path).isEmpty())
         .toList();
   }
 
@@ -80,7 +82,7 @@ final class EtcdBenchCluster implements BenchCluster, AutoCloseable {
 
   @Override
   public BenchResult measure(BenchLoad load) throws IOException {
-    String leader = pause.until("an etcd leader", PATIENCE, this::leader);
+    String leader = retry.until("an etcd leader", PATIENCE, this::leader);
     long before = processes.cpuNanos();
     Path log = client.run(leader, load);
     long spent = processes.cpuNanos() - before + client.cpuNanos();

@@ -19,18 +19,8 @@ import minos.secure.Credentials;
  *
  * <p>The killed server is started again, and must catch up before the next kill.
  */
-final class FailoverBenchmark {
+record FailoverBenchmark(RaftServers servers, LongSupplier clock) {
   private static final Duration LIMIT = Duration.ofSeconds(30);
-
-  private final RaftServers servers;
-  private final LongSupplier clock;
-  private final Retry pause;
-
-  FailoverBenchmark(RaftServers servers, LongSupplier clock) {
-    this.servers = servers;
-    this.clock = clock;
-    this.pause = new Retry(clock);
-  }
 
   /** Returns the duration of each failover in nanoseconds. */
   LatencySamples run(int kills) throws IOException {
@@ -46,13 +36,15 @@ final class FailoverBenchmark {
   }
 
   private long killLeader(SocketClient client, int number) throws IOException {
-    NodeId leader = pause.until("a leader", LIMIT, servers::leader);
+    Retry retry = new Retry(clock);
+    NodeId leader = retry.until("a leader", LIMIT, servers::leader);
     long begun = clock.getAsLong();
     servers.kill(leader);
     write(client, number);
     long nanos = clock.getAsLong() - begun;
     servers.start(leader);
-    long ignored = pause.until(leader + " to catch up", LIMIT, () -> servers.levelled(leader));
+    long ignored =
+        retry.until(leader + " to catch up", LIMIT, () -> servers.requireCaughtUp(leader));
     return nanos;
   }
 

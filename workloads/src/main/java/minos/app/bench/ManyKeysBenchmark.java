@@ -21,7 +21,7 @@ record ManyKeysBenchmark(RaftServers servers, LongSupplier clock, Consumer<Strin
   private static final double NANOS_PER_SECOND = 1e9;
 
   void run(int count) throws IOException {
-    List<BenchConnection> lanes =
+    List<BenchConnection> connections =
         new RaftBenchCluster(servers, clock).open(PUTS.connections(), new KeySequence(count));
     try (SnapshotWatch watch = new SnapshotWatch(servers, clock)) {
       ClosedLoopLoad loop = new ClosedLoopLoad(clock, () -> 0);
@@ -29,16 +29,16 @@ record ManyKeysBenchmark(RaftServers servers, LongSupplier clock, Consumer<Strin
       long begun = clock.getAsLong();
       measure(
           String.format(Locale.ROOT, "while writing %,d keys", count),
-          () -> loop.run(lanes, PUTS, () -> written.size() < count, () -> written));
+          () -> loop.run(connections, PUTS, () -> written.size() < count, () -> written));
       say.accept(
           String.format(
               Locale.ROOT,
               "%,d keys of 256 bytes written in %.1f s",
               count,
               seconds(clock.getAsLong() - begun)));
-      measure("during snapshots", () -> reportSnapshots(loop, lanes, watch));
+      measure("during snapshots", () -> reportSnapshots(loop, connections, watch));
     } finally {
-      RaftBenchCluster.close(lanes);
+      RaftBenchCluster.close(connections);
     }
     reportRestart(count);
   }
@@ -58,14 +58,15 @@ record ManyKeysBenchmark(RaftServers servers, LongSupplier clock, Consumer<Strin
 
   /** Compares the latency with and without a snapshot in progress. */
   private void reportSnapshots(
-      ClosedLoopLoad loop, List<BenchConnection> lanes, SnapshotWatch watch) throws IOException {
+      ClosedLoopLoad loop, List<BenchConnection> connections, SnapshotWatch watch)
+      throws IOException {
     LatencySamples quiet = new LatencySamples();
     LatencySamples busy = new LatencySamples();
     LatencySamples between = new LatencySamples();
     long end = clock.getAsLong() + PATIENCE.toNanos();
     watch.start();
     loop.run(
-        lanes,
+        connections,
         PUTS,
         () -> !isEnough(watch) && clock.getAsLong() < end,
         () ->
@@ -109,12 +110,13 @@ record ManyKeysBenchmark(RaftServers servers, LongSupplier clock, Consumer<Strin
     long peak = servers.peakBytes();
     NodeId leader = servers.leader();
     servers.kill(leader);
-    Retry pause = new Retry(clock);
-    NodeId next = pause.until("a leader", PATIENCE, servers::leader);
+    Retry retry = new Retry(clock);
+    NodeId next = retry.until("a leader", PATIENCE, servers::leader);
     long term = servers.term(next);
     long begun = clock.getAsLong();
     servers.start(leader);
-    long ignored = pause.until(leader + " to catch up", PATIENCE, () -> servers.levelled(leader));
+    long ignored =
+        retry.until(leader + " to catch up", PATIENCE, () -> servers.requireCaughtUp(leader));
     say.accept(
         String.format(
             Locale.ROOT,

@@ -8,18 +8,8 @@ import java.util.function.LongSupplier;
 import minos.raft.NodeId;
 
 /** The reference store under load from a client in this process. */
-final class RaftBenchCluster implements BenchCluster {
+record RaftBenchCluster(RaftServers servers, LongSupplier clock) implements BenchCluster {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
-
-  private final RaftServers servers;
-  private final Retry pause;
-  private final LongSupplier clock;
-
-  RaftBenchCluster(RaftServers servers, LongSupplier clock) {
-    this.servers = servers;
-    this.clock = clock;
-    this.pause = new Retry(clock);
-  }
 
   @Override
   public String name() {
@@ -28,36 +18,37 @@ final class RaftBenchCluster implements BenchCluster {
 
   @Override
   public BenchResult measure(BenchLoad load) throws IOException {
-    List<BenchConnection> lanes = open(load.connections(), new KeySequence(1));
+    List<BenchConnection> connections = open(load.connections(), new KeySequence(1));
     try {
-      return new ClosedLoopLoad(clock, this::cpuNanos).run(lanes, load);
+      return new ClosedLoopLoad(clock, this::cpuNanos).run(connections, load);
     } finally {
-      close(lanes);
+      close(connections);
     }
   }
 
   /** Connects to the leader, as soon as there is one. */
   List<BenchConnection> open(int count, KeySequence keys) throws IOException {
-    return pause.until("a leader that opens sessions", PATIENCE, () -> openNow(count, keys));
+    return new Retry(clock)
+        .until("a leader that opens sessions", PATIENCE, () -> openNow(count, keys));
   }
 
   private List<BenchConnection> openNow(int count, KeySequence keys) throws IOException {
     NodeId leader = servers.leader();
-    List<BenchConnection> lanes = new ArrayList<>();
+    List<BenchConnection> connections = new ArrayList<>();
     try {
-      while (lanes.size() < count) {
-        lanes.add(BenchConnection.open(leader, servers.address(leader), keys));
+      while (connections.size() < count) {
+        connections.add(BenchConnection.open(leader, servers.address(leader), keys));
       }
-      return lanes;
+      return connections;
     } catch (IOException e) {
-      close(lanes);
+      close(connections);
       throw e;
     }
   }
 
-  static void close(List<BenchConnection> lanes) throws IOException {
-    for (BenchConnection lane : lanes) {
-      lane.close();
+  static void close(List<BenchConnection> connections) throws IOException {
+    for (BenchConnection connection : connections) {
+      connection.close();
     }
   }
 

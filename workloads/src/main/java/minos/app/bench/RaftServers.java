@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import minos.local.FreePorts;
 import minos.local.LocalProgram;
 import minos.raft.NodeId;
 
@@ -42,16 +43,15 @@ final class RaftServers implements AutoCloseable {
   RaftServers(Path folder) throws IOException {
     this.folder = folder;
     this.processes = new BenchProcesses(folder);
-    List<Integer> ports = BenchProcesses.freePorts(2 * SERVERS);
     for (int i = 0; i < SERVERS; i++) {
       NodeId server = new NodeId("n" + (i + 1));
-      addresses.put(server, loopback(ports.get(i)));
-      admin.put(server, loopback(ports.get(SERVERS + i)));
+      addresses.put(server, freeAddress());
+      admin.put(server, freeAddress());
     }
   }
 
-  private static InetSocketAddress loopback(int port) {
-    return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+  private static InetSocketAddress freeAddress() throws IOException {
+    return new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.find());
   }
 
   void startAll() throws IOException {
@@ -121,7 +121,7 @@ final class RaftServers implements AutoCloseable {
   }
 
   /** Whether any server is taking a snapshot. */
-  boolean takeSnapshot() throws IOException {
+  boolean isTakingSnapshot() throws IOException {
     for (NodeId server : addresses.keySet()) {
       if (status(server).path("takesSnapshot").asBoolean()) {
         return true;
@@ -136,7 +136,7 @@ final class RaftServers implements AutoCloseable {
    *
    * @throws IOException if it has not caught up yet
    */
-  long levelled(NodeId server) throws IOException {
+  long requireCaughtUp(NodeId server) throws IOException {
     long committed = status(leader()).path("commitIndex").asLong();
     long applied = status(server).path("appliedIndex").asLong();
     if (applied < committed) {

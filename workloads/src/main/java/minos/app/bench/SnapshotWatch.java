@@ -81,7 +81,7 @@ final class SnapshotWatch implements AutoCloseable {
   /** Whether a server is taking a snapshot; empty if one does not answer. */
   private Optional<Boolean> ask() {
     try {
-      return Optional.of(servers.takeSnapshot());
+      return Optional.of(servers.isTakingSnapshot());
     } catch (IOException e) {
       return Optional.empty();
     }

@@ -1,9 +1,7 @@
 package minos.app.shell.cluster;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import minos.cluster.ClusterFailed;
+import minos.local.FreePorts;
 import minos.node.net.HostPort;
 import minos.raft.NodeId;
 
@@ -62,9 +61,8 @@ final class ServerList {
     if (Files.exists(roster.file)) {
       roster.read();
     } else {
-      List<HostPort> free = free(founders);
       for (int i = 0; i < founders; i++) {
-        roster.seats.put(new NodeId("n" + (i + 1)), new Seat(free.get(i), false, false));
+        roster.seats.put(new NodeId("n" + (i + 1)), new Seat(freeAddress(), false, false));
       }
       roster.write();
     }
@@ -114,7 +112,7 @@ final class ServerList {
     seats.put(
         node,
         before == null
-            ? new Seat(free(1).getFirst(), true, false)
+            ? new Seat(freeAddress(), true, false)
             : new Seat(before.address(), before.joined(), false));
     write();
   }
@@ -149,21 +147,7 @@ final class ServerList {
     Files.write(file, lines);
   }
 
-  /** Finds free ports. Holds all of them until the end, so that none is returned twice. */
-  private static List<HostPort> free(int count) throws IOException {
-    List<HostPort> addresses = new ArrayList<>();
-    List<ServerSocket> held = new ArrayList<>();
-    try {
-      for (int i = 0; i < count; i++) {
-        ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        held.add(socket);
-        addresses.add(new HostPort("127.0.0.1", socket.getLocalPort()));
-      }
-      return addresses;
-    } finally {
-      for (ServerSocket socket : held) {
-        socket.close();
-      }
-    }
+  private static HostPort freeAddress() throws IOException {
+    return new HostPort("127.0.0.1", FreePorts.find());
   }
 }
