@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -62,11 +61,9 @@ final class ComparePage {
 
   private static Map<String, String> verdict(Path run) throws IOException {
     JsonNode verdict = json(run, StoredJsonFormat.VERDICT);
-    List<String> reasons = new ArrayList<>();
-    verdict.path("reasons").forEach(reason -> reasons.add(reason.asText()));
     Map<String, String> rows = new TreeMap<>();
     rows.put("verdict", verdict.path("verdict").asText("unfinished"));
-    rows.put("why", reasons.isEmpty() ? "" : reasons.getFirst());
+    rows.put("why", verdict.path("reasons").path(0).asText());
     return rows;
   }
 

@@ -3,8 +3,6 @@ package minos.check.knossos;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -57,9 +55,7 @@ final class KnossosProcess implements AutoCloseable {
   }
 
   private void listen() {
-    try (BufferedReader lines =
-        new BufferedReader(
-            new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
+    try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
       lines.lines().forEach(answers::add);
     } catch (IOException | UncheckedIOException e) {
       // Killed, which is an end like any other.
@@ -69,7 +65,7 @@ final class KnossosProcess implements AutoCloseable {
   }
 
   void send(String line) throws IOException {
-    Writer out = new OutputStreamWriter(process.getOutputStream(), StandardCharsets.UTF_8);
+    Writer out = process.outputWriter(StandardCharsets.UTF_8);
     out.write(line + "\n");
     out.flush();
   }

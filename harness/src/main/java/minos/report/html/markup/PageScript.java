@@ -1,9 +1,7 @@
 package minos.report.html.markup;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import minos.text.BundledText;
 import minos.text.Sha256;
 
 /** The script of a page, and the content security policy that blocks all other scripts. */
@@ -14,7 +12,7 @@ public enum PageScript {
   private final String text;
 
   PageScript(String file) {
-    text = read(file);
+    text = BundledText.of(PageScript.class, file);
   }
 
   public String text() {
@@ -27,16 +25,5 @@ public enum PageScript {
         + " script-src 'sha256-"
         + Base64.getEncoder().encodeToString(Sha256.of(text))
         + "'";
-  }
-
-  private static String read(String file) {
-    try (InputStream in = PageScript.class.getResourceAsStream(file)) {
-      if (in == null) {
-        throw new IllegalStateException(file + " is not in the jar");
-      }
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new IllegalStateException(file + " cannot be read", e);
-    }
   }
 }
