@@ -1,9 +1,12 @@
 package minos.history.convert;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import minos.history.Columns;
 import minos.history.IndependentTuples;
+import minos.history.Op;
+import org.jspecify.annotations.Nullable;
 
 /** How the key of an op is written in EDN. */
 enum EdnKeyStyle {
@@ -31,6 +34,11 @@ enum EdnKeyStyle {
    */
   static EdnKeyStyle ofJepsen(Columns columns) {
     return hasKeys(columns) ? TUPLES : NONE;
+  }
+
+  /** What EDN has as the value of an op: for clients, this style may add the key. */
+  @Nullable Object withKey(Op op, @Nullable Object value) {
+    return this == TUPLES && !op.isByNemesis() ? Arrays.asList(op.key(), value) : value;
   }
 
   private static boolean hasKeys(Columns columns) {

@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /** Formats values as EDN. */
@@ -21,6 +22,10 @@ public final class EdnText {
   /** Formats a name as a keyword if possible, otherwise as a string. */
   static String name(String name) {
     return isKeyword(name) ? ":" + name : value(name);
+  }
+
+  static String process(Op op) {
+    return op.isByNemesis() ? ":nemesis" : String.valueOf(op.process());
   }
 
   public static String value(@Nullable Object value) {

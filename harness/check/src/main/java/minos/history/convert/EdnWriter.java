@@ -1,7 +1,6 @@
 package minos.history.convert;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,7 +15,7 @@ record EdnWriter(EdnKeyStyle keys, EdnNameStyle names, ConversionLosses losses)
     List<String> fields = new ArrayList<>();
     fields.add(":index " + op.index());
     fields.add(":time " + op.time());
-    fields.add(":process " + (op.isByNemesis() ? ":nemesis" : String.valueOf(op.process())));
+    fields.add(":process " + EdnText.process(op));
     fields.add(":type :" + op.type().name().toLowerCase(Locale.ROOT));
     fields.add(":f " + EdnText.name(op.f()));
     boolean client = !op.isByNemesis();
@@ -25,10 +24,7 @@ record EdnWriter(EdnKeyStyle keys, EdnNameStyle names, ConversionLosses losses)
       losses.add("uses :key, which Jepsen and Knossos ignore");
     }
     Object value = client ? names.value(op.value()) : op.value();
-    fields.add(
-        ":value "
-            + EdnText.value(
-                client && keys == EdnKeyStyle.TUPLES ? Arrays.asList(op.key(), value) : value));
+    fields.add(":value " + EdnText.value(keys.withKey(op, value)));
     for (Map.Entry<String, Object> field : op.extra().entrySet()) {
       Object content = field.getValue();
       fields.add(

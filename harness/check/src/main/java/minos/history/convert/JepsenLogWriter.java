@@ -1,6 +1,5 @@
 package minos.history.convert;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,7 +11,6 @@ record JepsenLogWriter(EdnKeyStyle keys, ConversionLosses losses) implements OpW
 
   @Override
   public String line(Op op) throws NotRepresentableException {
-    boolean client = !op.isByNemesis();
     if (keys == EdnKeyStyle.FIELDS) {
       throw new NotRepresentableException(op, "a Jepsen log cannot represent keys");
     }
@@ -20,8 +18,7 @@ record JepsenLogWriter(EdnKeyStyle keys, ConversionLosses losses) implements OpW
       throw new NotRepresentableException(
           op, "a Jepsen log cannot represent the operation " + op.f());
     }
-    Object value =
-        client && keys == EdnKeyStyle.TUPLES ? Arrays.asList(op.key(), op.value()) : op.value();
+    Object value = keys.withKey(op, op.value());
     if (holdsMap(value)) {
       throw new NotRepresentableException(op, "a Jepsen log cannot represent the value " + value);
     }
@@ -29,7 +26,7 @@ record JepsenLogWriter(EdnKeyStyle keys, ConversionLosses losses) implements OpW
     op.extra().keySet().forEach(name -> losses.add("has no field " + name));
     return "INFO  jepsen.util - %s\t:%s\t:%s\t%s\n"
         .formatted(
-            client ? String.valueOf(op.process()) : ":nemesis",
+            EdnText.process(op),
             op.type().name().toLowerCase(Locale.ROOT),
             op.f(),
             EdnText.value(value));
