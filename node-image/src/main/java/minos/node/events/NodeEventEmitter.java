@@ -27,8 +27,8 @@ public final class NodeEventEmitter {
   private Optional<NodeId> leader = Optional.empty();
   private long term;
   private EntryId applied = EntryId.NONE;
-  private EntryId told = EntryId.NONE;
-  private long toldAt = Long.MIN_VALUE;
+  private EntryId lastEmitted = EntryId.NONE;
+  private long lastEmittedNanos = Long.MIN_VALUE;
 
   /**
    * @param out must not block
@@ -40,7 +40,7 @@ public final class NodeEventEmitter {
 
   /** Emits a change of the server's role, term or known leader. */
   public void changed(Effect.Transition change) {
-    tellCommit();
+    emitCommit();
     if (role == Role.LEADER && change.role() != Role.LEADER) {
       tell(Kind.STEPPED_DOWN, Map.of());
     } else if (leader.isPresent() && change.leader().isEmpty()) {
@@ -92,9 +92,9 @@ public final class NodeEventEmitter {
   public void applied(Entry entry, long nowNanos) {
     applied = entry.id();
     term = Math.max(term, entry.term());
-    if (toldAt == Long.MIN_VALUE || nowNanos - toldAt >= COMMIT_NANOS) {
-      toldAt = nowNanos;
-      tellCommit();
+    if (lastEmittedNanos == Long.MIN_VALUE || nowNanos - lastEmittedNanos >= COMMIT_NANOS) {
+      lastEmittedNanos = nowNanos;
+      emitCommit();
     }
   }
 
@@ -113,35 +113,35 @@ public final class NodeEventEmitter {
 
   /** Emits that a snapshot of all entries up to this one is durable. */
   public void snapshotTaken(EntryId last) {
-    tellOf(last, Kind.SNAPSHOT_TAKEN, Map.of());
+    emitFor(last, Kind.SNAPSHOT_TAKEN, Map.of());
   }
 
   /** Emits that a snapshot of all entries up to this one could not be written. */
   public void snapshotGivenUp(EntryId last, String why) {
-    tellOf(last, Kind.SNAPSHOT_GIVEN_UP, Map.of("why", why));
+    emitFor(last, Kind.SNAPSHOT_GIVEN_UP, Map.of("why", why));
   }
 
-  private void tellOf(EntryId entry, Kind kind, Map<String, Object> details) {
-    tellCommit();
+  private void emitFor(EntryId entry, Kind kind, Map<String, Object> details) {
+    emitCommit();
     out.accept(new NodeEvent(kind, term, entry.index(), details));
   }
 
   /** Emits that a leader's snapshot has replaced the state. */
   public void snapshotInstalled(EntryId last) {
     applied = last;
-    told = last;
+    lastEmitted = last;
     tell(Kind.SNAPSHOT_INSTALLED, Map.of());
   }
 
   /** Emits an event of this kind, with the current term and the index of the last applied entry. */
   public void tell(Kind kind, Map<String, Object> details) {
-    tellCommit();
+    emitCommit();
     out.accept(new NodeEvent(kind, term, applied.index(), details));
   }
 
-  private void tellCommit() {
-    if (!applied.equals(told)) {
-      told = applied;
+  private void emitCommit() {
+    if (!applied.equals(lastEmitted)) {
+      lastEmitted = applied;
       out.accept(
           new NodeEvent(
               Kind.COMMITTED, term, applied.index(), Map.of("entryTerm", applied.term())));

@@ -34,9 +34,9 @@ public final class JsonReader {
   public static Located read(String name, String text) {
     JsonReader reader = new JsonReader(name, text);
     Located value = reader.value(0);
-    reader.blank();
+    reader.skipWhitespace();
     if (reader.position < text.length()) {
-      throw reader.wrong("the end");
+      throw reader.syntaxError("the end");
     }
     return value;
   }
@@ -50,10 +50,10 @@ public final class JsonReader {
   }
 
   private Located value(int depth) {
-    blank();
+    skipWhitespace();
     int line = line();
     if (depth > MAX_DEPTH) {
-      throw wrong("at most " + MAX_DEPTH + " levels");
+      throw syntaxError("at most " + MAX_DEPTH + " levels");
     }
     Object value =
         switch (peek()) {
@@ -68,16 +68,16 @@ public final class JsonReader {
   private Map<String, Located> object(int depth) {
     Map<String, Located> members = new LinkedHashMap<>();
     position++;
-    blank();
+    skipWhitespace();
     if (peek() == '}') {
       position++;
       return members;
     }
     while (true) {
-      blank();
+      skipWhitespace();
       int start = position;
       String key = string();
-      blank();
+      skipWhitespace();
       expect(':');
       if (members.put(key, value(depth + 1)) != null) {
         position = start;
@@ -85,7 +85,7 @@ public final class JsonReader {
         throw new IllegalArgumentException(
             "%s:%d:%d: key \"%s\" occurs twice".formatted(name, line(), column, key));
       }
-      if (!goesOn('}')) {
+      if (!hasNextElement('}')) {
         return members;
       }
     }
@@ -94,23 +94,23 @@ public final class JsonReader {
   private List<Located> array(int depth) {
     List<Located> elements = new ArrayList<>();
     position++;
-    blank();
+    skipWhitespace();
     if (peek() == ']') {
       position++;
       return elements;
     }
     do {
       elements.add(value(depth + 1));
-    } while (goesOn(']'));
+    } while (hasNextElement(']'));
     return elements;
   }
 
   /** Consumes a comma or the end character, and returns whether it was a comma. */
-  private boolean goesOn(char end) {
-    blank();
+  private boolean hasNextElement(char end) {
+    skipWhitespace();
     char next = peek();
     if (next != ',' && next != end) {
-      throw wrong("',' or '" + end + "'");
+      throw syntaxError("',' or '" + end + "'");
     }
     position++;
     return next == ',';
@@ -129,7 +129,7 @@ public final class JsonReader {
       return new Literal(word);
     }
     position = start;
-    throw wrong("a value");
+    throw syntaxError("a value");
   }
 
   private String string() {
@@ -138,7 +138,7 @@ public final class JsonReader {
     while (peek() != '"') {
       char c = peek();
       if (c < 0x20) { // also the end of the text
-        throw wrong("'\"' at the end of a string");
+        throw syntaxError("'\"' at the end of a string");
       }
       position++;
       string.append(c == '\\' ? escaped() : c);
@@ -160,7 +160,7 @@ public final class JsonReader {
       case 'u' -> unicode();
       default -> {
         position--;
-        throw wrong("one of \"\\/bfnrtu after the backslash");
+        throw syntaxError("one of \"\\/bfnrtu after the backslash");
       }
     };
   }
@@ -169,7 +169,7 @@ public final class JsonReader {
     int end = Math.min(position + 4, text.length());
     String digits = text.substring(position, end);
     if (!digits.matches("[0-9a-fA-F]{4}")) {
-      throw wrong("four hexadecimal digits");
+      throw syntaxError("four hexadecimal digits");
     }
     position = end;
     return (char) Integer.parseInt(digits, 16);
@@ -177,12 +177,12 @@ public final class JsonReader {
 
   private void expect(char c) {
     if (peek() != c) {
-      throw wrong("'" + c + "'");
+      throw syntaxError("'" + c + "'");
     }
     position++;
   }
 
-  private void blank() {
+  private void skipWhitespace() {
     while (position < text.length() && " \t\r\n".indexOf(text.charAt(position)) >= 0) {
       position++;
     }
@@ -197,7 +197,7 @@ public final class JsonReader {
     return 1 + (int) text.substring(0, position).chars().filter(c -> c == '\n').count();
   }
 
-  private IllegalArgumentException wrong(String expected) {
+  private IllegalArgumentException syntaxError(String expected) {
     int column = position - text.lastIndexOf('\n', position - 1);
     String found =
         position < text.length() ? "found '" + peek() + "'" : "found the end of the text";

@@ -42,7 +42,7 @@ final class BenchConnection implements AutoCloseable {
   private long[] sequences = {};
   private long lastSequence;
   private long asked;
-  private int underWay;
+  private int outstandingCount;
   private Optional<ClientResponse> refusal = Optional.empty();
 
   private BenchConnection(SocketChannel channel, NodeId server, KeySequence keys)
@@ -101,7 +101,7 @@ final class BenchConnection implements AutoCloseable {
   void begin(int slots, BenchLoad.Kind kind, long now) throws IOException {
     began = new long[slots];
     sequences = new long[slots];
-    underWay = slots;
+    outstandingCount = slots;
     for (int slot = 0; slot < slots; slot++) {
       ask(slot, kind, now);
     }
@@ -159,7 +159,7 @@ final class BenchConnection implements AutoCloseable {
       if (kind.isPresent()) {
         ask(slot, kind.get(), now);
       } else {
-        underWay--;
+        outstandingCount--;
       }
     }
     in.compact();
@@ -172,8 +172,8 @@ final class BenchConnection implements AutoCloseable {
     return refusal;
   }
 
-  boolean isAtRest() {
-    return underWay == 0;
+  boolean isIdle() {
+    return outstandingCount == 0;
   }
 
   private static boolean isSuccess(ClientResponse response) {

@@ -123,7 +123,7 @@ final class ClosedLoopLoad {
   private void drain(Selector selector, List<BenchConnection> connections) throws IOException {
     LatencySamples ignored = new LatencySamples();
     long end = clock.getAsLong() + DRAIN_NANOS;
-    while (!connections.stream().allMatch(BenchConnection::isAtRest)) {
+    while (!connections.stream().allMatch(BenchConnection::isIdle)) {
       if (clock.getAsLong() > end) {
         throw new IOException("requests without an answer 5 s after the last one was sent");
       }
