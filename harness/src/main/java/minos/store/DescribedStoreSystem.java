@@ -1,7 +1,6 @@
 package minos.store;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,11 +11,10 @@ import java.util.stream.Collectors;
 import minos.cluster.Capability;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
-import minos.cluster.LogLines;
 import minos.cluster.Roles;
 import minos.cluster.Secrets;
-import minos.cluster.ServerLogFormat;
 import minos.cluster.StoreChoices;
+import minos.cluster.StoreProfile;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.fault.Fault;
@@ -179,18 +177,8 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
   }
 
   @Override
-  public Optional<ServerLogFormat> logFormat() {
-    return store.control().logFormat();
-  }
-
-  @Override
-  public LogLines logLines() {
-    return store.control().logLines();
-  }
-
-  @Override
-  public Optional<Duration> clientTimeout() {
-    return store.clients().connection().timeout();
+  public StoreProfile profile() {
+    return store.profile();
   }
 
   @Override

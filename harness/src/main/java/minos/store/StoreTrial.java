@@ -177,7 +177,7 @@ public record StoreTrial(StoreDescription store) {
         .clients()
         .ownWorkloads()
         .forEach(workload -> workload.checker(new Workload.Options(1, 1, 1))); // tries its model
-    NotTestedText.sentences(store.control().leftOut()).forEach(line -> listener.at(line, ""));
+    NotTestedText.sentences(store.leftOut()).forEach(line -> listener.at(line, ""));
     new StoreWorkloads(store).unconfined().forEach(why -> listener.notice("not tried: " + why));
     AtomicReference<ClusterPlaceholders> reached = new AtomicReference<>();
     RunKeys keys = new RunKeys(store);

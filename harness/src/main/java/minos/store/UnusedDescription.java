@@ -17,7 +17,7 @@ import minos.untested.NotTested.Kind;
 /** Finds the operations and services of a description that a workload does not use. */
 record UnusedDescription(StoreDescription store, String workload) {
   List<NotTested> entries() {
-    return Stream.of(operations(), store.control().leftOut().stream(), lateRepeats())
+    return Stream.of(operations(), store.leftOut().stream(), lateRepeats())
         .flatMap(entries -> entries)
         .toList();
   }

@@ -4,9 +4,15 @@ import java.time.Duration;
 import java.util.Optional;
 import minos.cluster.LogLines;
 import minos.cluster.ServerLogFormat;
+import minos.cluster.StoreProfile;
 
 /** What a run can decide for the clients of a system, and what it can learn of its servers. */
 public interface ClientRouting {
+  /** What the description of the store tells runs and checks. */
+  default StoreProfile profile() {
+    return StoreProfile.NONE;
+  }
+
   /**
    * Whether a client can start operations before earlier ones have ended, so that several processes
    * can share its connection.
@@ -32,12 +38,12 @@ public interface ClientRouting {
 
   /** How long clients wait for an answer, if the user has chosen that. */
   default Optional<Duration> clientTimeout() {
-    return Optional.empty();
+    return profile().clientTimeout();
   }
 
   /** The lines that the logs of servers must have, and must not have. */
   default LogLines logLines() {
-    return LogLines.NONE;
+    return profile().logLines();
   }
 
   /** Whether Minos can find out the leader, so that faults can target it. */
@@ -47,6 +53,6 @@ public interface ClientRouting {
 
   /** How to read the state of servers in their logs; empty if unknown. */
   default Optional<ServerLogFormat> logFormat() {
-    return Optional.empty();
+    return profile().logFormat();
   }
 }

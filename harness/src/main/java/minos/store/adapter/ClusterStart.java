@@ -76,7 +76,7 @@ final class ClusterStart {
     await(roles.nodes(role -> role.use() != NodeRole.Use.SPARE), probe::hasStarted);
     restarts.keySet().forEach(node -> servers.node(node).mayEnd(false));
     restarts.clear();
-    for (SetupStep step : store.control().setup()) {
+    for (SetupStep step : store.setup()) {
       List<String> nodes = store.role(step.role()).nodes();
       for (String node : step.onEach() ? nodes : nodes.subList(0, 1)) {
         perform(step, node);

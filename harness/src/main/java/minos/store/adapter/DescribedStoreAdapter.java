@@ -108,8 +108,8 @@ public final class DescribedStoreAdapter implements StoreAdapter {
             .map(role -> new DescribedStoreMembers(role, cluster, sender, new RoleServers(role)));
     this.output =
         new ServerOutputWatch(
-            store.control().logFormat(),
-            store.control().logLines().triggers(),
+            store.profile().logFormat(),
+            store.profile().logLines().triggers(),
             roles.nodes(role -> role.use() != NodeRole.Use.HELPER).stream()
                 .<Node>map(servers::node)
                 .toList());
@@ -160,7 +160,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   private Optional<RoleDescription> withoutLeader() {
     boolean waits =
         store.hasRoles()
-            || !store.control().setup().isEmpty()
+            || !store.setup().isEmpty()
             || StoreWorld.of(setup.deployment().world()).waitsForLeader();
     return store.hitRoles().stream()
         .filter(role ->
@@ -242,7 +242,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   @Override
   public Duration takeover() {
-    return store.control().takeover();
+    return store.takeover();
   }
 
   @Override

@@ -8,11 +8,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.check.anomaly.Isolation;
-import minos.cluster.LogLines;
 import minos.cluster.NodeRole;
 import minos.cluster.Roles;
 import minos.cluster.Secrets;
-import minos.cluster.ServerLogFormat;
+import minos.cluster.StoreProfile;
 import minos.history.Op;
 import minos.untested.NotTested;
 
@@ -22,6 +21,9 @@ import minos.untested.NotTested;
  * @param name name of the store in reports
  * @param roles in the order of the nodes; one without a name if all servers are alike
  * @param promises what the store is checked for
+ * @param profile the keys that runs and checks read
+ * @param takeover how long clients may wait for answers after the leader was lost
+ * @param leftOut what a compose file has, but a run does not
  */
 public record StoreDescription(
     Source source,
@@ -29,7 +31,10 @@ public record StoreDescription(
     List<RoleDescription> roles,
     StoreClients clients,
     Promises promises,
-    Control control) {
+    List<SetupStep> setup,
+    StoreProfile profile,
+    Duration takeover,
+    List<NotTested> leftOut) {
 
   /**
    * @param file path of the description, as the user gave it
@@ -50,21 +55,6 @@ public record StoreDescription(
           .orElse(file);
     }
   }
-
-  /**
-   * How Minos prepares and observes the cluster as a whole.
-   *
-   * @param logFormat where the logs of the first role that clients talk to state their term, role
-   *     and commit index
-   * @param takeover how long clients may wait for answers after the leader was lost
-   * @param leftOut what a compose file has, but a run does not
-   */
-  public record Control(
-      List<SetupStep> setup,
-      Optional<ServerLogFormat> logFormat,
-      LogLines logLines,
-      Duration takeover,
-      List<NotTested> leftOut) {}
 
   public Isolation isolation() {
     return promises.isolation();
@@ -130,7 +120,7 @@ public record StoreDescription(
     return hasRoles()
         ? nodeRoles().nodeCount() > 1
         : mainRole().hasPeers()
-            || control.setup().stream()
+            || setup.stream()
                 .anyMatch(step ->
                     step.request().request().texts().stream()
                         .anyMatch(mainRole().server()::namesPeers));
@@ -146,6 +136,7 @@ public record StoreDescription(
   }
 
   private StoreDescription with(List<RoleDescription> others) {
-    return new StoreDescription(source, name, others, clients, promises, control);
+    return new StoreDescription(
+        source, name, others, clients, promises, setup, profile, takeover, leftOut);
   }
 }

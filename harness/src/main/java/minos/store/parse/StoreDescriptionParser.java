@@ -12,14 +12,17 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import minos.cluster.Cluster;
 import minos.cluster.NodeRole;
 import minos.cluster.StoreChoices;
+import minos.cluster.StoreProfile;
 import minos.host.cluster.ServerPort;
 import minos.store.compose.ComposeService;
 import minos.store.description.Promises;
 import minos.store.description.RoleDescription;
 import minos.store.description.SetupStep;
 import minos.store.description.StartOrder;
+import minos.store.description.StoreClients;
 import minos.store.description.StoreDescription;
 import minos.store.description.StoreVersion;
 import minos.store.description.StoreWorkloads;
@@ -46,8 +49,6 @@ public final class StoreDescriptionParser {
               StoreOperations.TOP_LEVEL)
           .flatMap(List::stream)
           .toList();
-
-  private static final Duration TAKEOVER = Duration.ofSeconds(3);
 
   private final YamlFields root;
   private final DescriptionContext context;
@@ -124,26 +125,31 @@ public final class StoreDescriptionParser {
             .flatMap(role -> role.versions().all().stream())
             .flatMap(version -> version.server().files().templates().stream())
             .toList();
+    StoreDescription.Source source =
+        new StoreDescription.Source(
+            root.file(),
+            text,
+            context.folder(),
+            context.variables().values(),
+            SecretFinder.in(text, root.mapping(), services, templates));
+    StoreClients clients =
+        new ClientDescriptionParser(
+                root, context, placeholders(role -> role.role().servesClients()))
+            .parse();
     StoreDescription store =
         new StoreDescription(
-            new StoreDescription.Source(
-                root.file(),
-                text,
-                context.folder(),
-                context.variables().values(),
-                SecretFinder.in(text, root.mapping(), services, templates)),
+            source,
             context.store(),
             roles,
-            new ClientDescriptionParser(
-                    root, context, placeholders(role -> role.role().servesClients()))
-                .parse(),
+            clients,
             Promises.parse(root, isAttached()),
-            new StoreDescription.Control(
-                setup(),
+            setup(),
+            new StoreProfile(
                 ServerLogFormatParser.format(root),
                 ServerLogFormatParser.lines(root),
-                ServerDescriptionParser.duration(root, "takeover", TAKEOVER),
-                compose.leftOut(services)));
+                clients.connection().timeout()),
+            ServerDescriptionParser.duration(root, "takeover", Cluster.USUAL_TAKEOVER),
+            compose.leftOut(services));
     requireWorkload(store);
     requireRolesFit();
     List<StartOrder.Stage> unused = StartOrder.of(store); // refuses a cycle
