@@ -13,7 +13,7 @@ import minos.cluster.LogLineState;
 import minos.cluster.NodeRole;
 import minos.cluster.Roles;
 import minos.cluster.ServerLogFormat;
-import minos.fault.Fault;
+import minos.fault.FamilyTrait;
 import minos.fault.FaultRecord;
 import minos.history.History;
 import minos.results.FileAccessException;
@@ -147,7 +147,7 @@ final class ServerLogCheck {
   /** Whether a fault may have restarted the server between two lines. */
   private boolean isRestarted(String node, long from, long to) {
     return faults.stream()
-        .filter(fault -> !fault.fault().family().has(Fault.Family.Trait.KEEPS_PROCESSES))
+        .filter(fault -> !fault.fault().family().has(FamilyTrait.KEEPS_PROCESSES))
         .filter(fault -> fault.nodes().isEmpty() || fault.nodes().contains(node))
         .anyMatch(fault -> {
           Long healed = fault.healedNanos();

@@ -10,7 +10,6 @@ import minos.cluster.Capability;
 import minos.fault.Fault.Family;
 import minos.fault.target.AutomaticTargetNodes;
 import minos.fault.target.ExplicitTargetNodes;
-import minos.fault.target.TargetChooser.RequiredState;
 
 /**
  * A type of fault that the store under test defines itself; see {@link minos.cluster.CustomFaults}.
@@ -18,6 +17,11 @@ import minos.fault.target.TargetChooser.RequiredState;
  * @param label the name that the store gives it
  */
 public record CustomFaultType(String label) implements FaultType {
+  private static final FaultDefinition DEFINITION =
+      FaultDefinition.define(
+              Family.CUSTOM, Capability.CUSTOM_FAULTS, "runs a command that the store defines")
+          .survived();
+
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*(-[a-z0-9]+)*");
 
   /**
@@ -73,28 +77,8 @@ public record CustomFaultType(String label) implements FaultType {
   }
 
   @Override
-  public Family family() {
-    return Family.CUSTOM;
-  }
-
-  @Override
-  public Capability needs() {
-    return Capability.CUSTOM_FAULTS;
-  }
-
-  @Override
-  public String summary() {
-    return "runs a command that the store defines";
-  }
-
-  @Override
-  public String operation() {
-    return label;
-  }
-
-  @Override
-  public RequiredState requiredState() {
-    return RequiredState.RUNNING;
+  public FaultDefinition definition() {
+    return DEFINITION;
   }
 
   /** The types with these names. */

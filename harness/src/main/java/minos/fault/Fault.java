@@ -1,5 +1,23 @@
 package minos.fault;
 
+import static minos.fault.DenseUse.ALONE;
+import static minos.fault.DenseUse.BACKGROUND;
+import static minos.fault.DenseUse.SEPARATE;
+import static minos.fault.FamilyTrait.ADDS_UP;
+import static minos.fault.FamilyTrait.HEALED_BY_RESTART;
+import static minos.fault.FamilyTrait.HITS_MANY;
+import static minos.fault.FamilyTrait.INSIDE_PROCESS;
+import static minos.fault.FamilyTrait.KEEPS_PROCESSES;
+import static minos.fault.FamilyTrait.NEEDS_PEERS;
+import static minos.fault.FamilyTrait.NODE_BY_NODE;
+import static minos.fault.FamilyTrait.OF_LINKS;
+import static minos.fault.FamilyTrait.OF_PROCESSES;
+import static minos.fault.FamilyTrait.REQUIRED;
+import static minos.fault.FamilyTrait.TAKES_NODES_DOWN;
+import static minos.fault.target.TargetChooser.RequiredState.ANY;
+import static minos.fault.target.TargetChooser.RequiredState.RUNNING;
+import static minos.fault.target.TargetChooser.RequiredState.UP;
+
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +32,7 @@ import minos.fault.target.FaultTarget;
 import minos.fault.target.NamedPartitionShape;
 import minos.fault.target.PartitionShape;
 import minos.fault.target.RolePair;
+import minos.fault.target.TargetChooser.RequiredState;
 import minos.fault.target.TargetNodes;
 import minos.generate.Generator.Invocation;
 
@@ -123,46 +142,67 @@ public sealed interface Fault {
 
   /** A group of faults that one operation heals together. */
   enum Family {
-    PARTITION("stop-partition", Trait.REQUIRED, Trait.KEEPS_PROCESSES),
-    PACKETS("stop-packets", Trait.KEEPS_PROCESSES),
-    KILL("start", Trait.TAKES_NODES_DOWN),
-    PAUSE("resume", Trait.KEEPS_PROCESSES),
-    CLOCK("reset-clock", Trait.INSIDE_PROCESS),
-    DISK("heal-disk", Trait.REQUIRED, Trait.INSIDE_PROCESS, Trait.HEALED_BY_RESTART),
-    CRASH("restart", Trait.TAKES_NODES_DOWN, Trait.INSIDE_PROCESS, Trait.HEALED_BY_RESTART),
-    WIPE("readmit", Trait.TAKES_NODES_DOWN),
-    MEMBERS("restore-members", Trait.REQUIRED),
-    RESOURCES("free-resources", Trait.HEALED_BY_RESTART),
-    UPGRADE("downgrade", Trait.REQUIRED, Trait.NODE_BY_NODE),
-    CUSTOM("heal-custom", Trait.REQUIRED, Trait.NODE_BY_NODE);
+    PARTITION(
+        "start-partition",
+        "stop-partition",
+        ANY,
+        ALONE,
+        Set.of(REQUIRED, OF_LINKS, ADDS_UP, NEEDS_PEERS, HITS_MANY, KEEPS_PROCESSES)),
+    // Disturbed links to a node that is down cannot be proven.
+    PACKETS(
+        "start-packets",
+        "stop-packets",
+        RUNNING,
+        BACKGROUND,
+        Set.of(OF_LINKS, ADDS_UP, NEEDS_PEERS, HITS_MANY, KEEPS_PROCESSES)),
+    KILL("", "start", UP, SEPARATE, Set.of(OF_PROCESSES, HITS_MANY, TAKES_NODES_DOWN)),
+    PAUSE("", "resume", UP, SEPARATE, Set.of(OF_PROCESSES, HITS_MANY, KEEPS_PROCESSES)),
+    CLOCK("set-clock", "reset-clock", RUNNING, BACKGROUND, Set.of(INSIDE_PROCESS)),
+    DISK(
+        "harm-disk",
+        "heal-disk",
+        RUNNING,
+        ALONE,
+        Set.of(REQUIRED, INSIDE_PROCESS, HEALED_BY_RESTART)),
+    CRASH(
+        "crash",
+        "restart",
+        RUNNING,
+        ALONE,
+        Set.of(TAKES_NODES_DOWN, INSIDE_PROCESS, HEALED_BY_RESTART)),
+    WIPE("", "readmit", ANY, ALONE, Set.of(NEEDS_PEERS, TAKES_NODES_DOWN)),
+    MEMBERS(
+        "change-members", "restore-members", ANY, ALONE, Set.of(REQUIRED, ADDS_UP, NEEDS_PEERS)),
+    RESOURCES("", "free-resources", RUNNING, ALONE, Set.of(HEALED_BY_RESTART)),
+    UPGRADE("", "downgrade", RUNNING, ALONE, Set.of(REQUIRED, HITS_MANY, NODE_BY_NODE)),
+    CUSTOM("", "heal-custom", RUNNING, ALONE, Set.of(REQUIRED, HITS_MANY, NODE_BY_NODE));
 
-    /** What schedules and checks need to know of a family. */
-    public enum Trait {
-      /** A run cannot pass without it: partitions, and what a store has only if it is described. */
-      REQUIRED,
-      /** No process is restarted, neither by the fault nor by its healing. */
-      KEEPS_PROCESSES,
-      /** Its nodes are down until it is healed. */
-      TAKES_NODES_DOWN,
-      /** Healing may restart its nodes, which also ends a kill of them. */
-      HEALED_BY_RESTART,
-      /** See {@link Family#isInsideProcess}. */
-      INSIDE_PROCESS,
-      /** See {@link Family#isNodeByNode}. */
-      NODE_BY_NODE
-    }
+    /** The name of the operation that injects these faults; empty for the label of their type. */
+    final String operation;
+
+    // The defaults of its types.
+    final RequiredState requiredState;
+    final DenseUse denseUse;
 
     private final String healing;
 
     @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable set
-    private final Set<Trait> traits;
+    private final Set<FamilyTrait> traits;
 
-    Family(String healing, Trait... traits) {
+    Family(
+        String operation,
+        String healing,
+        RequiredState requiredState,
+        DenseUse denseUse,
+        Set<FamilyTrait> traits) {
+      this.operation = operation;
       this.healing = healing;
-      this.traits = Set.of(traits);
+      this.requiredState = requiredState;
+      this.denseUse = denseUse;
+      this.traits = traits;
     }
 
-    public boolean has(Trait trait) {
+    public boolean has(FamilyTrait trait) {
       return traits.contains(trait);
     }
 
@@ -175,7 +215,7 @@ public sealed interface Fault {
      * Whether these faults change only a process, so that they end when the process is restarted.
      */
     public boolean isInsideProcess() {
-      return has(Trait.INSIDE_PROCESS);
+      return has(INSIDE_PROCESS);
     }
 
     /**
@@ -183,7 +223,7 @@ public sealed interface Fault {
      * take longer with more nodes.
      */
     public boolean isNodeByNode() {
-      return has(Trait.NODE_BY_NODE);
+      return has(NODE_BY_NODE);
     }
 
     /** The name of the operation in the history that heals these faults. */

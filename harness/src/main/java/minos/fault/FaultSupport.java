@@ -38,25 +38,6 @@ public record FaultSupport(
     Collection<String> custom,
     Set<Fault.Family> unpromised,
     StoreVariants roles) {
-  /** What some types need besides {@link FaultType#needs}. */
-  private static final Map<FaultType, Capability> ALSO_NEEDED =
-      Map.of(
-          BuiltInFaultType.MEMBERS_DEMOTE,
-          Capability.LEARNERS,
-          BuiltInFaultType.MEMBERS_TRANSFER,
-          Capability.TRANSFER,
-          BuiltInFaultType.DISK_FLIP_LOG,
-          Capability.LOG_FILES,
-          BuiltInFaultType.DISK_TRUNCATE_LOG,
-          Capability.LOG_FILES,
-          BuiltInFaultType.DISK_REVERT_LOG,
-          Capability.LOG_FILES,
-          BuiltInFaultType.DISK_REVERT_SNAPSHOT,
-          Capability.SNAPSHOT_FILES,
-          BuiltInFaultType.DISK_FLIP_SNAPSHOT,
-          Capability.SNAPSHOT_FILES,
-          BuiltInFaultType.DISK_TRUNCATE_SNAPSHOT,
-          Capability.SNAPSHOT_FILES);
 
   public FaultSupport(int nodes, Map<Capability, String> lacks, Collection<String> custom) {
     this(nodes, lacks, custom, Set.of(), new StoreVariants() {});
@@ -163,8 +144,7 @@ public record FaultSupport(
   }
 
   private static Optional<String> lacking(FaultType type, Map<Capability, String> lacks) {
-    return Optional.ofNullable(lacks.get(type.needs()))
-        .or(() -> Optional.ofNullable(ALSO_NEEDED.get(type)).map(lacks::get));
+    return Optional.ofNullable(lacks.get(type.needs())).or(() -> type.alsoNeeds().map(lacks::get));
   }
 
   private Optional<String> whyNotIn(String role, Fault fault) {

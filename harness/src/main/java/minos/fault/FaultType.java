@@ -18,67 +18,104 @@ import minos.generate.Seed;
 
 /**
  * A type of fault. The faults of a type share a label prefix and differ only in their targets.
- * Everything specific to a type is defined here; its {@link Family} decides how it is injected and
- * healed.
+ * Everything specific to a type is in its {@link FaultDefinition}; its {@link Family} decides how
+ * it is injected and healed.
  */
 public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
-  Family family();
+  FaultDefinition definition();
+
+  default Family family() {
+    return definition().family;
+  }
 
   /** The name of the type in the form that users write: {@code kill}. */
   String label();
 
   /** The capability that a system needs for this type. */
-  Capability needs();
+  default Capability needs() {
+    return definition().needs;
+  }
+
+  /** What it needs besides {@link #needs}. */
+  default Optional<Capability> alsoNeeds() {
+    return definition().alsoNeeds;
+  }
 
   /** A description for lists and help, without the targets. */
-  String summary();
+  default String summary() {
+    return definition().summary;
+  }
 
   /** The name of the operation in the history that injects this type. */
-  String operation();
+  default String operation() {
+    return definition().operation.orElse(label());
+  }
 
   /** The state that a node must be in to be a target. */
-  RequiredState requiredState();
+  default RequiredState requiredState() {
+    return definition().requiredState;
+  }
 
   /** What this type does to packets; empty if it has another effect. */
   default Optional<Trouble> trouble() {
-    return Optional.empty();
+    return definition().trouble;
   }
 
   /**
    * Whether the name of the family and {@code all} select this type, too, not only its own name.
    */
   default boolean isSelectedWithFamily() {
-    return true;
+    return definition().isSelectedWithFamily;
+  }
+
+  /**
+   * Whether {@link NamedFaults#AVAILABLE} selects it where a store can have it; not if a correct
+   * store may stay down or lose data afterwards.
+   */
+  default boolean isSurvived() {
+    return definition().isSurvived;
+  }
+
+  default DenseUse denseUse() {
+    return definition().denseUse;
+  }
+
+  /** How often the dense schedule draws it, relative to other types. */
+  default int denseWeight() {
+    return definition().denseWeight;
   }
 
   /** Draws how much packets are disturbed, in the unit of {@link #trouble()}. */
   default long drawTrouble(Seed seed) {
-    return trouble().map(trouble -> seed.between(trouble.least(), trouble.most())).orElseThrow();
+    return definition().troubleAmount.applyAsLong(seed);
   }
 
   /** What this type does to the process of a node; does nothing if the process keeps running. */
   default NodeAction action() {
-    return node -> {};
+    return definition().action;
   }
 
   /** Draws the change of one node, for the families whose values are {@link FaultValue.Changes}. */
   default NodeChange drawChange(Seed seed) {
-    throw new IllegalStateException(label() + " has no change for each node");
+    return definition()
+        .change
+        .orElseThrow(() -> new IllegalStateException(label() + " has no change for each node"))
+        .apply(seed);
   }
 
   /** How partitions of this type treat packets. */
   default Manner manner() {
-    return Manner.DROP;
+    return definition().manner.orElse(Manner.DROP);
   }
 
   /** Whether this is a partition between nodes, rather than between nodes and clients. */
   default boolean isBetweenNodes() {
-    return false;
+    return definition().manner.isPresent();
   }
 
   /** Whether nodes lose data that they have acknowledged; never allowed for a majority. */
   default boolean losesData() {
-    return false;
+    return definition().losesData;
   }
 
   /** How often a fault of this type with this scope is drawn; see {@link Fault#weight}. */
@@ -91,7 +128,7 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
    * has names only for faults of few nodes.
    */
   default List<Fault> faults() {
-    return named().toList();
+    return named().filter(fault -> definition().targets.test(fault.variant())).toList();
   }
 
   /**

@@ -36,31 +36,6 @@ public record NamedFaults(String name, List<Fault> faults) {
   /** The name for all faults that can be had, and that a correct store must survive together. */
   public static final String AVAILABLE = "available";
 
-  /**
-   * The built-in types among them. Left out are those after which a correct store may stay down or
-   * lose data: a log that was cut short looks like one that a crash has torn.
-   */
-  private static final Set<FaultType> SURVIVED =
-      Set.of(
-          BuiltInFaultType.PARTITION,
-          BuiltInFaultType.PARTITION_REJECT,
-          BuiltInFaultType.PARTITION_DISCARD,
-          BuiltInFaultType.PACKETS_DELAY,
-          BuiltInFaultType.PACKETS_HOLD,
-          BuiltInFaultType.KILL,
-          BuiltInFaultType.POWER_LOSS,
-          BuiltInFaultType.POWER_LOSS_TORN,
-          BuiltInFaultType.PAUSE,
-          BuiltInFaultType.CLOCK_JUMP,
-          BuiltInFaultType.CLOCK_STROBE,
-          BuiltInFaultType.DISK_FLIP_LOG,
-          BuiltInFaultType.DISK_FLIP_SNAPSHOT,
-          BuiltInFaultType.DISK_TRUNCATE_SNAPSHOT,
-          BuiltInFaultType.MEMBERS_REMOVE,
-          BuiltInFaultType.MEMBERS_TRANSFER,
-          BuiltInFaultType.MEMBERS_JOIN,
-          BuiltInFaultType.UPGRADE);
-
   /** The names that do not stand for a type of fault: {@code none} and {@code all}. */
   static final List<String> KEYWORDS = List.of(NONE, ALL);
 
@@ -141,7 +116,7 @@ public record NamedFaults(String name, List<Fault> faults) {
       List<NamedFaults> kinds =
           families(
                   support,
-                  type -> isSurvived(type) && !support.unpromised().contains(type.family()))
+                  type -> type.isSurvived() && !support.unpromised().contains(type.family()))
               .stream()
               .flatMap(NamedFaults::splitCustom)
               .toList();
@@ -165,11 +140,6 @@ public record NamedFaults(String name, List<Fault> faults) {
       }
     }
     return names.stream().map(name -> named(name, support)).toList();
-  }
-
-  /** Whether {@link #AVAILABLE} selects this type where a store can have it. */
-  public static boolean isSurvived(FaultType type) {
-    return SURVIVED.contains(type) || type instanceof CustomFaultType;
   }
 
   /** Makes a kind of each fault that the store defines, so that schedules give each a turn. */

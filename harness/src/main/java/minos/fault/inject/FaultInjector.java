@@ -9,6 +9,7 @@ import minos.cluster.Node;
 import minos.cluster.Node.State;
 import minos.cluster.Roles;
 import minos.fault.BuiltInFaultType;
+import minos.fault.FamilyTrait;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
 import minos.fault.FaultType;
@@ -65,9 +66,7 @@ final class FaultInjector {
    */
   FaultOutcome inject(Fault fault, ActiveFaults active, Seed seed) {
     // Clocks and disks are prepared at the start, so those of spares that joined later are not.
-    boolean hitsSpares =
-        !fault.needs().needsHelp()
-            || Set.of(Family.PARTITION, Family.PACKETS, Family.MEMBERS).contains(fault.family());
+    boolean hitsSpares = !fault.needs().needsHelp() || fault.family().has(FamilyTrait.ADDS_UP);
     Roles roles = hitsSpares ? cluster.roles() : rolesAtStart;
     return inject(
         fault, new TargetChooser(cluster, roles, active.leaders(), fault.role()), active, seed);
@@ -89,9 +88,7 @@ final class FaultInjector {
 
   private FaultOutcome inject(
       FaultType type, TargetNodes targets, TargetChooser chooser, ActiveFaults active, Seed seed) {
-    // Partitions, packet faults and membership changes can add to those that a node already has.
-    boolean addsUp =
-        Set.of(Family.PARTITION, Family.PACKETS, Family.MEMBERS).contains(type.family());
+    boolean addsUp = type.family().has(FamilyTrait.ADDS_UP);
     try {
       TargetNodes.Choice choice =
           chooser.choose(

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import minos.cluster.Roles;
+import minos.fault.FamilyTrait;
 import minos.fault.Fault;
 import minos.fault.FaultExposure;
 import minos.fault.FaultRecord;
@@ -140,7 +141,7 @@ final class FaultLog {
   }
 
   private static boolean isOfProcesses(Fault fault) {
-    return fault.family() == Fault.Family.KILL || fault.family() == Fault.Family.PAUSE;
+    return fault.family().has(FamilyTrait.OF_PROCESSES);
   }
 
   /** Forgets healings that never completed, so that the next one heals these faults again. */

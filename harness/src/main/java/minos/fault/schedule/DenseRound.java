@@ -6,12 +6,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import minos.cluster.StoreEvent.Kind;
 import minos.fault.BuiltInFaultType;
+import minos.fault.DenseUse;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
 import minos.fault.FaultType;
-import minos.fault.schedule.DenseFaults.Use;
 import minos.fault.schedule.DenseStep.Purpose;
 import minos.generate.Seed;
 
@@ -54,6 +55,13 @@ final class DenseRound {
           Side.ANY,
           Side.NOBODY);
 
+  private static final List<Family> BACKGROUNDS =
+      Stream.of(BuiltInFaultType.values())
+          .filter(is(DenseUse.BACKGROUND))
+          .map(FaultType::family)
+          .distinct()
+          .toList();
+
   private final DenseStyle style;
   private final DenseFaults faults;
   private final DenseTargets targets;
@@ -87,7 +95,7 @@ final class DenseRound {
   }
 
   boolean canSeparate() {
-    return faults.has(is(Use.SEPARATE));
+    return faults.has(is(DenseUse.SEPARATE));
   }
 
   /**
@@ -98,7 +106,7 @@ final class DenseRound {
     FaultType type =
         faults
             .draw(FaultType::isBetweenNodes)
-            .or(() -> faults.draw(is(Use.SEPARATE)))
+            .or(() -> faults.draw(is(DenseUse.SEPARATE)))
             .orElseThrow();
     moveHeals.add(inject(type, DenseTargets::leader));
     awaitElection();
@@ -107,16 +115,15 @@ final class DenseRound {
   }
 
   List<DenseStep> singleFault() {
-    roundHeals.add(inject(faults.draw(is(Use.ALONE)).orElseThrow(), DenseTargets::any));
+    roundHeals.add(inject(faults.draw(is(DenseUse.ALONE)).orElseThrow(), DenseTargets::any));
     await(Kind.WRITE, Purpose.TRIGGER);
     steps.add(new DenseStep.Pause(2, 0));
     return finish();
   }
 
   List<DenseStep> walk() {
-    background(Family.PACKETS, style.packets());
-    background(Family.CLOCK, RARELY);
-    background(Family.RESOURCES, RARELY);
+    BACKGROUNDS.forEach(
+        family -> background(family, family == Family.PACKETS ? style.packets() : RARELY));
     await(Kind.WRITE, Purpose.TRIGGER);
     int moves = MOVES_MIN + draw().below(style.movesMax() - MOVES_MIN + 1);
     for (int move = 0; move < moves; move++) {
@@ -137,7 +144,7 @@ final class DenseRound {
   }
 
   private void background(Family family, int percent) {
-    Predicate<FaultType> wanted = is(Use.BACKGROUND).and(type -> type.family() == family);
+    Predicate<FaultType> wanted = is(DenseUse.BACKGROUND).and(type -> type.family() == family);
     if (!faults.isMissing(wanted) && canSeparate() && !chance(percent)) {
       return;
     }
@@ -164,14 +171,14 @@ final class DenseRound {
     moveHeals.clear();
     boolean losesLeader = separate(side);
     boolean damages =
-        faults.has(is(Use.DAMAGE))
+        faults.has(is(DenseUse.DAMAGE))
             && (!canSeparate()
                 || (losesLeader
                     && !earlierHeals.isEmpty()
-                    && (faults.isMissing(is(Use.DAMAGE)) || chance(style.restarts() / 2))));
+                    && (faults.isMissing(is(DenseUse.DAMAGE)) || chance(style.restarts() / 2))));
     if (damages) {
       roundHeals.addFirst(
-          inject(faults.draw(is(Use.DAMAGE)).orElseThrow(), DenseTargets::remaining));
+          inject(faults.draw(is(DenseUse.DAMAGE)).orElseThrow(), DenseTargets::remaining));
     } else if (side == Side.NOBODY || chance(style.restarts())) {
 
       boolean unused = restart(chance(MOSTLY) ? DenseTargets::remaining : DenseTargets::any);
@@ -231,16 +238,17 @@ final class DenseRound {
 
   private Optional<FaultType> separator() {
     boolean isPartition =
-        !faults.isMissing(is(Use.SEPARATE).and(type -> !type.isBetweenNodes()))
+        !faults.isMissing(is(DenseUse.SEPARATE).and(type -> !type.isBetweenNodes()))
             && chance(style.partitions());
     return faults
-        .draw(is(Use.SEPARATE).and(type -> type.isBetweenNodes() == isPartition))
-        .or(() -> faults.draw(is(Use.SEPARATE)));
+        .draw(is(DenseUse.SEPARATE).and(type -> type.isBetweenNodes() == isPartition))
+        .or(() -> faults.draw(is(DenseUse.SEPARATE)));
   }
 
   /** Ends nodes and starts them again at once; returns false if no such fault is selected. */
   private boolean restart(BiFunction<DenseTargets, FaultType, Fault> target) {
-    Optional<FaultType> type = faults.draw(is(Use.SEPARATE).and(it -> it.family() == Family.KILL));
+    Optional<FaultType> type =
+        faults.draw(is(DenseUse.SEPARATE).and(it -> it.family() == Family.KILL));
     type.ifPresent(it -> steps.add(inject(it, target)));
     return type.isPresent();
   }
@@ -307,8 +315,8 @@ final class DenseRound {
     steps.add(new DenseStep.Pause(draw().uniform() * electionsMax, 0));
   }
 
-  private static Predicate<FaultType> is(Use use) {
-    return type -> Use.of(type) == use;
+  private static Predicate<FaultType> is(DenseUse use) {
+    return type -> type.denseUse() == use;
   }
 
   private static boolean isPause(FaultType type) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.cluster.Roles;
+import minos.fault.DenseUse;
 import minos.fault.Fault;
 import minos.fault.FaultType;
 import minos.fault.NamedFaults;
@@ -91,7 +92,7 @@ record DenseRounds(
             && (longRounds == 0
                 || (missing.isEmpty() && longRounds * view.takeoverNanos() * LONG_ONE_IN <= nanos));
     List<FaultType> alone =
-        types.stream().filter(type -> DenseFaults.Use.of(type) == DenseFaults.Use.ALONE).toList();
+        types.stream().filter(type -> type.denseUse() == DenseUse.ALONE).toList();
     boolean isAlone =
         !alone.isEmpty()
             && (alone.size() == types.size()

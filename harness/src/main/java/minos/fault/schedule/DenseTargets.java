@@ -15,6 +15,7 @@ import minos.cluster.Grudge;
 import minos.cluster.NodeRole;
 import minos.cluster.Roles;
 import minos.cluster.StoreEvent;
+import minos.fault.DenseUse;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
 import minos.fault.FaultType;
@@ -72,7 +73,7 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
   private Set<String> away() {
     Set<String> away = new HashSet<>();
     for (FaultRecord fault : view.active()) {
-      if (DenseFaults.Use.of(fault.fault().type()) == DenseFaults.Use.SEPARATE) {
+      if (fault.fault().type().denseUse() == DenseUse.SEPARATE) {
         away.addAll(
             fault.fault().family() == Fault.Family.PARTITION
                 ? Collections.min(fault.sides(nodes()), Comparator.comparingInt(List::size))

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import minos.fault.FamilyTrait;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
 import minos.fault.target.ExplicitTargetNodes;
@@ -28,12 +29,14 @@ public record FaultFootprint(Set<String> parts) {
    * members can disagree only if a node or link fails in its middle.
    */
   public static FaultFootprint ofBegin(Fault fault) {
-    return switch (fault.family()) {
-      case PARTITION, PACKETS -> new FaultFootprint(Set.of(LINKS));
-      case KILL, PAUSE -> of(nodes(fault), true);
-      case MEMBERS -> new FaultFootprint(Set.of(MEMBERS));
-      case CLOCK, DISK, CRASH, WIPE, RESOURCES, UPGRADE, CUSTOM -> ANYTHING;
-    };
+    Family family = fault.family();
+    if (family.has(FamilyTrait.OF_LINKS)) {
+      return new FaultFootprint(Set.of(LINKS));
+    }
+    if (family == Family.MEMBERS) {
+      return new FaultFootprint(Set.of(MEMBERS));
+    }
+    return family.has(FamilyTrait.OF_PROCESSES) ? of(nodes(fault), true) : ANYTHING;
   }
 
   /**
@@ -43,12 +46,12 @@ public record FaultFootprint(Set<String> parts) {
    * @param ended the healed faults, all of that family
    */
   public static FaultFootprint ofEnd(Family family, Collection<Fault> ended) {
-    return switch (family) {
-      case PARTITION, PACKETS -> new FaultFootprint(Set.of(LINKS));
-      case KILL -> of(allNodes(ended), false);
-      case PAUSE -> of(allNodes(ended), true);
-      case CLOCK, DISK, CRASH, WIPE, MEMBERS, RESOURCES, UPGRADE, CUSTOM -> ANYTHING;
-    };
+    if (family.has(FamilyTrait.OF_LINKS)) {
+      return new FaultFootprint(Set.of(LINKS));
+    }
+    return family.has(FamilyTrait.OF_PROCESSES)
+        ? of(allNodes(ended), !family.has(FamilyTrait.TAKES_NODES_DOWN))
+        : ANYTHING;
   }
 
   /** The nodes of all these faults; empty if those of any fault are unknown. */
@@ -78,14 +81,14 @@ public record FaultFootprint(Set<String> parts) {
 
   /** The nodes that a fault hits, as far as is known before it begins; none for faults of links. */
   public static Set<String> nodes(Fault fault) {
-    return switch (fault.family()) {
-      case PARTITION, PACKETS -> Set.of();
-      case KILL, PAUSE, CLOCK, DISK, CRASH, WIPE, MEMBERS, RESOURCES, UPGRADE, CUSTOM ->
-          fault instanceof Fault.Resolved resolved
-              ? resolved.named()
-              : fault.scope() instanceof ExplicitTargetNodes(List<String> nodes)
-                  ? Set.copyOf(nodes)
-                  : Set.of();
-    };
+    if (fault.family().has(FamilyTrait.OF_LINKS)) {
+      return Set.of();
+    }
+    if (fault instanceof Fault.Resolved resolved) {
+      return resolved.named();
+    }
+    return fault.scope() instanceof ExplicitTargetNodes(List<String> nodes)
+        ? Set.copyOf(nodes)
+        : Set.of();
   }
 }

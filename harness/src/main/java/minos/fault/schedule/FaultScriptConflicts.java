@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import minos.fault.FamilyTrait;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
 import minos.fault.FaultValue;
@@ -55,7 +56,7 @@ final class FaultScriptConflicts {
   }
 
   private static Optional<String> onOneNode(Entry open, Entry next, String nodes) {
-    if (open.fault().family().has(Family.Trait.TAKES_NODES_DOWN)
+    if (open.fault().family().has(FamilyTrait.TAKES_NODES_DOWN)
         && next.fault().type().requiredState() != TargetChooser.RequiredState.ANY) {
       return Optional.of(nodes + " is down at that time");
     }

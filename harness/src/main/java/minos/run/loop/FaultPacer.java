@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import minos.cluster.StoreEvent;
 import minos.cluster.capability.LeaderSource;
+import minos.fault.FamilyTrait;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
 import minos.fault.FaultTrigger;
@@ -160,7 +161,7 @@ final class FaultPacer {
   boolean lacksRequiredKind() {
     return !plan.faults().needsEachKind()
         && schedule.isReactive()
-        && untested.stream().anyMatch(kind -> kind.family().has(Fault.Family.Trait.REQUIRED));
+        && untested.stream().anyMatch(kind -> kind.family().has(FamilyTrait.REQUIRED));
   }
 
   /** Whether the only fault of a kind took so long to inject that the load would end with it. */

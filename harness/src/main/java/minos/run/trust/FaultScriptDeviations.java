@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import minos.fault.BuiltInFaultType;
+import minos.fault.FamilyTrait;
 import minos.fault.Fault.Family;
 import minos.fault.FaultRecord;
 import minos.fault.schedule.FaultScript;
@@ -68,7 +69,7 @@ final class FaultScriptDeviations {
             : Set.of();
     return all.stream()
         .filter(other -> !down.isEmpty() && endsWithin(other, killed))
-        .filter(other -> other.fault().family().has(Family.Trait.HEALED_BY_RESTART))
+        .filter(other -> other.fault().family().has(FamilyTrait.HEALED_BY_RESTART))
         .filter(other -> !Collections.disjoint(down, other.nodes()))
         .map(other ->
             "Fault %s at %s ended early: at %s its nodes were restarted to heal %s."

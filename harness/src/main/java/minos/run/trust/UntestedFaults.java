@@ -2,14 +2,13 @@ package minos.run.trust;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import minos.fault.CustomFaultType;
+import minos.fault.FamilyTrait;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
 import minos.fault.FaultSupport;
 import minos.fault.FaultType;
-import minos.fault.NamedFaults;
 import minos.run.DescribedStore;
 import minos.run.RunPlan;
 import minos.untested.NotTested;
@@ -52,14 +51,7 @@ record UntestedFaults(
     return Stream.concat(
             CustomFaultType.named(support.custom()).stream().map(FaultTopic::custom),
             FaultTopic.BUILT_IN.stream())
-        .filter(topic ->
-            support.nodes() > 1
-                || !Set.of(
-                        Fault.Family.PARTITION,
-                        Fault.Family.PACKETS,
-                        Fault.Family.MEMBERS,
-                        Fault.Family.WIPE)
-                    .contains(topic.family()));
+        .filter(topic -> support.nodes() > 1 || !topic.family().has(FamilyTrait.NEEDS_PEERS));
   }
 
   private boolean isSelected(FaultTopic topic) {
@@ -78,7 +70,7 @@ record UntestedFaults(
     }
     boolean isDescribed =
         described.get().describes(family)
-            && NamedFaults.isSurvived(topic.types().getFirst())
+            && topic.types().getFirst().isSurvived()
             && support.canHit(topic.types().getFirst())
             && (family == Fault.Family.CUSTOM || !hasTestedFamily(family, counted));
     return isDescribed || topic.equals(FaultTopic.PARTITIONS) ? entry.required() : entry;
@@ -110,7 +102,7 @@ record UntestedFaults(
     return entry(
         topic,
         "not selected",
-        NamedFaults.isSurvived(usable.get())
+        usable.get().isSurvived()
             ? "use --faults available"
             : "use --faults " + usable.get().label());
   }

@@ -39,9 +39,7 @@ public final class ContainerWorld implements StoreWorld {
           Capability.WIPE_RESTART,
           "only the reference store notices that a restarted member has lost its disk",
           Capability.CRASH_POINT,
-          "only the reference store can crash at points of its protocol",
-          Capability.POD_DELETION,
-          PodWorld.NO_PODS);
+          "only the reference store can crash at points of its protocol");
 
   @Override
   public World world() {

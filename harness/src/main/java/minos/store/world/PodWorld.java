@@ -40,7 +40,6 @@ import minos.time.Time;
  * into attached pods.
  */
 public final class PodWorld implements StoreWorld {
-  static final String NO_PODS = "only Kubernetes has pods";
 
   private static final int MOUNTED_FILES_MAX = 50;
 

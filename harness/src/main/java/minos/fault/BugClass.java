@@ -1,0 +1,68 @@
+package minos.fault;
+
+import java.util.List;
+import java.util.stream.Stream;
+import minos.untested.NotTested.Importance;
+
+/**
+ * Bugs that the same types of faults provoke, named by these faults; those that are found most
+ * often come first. A run says which of them it has not tested for.
+ */
+public enum BugClass {
+  PARTITIONS("partitions", Importance.HIGH, Remedy.LINKS),
+  CRASHES("crashes", Importance.HIGH, Remedy.START),
+  MISSING_FSYNC("power loss (shows a missing fsync)", Importance.HIGH, Remedy.DISKS),
+  PAUSES("pauses", Importance.HIGH, Remedy.START),
+  DAMAGED_LOGS("damaged logs (show a missing checksum)", Importance.HIGH, Remedy.FILES),
+  CLOCK_JUMPS(
+      "clock jumps", Importance.HIGH, "if the store depends on clocks, run it in containers"),
+  DELAYS("delayed packets", Importance.LOW, Remedy.LINKS),
+  DAMAGED_SNAPSHOTS("damaged snapshots", Importance.LOW, Remedy.FILES),
+  MEMBERSHIP("membership changes", Importance.LOW, Remedy.MEMBERS),
+  FAILING_DISKS("full or failing disks", Importance.LOW, Remedy.DISKS),
+  LOST_DISKS("lost disks", Importance.LOW, Remedy.MEMBERS),
+  STOPS("graceful stops", Importance.HIGH, Remedy.START),
+  CLOCK_DRIFT("drifting clocks", Importance.LOW, "run in containers with glibc"),
+  UPGRADES("upgrades", Importance.LOW, "describe them in 'versions'");
+
+  private static final class Remedy {
+    static final String LINKS =
+        "let servers reach their peers at {PORT.link}, or run in containers";
+    static final String START = "let Minos start the servers";
+    static final String DISKS = "run in containers, as root: add 'image' or 'build'";
+    static final String FILES = "name the store's files in 'files'";
+    static final String MEMBERS = "describe the requests in 'members'";
+
+    private Remedy() {}
+  }
+
+  private final String title;
+  private final Importance importance;
+  private final String toEnable;
+
+  BugClass(String title, Importance importance, String toEnable) {
+    this.title = title;
+    this.importance = importance;
+    this.toEnable = toEnable;
+  }
+
+  public String title() {
+    return title;
+  }
+
+  public Importance importance() {
+    return importance;
+  }
+
+  /** What a described store usually needs for its faults. */
+  public String toEnable() {
+    return toEnable;
+  }
+
+  /** The types that provoke these bugs; the first one is the usual one. */
+  public List<FaultType> types() {
+    return Stream.<FaultType>of(BuiltInFaultType.values())
+        .filter(type -> type.definition().provokes.contains(this))
+        .toList();
+  }
+}

@@ -1,0 +1,13 @@
+package minos.fault;
+
+/** What a round of the dense schedule does with a type of fault. */
+public enum DenseUse {
+  /** Takes nodes away from the others for a while. */
+  SEPARATE,
+  /** Damages a file of a node, and restarts it. */
+  DAMAGE,
+  /** Lasts for a whole round, whose other faults it makes harder to bear. */
+  BACKGROUND,
+  /** Needs a healthy cluster, and gets a round of its own. */
+  ALONE
+}
