@@ -138,7 +138,7 @@ class ArchitectureTest {
     only("report")
         .mayImport(
             "trace", "results", "run", "check", "model", "fault", "cluster", "history", "schema",
-            "text", "time")
+            "local", "text", "time")
         .check(code);
   }
 

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -104,13 +105,13 @@ public record OptionType<T>(
   }
 
   private static World world(String text) {
-    List<String> labels = Stream.of(World.values()).map(World::label).toList();
-    int index = labels.indexOf(text.toLowerCase(Locale.ROOT));
-    if (index < 0) {
-      throw new IllegalArgumentException(
-          "'%s' is not one of %s".formatted(text, String.join(", ", labels)));
-    }
-    return World.values()[index];
+    List<String> known = Stream.of(World.values()).map(World::label).toList();
+    return Stream.of(World.values())
+        .filter(world -> world.label().equals(text.toLowerCase(Locale.ROOT)))
+        .findFirst()
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "'%s' is not one of %s".formatted(text, String.join(", ", known))));
   }
 
   private static SchedulePattern schedule(String text) {
@@ -157,15 +158,16 @@ public record OptionType<T>(
   }
 
   private static PartSeeds partSeeds(String text) {
-    List<String> known = Stream.of(PartSeeds.Part.values()).map(PartSeeds.Part::label).toList();
+    Map<String, PartSeeds.Part> parts = new TreeMap<>();
+    Stream.of(PartSeeds.Part.values()).forEach(part -> parts.put(part.label(), part));
     PartSeeds seeds = PartSeeds.NONE;
     for (Map.Entry<String, String> each : pairs(text).entrySet()) {
-      int index = known.indexOf(each.getKey());
-      if (index < 0) {
+      PartSeeds.Part part = parts.get(each.getKey());
+      if (part == null) {
         throw new IllegalArgumentException(
-            ClosestMatch.unknownMessage("part", each.getKey(), known));
+            ClosestMatch.unknownMessage("part", each.getKey(), parts.keySet()));
       }
-      seeds = seeds.with(PartSeeds.Part.values()[index], SEED.parser().apply(each.getValue()));
+      seeds = seeds.with(part, SEED.parser().apply(each.getValue()));
     }
     return seeds;
   }

@@ -151,7 +151,7 @@ class HuntCommandTest {
         "--workload list | unknown workload 'list' (known: register)",
         "--faults kil | --faults kil: unknown fault 'kil', did you mean kill?",
         "--faults kill-n0 | a fault names n0, but the nodes are n1, n2, n3",
-        "--fault-schedule rotatoin | unknown --fault-schedule 'rotatoin'; did you mean 'rotation'?"
+        "--fault-schedule rotatoin | unknown schedule 'rotatoin'; did you mean 'rotation'?"
             + " (known: turns, rotation, in-order, bursts, staggered, known-sequences,"
             + " pause-then-kill, partition-then-kill, partition-then-members, rolling-restart,"
             + " staggered-kills, crash-loop, dense)",
