@@ -87,12 +87,8 @@ final class LoadPhase {
    * @param lacks see {@link Cluster#lacks()}
    */
   void requireFaults(Map<Capability, String> lacks) throws ClusterFailed {
-    Optional<String> obstacle =
-        lacks.isEmpty()
-            ? Optional.empty()
-            : request.test().faults().obstacle(request.run().support(lacks));
-    if (obstacle.isPresent()) {
-      throw new ClusterFailed(obstacle.get());
+    if (!lacks.isEmpty()) {
+      request.test().faults().require(request.run().support(lacks));
     }
   }
 

@@ -26,8 +26,6 @@ import minos.text.ClosestMatch;
  * @param faults at least one; each has an effect on the cluster
  */
 public record NamedFaults(String name, List<Fault> faults) {
-  /** Follows the name of a fault that a system cannot have, and precedes the reason. */
-  public static final String UNAVAILABLE = "is not available here: ";
 
   private static final String NONE = "none";
   private static final String ALL = "all";

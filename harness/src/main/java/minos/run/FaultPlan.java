@@ -3,6 +3,7 @@ package minos.run;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import minos.cluster.ClusterFailed;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.FaultScript;
@@ -29,14 +30,18 @@ public record FaultPlan(
   }
 
   /**
-   * Why these faults cannot be injected, in one line; empty if they can. Without a fault that the
-   * user selected by its name, a run would not be what the user asked for.
+   * Refuses to go on if these faults cannot be injected. Without a fault that the user selected by
+   * its name, a run would not be what the user asked for.
    */
-  public Optional<String> obstacle(FaultSupport support) {
+  public void require(FaultSupport support) throws ClusterFailed {
     try {
-      return timing.pattern().conflict(NamedFaults.of(kinds, support), support.nodes());
+      Optional<String> conflict =
+          timing.pattern().conflict(NamedFaults.of(kinds, support), support.nodes());
+      if (conflict.isPresent()) {
+        throw new ClusterFailed(conflict.get());
+      }
     } catch (IllegalArgumentException e) {
-      return Optional.of(String.valueOf(e.getMessage()));
+      throw new ClusterFailed(String.valueOf(e.getMessage()), e);
     }
   }
 

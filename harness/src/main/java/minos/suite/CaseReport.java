@@ -4,7 +4,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import minos.fault.NamedFaults;
 
 /**
  * The result of a case.
@@ -32,11 +31,8 @@ public record CaseReport(
   public static CaseReport of(
       SuiteCase one, List<CaseRunResult> attempts, List<Quarantine> quarantine, LocalDate today) {
     CaseRunResult last = attempts.getLast();
-    // Only running servers show whether their clocks can be changed.
-    Optional<String> lacking =
-        last.why().stream().filter(why -> why.contains(NamedFaults.UNAVAILABLE)).findFirst();
-    if (one.ifAvailable() && last.ending() == CaseRunResult.Ending.ERROR && lacking.isPresent()) {
-      return unavailable(one, lacking.get());
+    if (one.ifAvailable() && last.ending() == CaseRunResult.Ending.FAULT_UNAVAILABLE) {
+      return unavailable(one, last.reason());
     }
     CaseStatus standing = status(one, last);
     Optional<Quarantine> excuse =
@@ -87,7 +83,7 @@ public record CaseReport(
       case VALID -> flawed ? CaseStatus.MISSED : CaseStatus.PASSED;
       case INVALID -> flawed && isExpected(one, last) ? CaseStatus.PASSED : CaseStatus.VIOLATION;
       case UNKNOWN -> CaseStatus.UNKNOWN;
-      case ERROR -> CaseStatus.ERROR;
+      case ERROR, FAULT_UNAVAILABLE -> CaseStatus.ERROR;
     };
   }
 

@@ -3,6 +3,7 @@ package minos.suite;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -45,7 +46,18 @@ public record CaseRunResult(
     INVALID,
     UNKNOWN,
     /** No verdict: no Docker engine, out of memory, or a bug in Minos. */
-    ERROR
+    ERROR,
+    /** No verdict: the running servers cannot have a fault, as when their clocks cannot change. */
+    FAULT_UNAVAILABLE;
+
+    /** As in reports, which have one word for all errors. */
+    public String label() {
+      return isError() ? "error" : name().toLowerCase(Locale.ROOT);
+    }
+
+    public boolean isError() {
+      return this == ERROR || this == FAULT_UNAVAILABLE;
+    }
   }
 
   /**
@@ -109,9 +121,9 @@ public record CaseRunResult(
   }
 
   /** Creates the result of an attempt without a verdict. */
-  public static CaseRunResult failed(Instant ended, String why, Duration wall) {
+  public static CaseRunResult failed(Ending ending, Instant ended, String why, Duration wall) {
     return new CaseRunResult(
-        Ending.ERROR,
+        ending,
         List.of(why),
         Optional.empty(),
         Optional.empty(),

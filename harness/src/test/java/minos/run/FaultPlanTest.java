@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.cluster.Capability;
+import minos.cluster.ClusterFailed;
 import minos.fault.FaultSupport;
 import minos.fault.schedule.FaultTiming;
 import minos.fault.schedule.SchedulePattern;
@@ -26,7 +27,12 @@ class FaultPlanTest {
 
   private static Optional<String> obstacle(SchedulePattern pattern, String... faults) {
     FaultTiming timing = new FaultTiming(pattern, Optional.of(Duration.ofSeconds(5)));
-    return new FaultPlan(List.of(faults), Optional.empty(), timing).obstacle(WITHOUT_CLOCKS);
+    try {
+      new FaultPlan(List.of(faults), Optional.empty(), timing).require(WITHOUT_CLOCKS);
+      return Optional.empty();
+    } catch (ClusterFailed e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
   }
 
   @Test

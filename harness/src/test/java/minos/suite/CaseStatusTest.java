@@ -12,8 +12,10 @@ import static minos.suite.SampleCases.suite;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
+import minos.suite.report.AttemptJson;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -111,5 +113,21 @@ class CaseStatusTest {
     assertEquals(print, ViolationFingerprint.of("register", "stale read", "etcd 3.4.23"));
     assertTrue(!print.equals(ViolationFingerprint.of("register", "stale read", "etcd 3.5.0")));
     assertTrue(!print.equals(ViolationFingerprint.of("register", "lost update", "etcd 3.4.23")));
+  }
+
+  @Test
+  void is_unavailable_by_how_the_run_ended_and_not_by_its_words() {
+    SuiteCase optional =
+        new SuiteCase(ONE.suite(), ONE.name(), ONE.options(), ONE.expects(), true, ONE.where());
+    String words = "fault clock-jump is not available here: a static program";
+    CaseRunResult unavailable = attempt(CaseRunResult.Ending.FAULT_UNAVAILABLE, words);
+    CaseRunResult stored =
+        AttemptJson.readLine(AttemptJson.of(new AttemptJson.Line(0, Duration.ZERO, unavailable)))
+            .attempt();
+
+    assertEquals(CaseStatus.UNAVAILABLE, SampleCases.report(optional, stored).status());
+    assertEquals(
+        CaseStatus.ERROR,
+        SampleCases.report(optional, attempt(CaseRunResult.Ending.ERROR, words)).status());
   }
 }

@@ -14,6 +14,7 @@ import minos.check.Validity;
 import minos.check.knossos.SecondOpinion;
 import minos.cluster.KnownBug;
 import minos.fault.FaultRecord;
+import minos.fault.FaultUnavailableException;
 import minos.report.Contradiction;
 import minos.report.FaultPeriod;
 import minos.report.run.RunReport;
@@ -59,6 +60,17 @@ public final class CaseRunResultFactory {
             Duration.ofNanos(outcome.checkNanos())),
         figures(report, faults(outcome.faults())),
         outcome.coverage().notTested());
+  }
+
+  /** The result of a run that ended without a verdict. */
+  public static CaseRunResult of(Exception failure, long wallNanos) {
+    return CaseRunResult.failed(
+        FaultUnavailableException.caused(failure)
+            ? CaseRunResult.Ending.FAULT_UNAVAILABLE
+            : CaseRunResult.Ending.ERROR,
+        WallClock.system().now(),
+        "Minos could not run this case: " + failure.getMessage(),
+        Duration.ofNanos(wallNanos));
   }
 
   /** Whether it is the store that failed: a slow machine may be why it did not recover in time. */

@@ -9,9 +9,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import minos.check.Limits;
 import minos.results.RepeatCommandBuilder;
 import minos.results.RunInfo;
 import minos.results.SoftwareVersions;
+import minos.run.Test;
 import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
 import minos.suite.SuiteCase;
@@ -38,8 +40,13 @@ public final class RunSuiteReportWriter {
   }
 
   public void add(RunInfo info, CaseRunResult attempt) {
+    add(info.test(), info.failFast(), info.limits(), attempt);
+  }
+
+  public void add(Test test, boolean failFast, Limits limits, CaseRunResult attempt) {
+    SuiteCase one = asCase(RepeatCommandBuilder.options(test, failFast, limits));
     LocalDate today = LocalDate.ofInstant(started, ZoneOffset.UTC);
-    cases.add(CaseReport.of(asCase(info).withStoreName(store), List.of(attempt), List.of(), today));
+    cases.add(CaseReport.of(one.withStoreName(store), List.of(attempt), List.of(), today));
   }
 
   /**
@@ -69,9 +76,7 @@ public final class RunSuiteReportWriter {
     return words;
   }
 
-  private static SuiteCase asCase(RunInfo info) {
-    Map<String, String> options =
-        RepeatCommandBuilder.options(info.test(), info.failFast(), info.limits());
+  private static SuiteCase asCase(Map<String, String> options) {
     return new SuiteCase(
         NAME,
         SuitePlan.name(options),

@@ -26,6 +26,7 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.execution.RunListener;
 import minos.execution.RunRequest;
+import minos.fault.FaultUnavailableException;
 import minos.generate.Seed;
 import minos.report.file.RunReportWriter;
 import minos.report.terminal.VerdictLine;
@@ -201,7 +202,19 @@ public final class RunCommand implements Callable<Integer> {
   private int executeOne(RunRequest request) throws FileAccessException, ClusterFailed {
     RunSuiteReportWriter reported = new RunSuiteReportWriter(request.system().storeName());
     long begun = clock.nanos();
-    RunOutcome outcome = new ConsoleTestRun(console).execute(request);
+    RunOutcome outcome;
+    try {
+      outcome = new ConsoleTestRun(console).execute(request);
+    } catch (ClusterFailed e) {
+      // A suite that has started this process may skip the case then.
+      if (reports.isRequested() && FaultUnavailableException.caused(e)) {
+        long wall = clock.nanos() - begun;
+        reported.add(
+            request.test(), request.failFast(), request.limits(), CaseRunResultFactory.of(e, wall));
+        reports.write(reported.report(1, Duration.ofNanos(wall)), results.folder(), console);
+      }
+      throw e;
+    }
     onReport.accept(outcome.folder().path());
     if (reports.isRequested()) {
       long wall = clock.nanos() - begun;
@@ -240,9 +253,7 @@ public final class RunCommand implements Callable<Integer> {
             + "), "
             + test.clients().workload()
             + ", "
-            + (test.faults().kinds().isEmpty()
-                ? "no faults"
-                : String.join(",", test.faults().kinds()))
+            + (test.faults().kinds().isEmpty() ? "no faults" : test.faults().label())
             + ", "
             + Durations.label(test.time())
             + ", seed "

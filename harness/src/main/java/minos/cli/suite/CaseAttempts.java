@@ -50,7 +50,7 @@ final class CaseAttempts {
       case INVALID -> false;
       case VALID -> hasBug && CaseReport.missed(attempts(index)) < one.attempts();
       case UNKNOWN -> isRetryLeft && (hasBug || last.finding().isEmpty());
-      case ERROR -> isRetryLeft;
+      case ERROR, FAULT_UNAVAILABLE -> isRetryLeft;
     };
   }
 

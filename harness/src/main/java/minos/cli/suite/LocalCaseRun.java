@@ -1,7 +1,6 @@
 package minos.cli.suite;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 import minos.check.Validity;
 import minos.check.knossos.Knossos;
@@ -22,7 +21,6 @@ import minos.run.RunResult;
 import minos.run.RunStatus;
 import minos.suite.CaseRunResult;
 import minos.time.RealTime;
-import minos.time.WallClock;
 
 /** Runs a case in this process. One in real time ends at its first violation. */
 final class LocalCaseRun implements CaseRun {
@@ -66,10 +64,7 @@ final class LocalCaseRun implements CaseRun {
       RunReport report = writeReport(outcome);
       return CaseRunResultFactory.of(outcome, report, results, clock.nanos() - begun);
     } catch (ClusterFailed | RuntimeException e) {
-      return CaseRunResult.failed(
-          WallClock.system().now(),
-          "Minos could not run this case: " + e.getMessage(),
-          Duration.ofNanos(clock.nanos() - begun));
+      return CaseRunResultFactory.of(e, clock.nanos() - begun);
     }
   }
 

@@ -130,6 +130,9 @@ final class ProcessCaseRun implements CaseRun {
 
   private CaseRunResult failed(String why, long begun) {
     return CaseRunResult.failed(
-        WallClock.system().now(), why, Duration.ofNanos(clock.nanos() - begun));
+        CaseRunResult.Ending.ERROR,
+        WallClock.system().now(),
+        why,
+        Duration.ofNanos(clock.nanos() - begun));
   }
 }

@@ -226,7 +226,7 @@ final class SuiteRunner {
       finish(index, CaseReport.notRun(asked, "stopped early: " + stopReason));
       return;
     }
-    if (stopReason == null && attempt.ending() != CaseRunResult.Ending.ERROR) {
+    if (stopReason == null && !attempt.ending().isError()) {
       forecast.took(asked, attempt.times().wall());
     }
     CaseRunResult known = runs.withFirstSeen(attempt);

@@ -20,6 +20,7 @@ public final class AttemptJson {
   private static final String CASE = "case";
   private static final String ELAPSED = "elapsedMillis";
   private static final String CIRCUMSTANCES = "circumstances";
+  private static final String FAULT_UNAVAILABLE = "faultUnavailable";
   private static final String KNOWN_BUG = "knownBug";
   private static final String SECOND_OPINION = "secondOpinion";
 
@@ -54,8 +55,10 @@ public final class AttemptJson {
   }
 
   static void fill(ObjectNode node, CaseRunResult attempt) {
-    node.put("ended", attempt.times().ended().toString())
-        .put("ending", attempt.ending().name().toLowerCase(Locale.ROOT));
+    node.put("ended", attempt.times().ended().toString()).put("ending", attempt.ending().label());
+    if (attempt.ending() == CaseRunResult.Ending.FAULT_UNAVAILABLE) {
+      node.put(FAULT_UNAVAILABLE, true);
+    }
     attempt.why().forEach(node.putArray("why")::add);
     attempt.command().ifPresent(command -> node.put("command", command));
     attempt.folder().ifPresent(folder -> node.put("folder", folder));
@@ -89,8 +92,10 @@ public final class AttemptJson {
 
   static CaseRunResult read(JsonNode node) {
     return new CaseRunResult(
-        CaseRunResult.Ending.valueOf(
-            JsonTrees.requiredText(node, "ending").toUpperCase(Locale.ROOT)),
+        node.path(FAULT_UNAVAILABLE).asBoolean()
+            ? CaseRunResult.Ending.FAULT_UNAVAILABLE
+            : CaseRunResult.Ending.valueOf(
+                JsonTrees.requiredText(node, "ending").toUpperCase(Locale.ROOT)),
         JsonTrees.texts(node.path("why")),
         SuiteJson.optional(node, "command"),
         SuiteJson.optional(node, "folder"),

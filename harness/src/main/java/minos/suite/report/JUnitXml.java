@@ -156,7 +156,7 @@ public final class JUnitXml {
     for (CaseRunResult attempt : each.attempts().subList(0, each.attempts().size() - 1)) {
       line(3);
       xml.writeStartElement("flakyError");
-      attribute("type", attempt.ending().name().toLowerCase(Locale.ROOT));
+      attribute("type", attempt.ending().label());
       attribute("message", attempt.reason());
       xml.writeEndElement();
     }
