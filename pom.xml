@@ -26,6 +26,9 @@
 
   <modules>
     <module>harness/check</module>
+    <module>harness/core</module>
+    <module>harness/worlds</module>
+    <module>harness/store</module>
     <module>harness</module>
     <module>harness/junit</module>
     <module>node-image</module>
@@ -87,6 +90,21 @@
       <dependency>
         <groupId>minos</groupId>
         <artifactId>minos-check</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>minos</groupId>
+        <artifactId>minos-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>minos</groupId>
+        <artifactId>minos-worlds</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>minos</groupId>
+        <artifactId>minos-store</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -228,8 +246,8 @@
                 <exportAntProperties>true</exportAntProperties>
                 <target>
                   <exec executable="git" outputproperty="commit" errorproperty="commit.error" failifexecutionfails="false">
-                    <arg value="--git-dir=${project.basedir}/../.git"/>
-                    <arg value="--work-tree=${project.basedir}/.."/>
+                    <arg value="--git-dir=${maven.multiModuleProjectDirectory}/.git"/>
+                    <arg value="--work-tree=${maven.multiModuleProjectDirectory}"/>
                     <arg line="describe --always --exclude=* --abbrev=12 --dirty=.changed"/>
                   </exec>
                   <condition property="build.version" value="${project.version}+${commit}" else="${project.version}">

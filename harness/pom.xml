@@ -10,12 +10,19 @@
   </parent>
   <artifactId>minos-harness</artifactId>
   <name>Minos harness</name>
-  <description>Runs and breaks clusters, records what clients see, and checks it: the library and the command line of Minos.</description>
+  <description>The command line, suites, reports and the JUnit extension of Minos, with all modules below them.</description>
 
   <dependencies>
     <dependency>
       <groupId>minos</groupId>
-      <artifactId>minos-check</artifactId>
+      <artifactId>minos-store</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>minos</groupId>
+      <artifactId>minos-core</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>minos</groupId>
@@ -33,31 +40,6 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
-      <!-- Suites are YAML, and a mistake in one is told with its line: for minos.suite.file alone. -->
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-yaml</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.testcontainers</groupId>
-      <artifactId>testcontainers</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.httpcomponents.core5</groupId>
-      <artifactId>httpcore5</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>net.java.dev.jna</groupId>
-      <artifactId>jna</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.hdrhistogram</groupId>
-      <artifactId>HdrHistogram</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
       <!-- Stands for the logging back end of a user's project. -->
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
@@ -70,10 +52,10 @@
       <optional>true</optional>
     </dependency>
     <dependency>
-      <!-- For minos.check.knossos alone, which runs it beside Knossos in another JVM. -->
+      <!-- Runs the stand-in for Knossos. -->
       <groupId>org.clojure</groupId>
       <artifactId>clojure</artifactId>
-      <scope>provided</scope>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
@@ -92,25 +74,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <Implementation-Title>${project.name}</Implementation-Title>
-              <Implementation-Version>${build.version}</Implementation-Version>
-            </manifestEntries>
-          </archive>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -45,7 +45,7 @@
             </goals>
             <configuration>
               <sources>
-                <source>${project.basedir}/../harness/src/main/java/minos/disk</source>
+                <source>${project.basedir}/../harness/worlds/src/main/java/minos/disk</source>
               </sources>
             </configuration>
           </execution>

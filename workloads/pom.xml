@@ -28,6 +28,18 @@
       <artifactId>minos-check</artifactId>
     </dependency>
     <dependency>
+      <groupId>minos</groupId>
+      <artifactId>minos-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>minos</groupId>
+      <artifactId>minos-worlds</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>minos</groupId>
+      <artifactId>minos-store</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

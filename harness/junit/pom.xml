@@ -27,6 +27,36 @@
     </dependency>
     <dependency>
       <groupId>minos</groupId>
+      <artifactId>minos-store</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>minos</groupId>
+      <artifactId>minos-worlds</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>minos</groupId>
+      <artifactId>minos-core</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>minos</groupId>
       <artifactId>minos-check</artifactId>
       <exclusions>
         <!-- Only files need Jackson. -->

@@ -59,7 +59,15 @@ class ExhaustiveSwitchTest {
   @Test
   void has_no_default() throws IOException {
     List<Path> sources = new ArrayList<>();
-    for (String module : List.of("harness/check", "harness", "node-image", "workloads")) {
+    for (String module :
+        List.of(
+            "harness/check",
+            "harness/core",
+            "harness/worlds",
+            "harness/store",
+            "harness",
+            "node-image",
+            "workloads")) {
       try (Stream<Path> files = Files.walk(ROOT.resolve(module + "/src/main/java"))) {
         files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
       }

@@ -155,7 +155,15 @@ class SourceStyleTest {
   private static List<Path> sources() throws IOException {
     List<Path> sources = new ArrayList<>();
     for (String module :
-        List.of("harness/check", "harness", "harness/junit", "node-image", "workloads")) {
+        List.of(
+            "harness/check",
+            "harness/core",
+            "harness/worlds",
+            "harness/store",
+            "harness",
+            "harness/junit",
+            "node-image",
+            "workloads")) {
       try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src"))) {
         files
             .filter(file -> file.toString().endsWith(".java"))

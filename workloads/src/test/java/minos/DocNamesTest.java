@@ -113,7 +113,15 @@ class DocNamesTest {
 
   private static List<String> sources() throws IOException {
     List<String> sources = new ArrayList<>();
-    for (String module : List.of("harness/check", "harness", "node-image", "workloads")) {
+    for (String module :
+        List.of(
+            "harness/check",
+            "harness/core",
+            "harness/worlds",
+            "harness/store",
+            "harness",
+            "node-image",
+            "workloads")) {
       try (Stream<Path> files = Files.walk(Path.of("..", module, "src"))) {
         files.map(Path::toString).forEach(sources::add);
       }

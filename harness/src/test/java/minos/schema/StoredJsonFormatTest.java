@@ -128,7 +128,13 @@ class StoredJsonFormatTest {
   }
 
   private static List<Path> sources() {
-    return Stream.of("harness/check", "harness", "workloads")
+    return Stream.of(
+            "harness/check",
+            "harness/core",
+            "harness/worlds",
+            "harness/store",
+            "harness",
+            "workloads")
         .map(module -> Path.of("..", module, "src", "main", "java"))
         .flatMap(StoredJsonFormatTest::javaFiles)
         .toList();

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.KnownBug;
 import minos.cluster.ObservedViolation;
@@ -69,7 +70,7 @@ final class SimulatedGallerySystem extends SimulatedStore {
     String key = cache.root() + " " + store.system(version.name());
     Class<?> adapter = ADAPTERS.get(key);
     if (adapter == null) {
-      String minos = ClassPaths.of(SimSystem.class, Op.class);
+      String minos = ClassPaths.of(SimSystem.class, Cluster.class, Op.class);
       Path folder =
           cache.provide(
               store.name(), version.packages(), store.folder(), Optional.of(minos), progress);

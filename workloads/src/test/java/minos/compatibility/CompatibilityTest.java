@@ -46,8 +46,14 @@ class CompatibilityTest {
   @Test
   void released_environment_variables() throws IOException {
     Set<String> variables = new TreeSet<>();
-    for (Path file : List.of(Path.of("..", "minos"), Path.of("..", "harness", "src", "main"))) {
-      try (Stream<Path> files = Files.walk(file)) {
+    for (String place :
+        List.of(
+            "minos",
+            "harness/src/main",
+            "harness/core/src/main",
+            "harness/worlds/src/main",
+            "harness/store/src/main")) {
+      try (Stream<Path> files = Files.walk(Path.of("..", place))) {
         for (Path source : files.filter(Files::isRegularFile).toList()) {
           variables.addAll(found("\\bMINOS_[A-Z_]+\\b", Files.readString(source)));
         }

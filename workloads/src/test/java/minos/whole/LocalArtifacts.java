@@ -3,6 +3,7 @@ package minos.whole;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /** What {@code mvn install} would put into a repository, made of this build's own jars. */
 final class LocalArtifacts {
@@ -15,17 +16,15 @@ final class LocalArtifacts {
    */
   static void install(Path repository) throws IOException {
     install(repository, "minos-parent", "pom.xml", "");
-    install(
-        repository,
-        "minos-check",
-        "harness/check/pom.xml",
-        "harness/check/target/minos-check-%s.jar");
+    for (String module : List.of("check", "core", "worlds", "store", "junit")) {
+      String folder = "harness/" + module;
+      install(
+          repository,
+          "minos-" + module,
+          folder + "/pom.xml",
+          folder + "/target/minos-" + module + "-%s.jar");
+    }
     install(repository, "minos-harness", "harness/pom.xml", "harness/target/minos-harness-%s.jar");
-    install(
-        repository,
-        "minos-junit",
-        "harness/junit/pom.xml",
-        "harness/junit/target/minos-junit-%s.jar");
     install(repository, "minos-node", "node-image/pom.xml", "node-image/target/minos-node.jar");
     install(repository, "minos-workloads", "workloads/pom.xml", "workloads/target/minos.jar");
   }

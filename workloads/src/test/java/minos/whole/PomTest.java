@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -25,6 +26,8 @@ import org.w3c.dom.NodeList;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class PomTest {
   private static final Path HOME = Path.of("..");
+  private static final List<String> HARNESS =
+      List.of("harness/check/", "harness/core/", "harness/worlds/", "harness/store/", "harness/");
 
   /**
    * minos-junit excludes the libraries of the harness. In a project that names it before
@@ -32,7 +35,10 @@ class PomTest {
    */
   @Test
   void of_the_workloads_bring_every_library_of_the_harness_themselves() throws Exception {
-    Set<String> missing = libraries("harness/pom.xml");
+    Set<String> missing = new TreeSet<>();
+    for (String module : HARNESS) {
+      missing.addAll(libraries(module + "pom.xml"));
+    }
 
     assertTrue(missing.contains("testcontainers"), missing::toString);
     missing.removeAll(libraries("workloads/pom.xml"));
@@ -42,7 +48,9 @@ class PomTest {
   @Test
   void say_what_public_repositories_ask_for() throws Exception {
     for (String pom :
-        List.of("", "harness/check/", "harness/", "harness/junit/", "node-image/", "workloads/")) {
+        Stream.concat(
+                HARNESS.stream(), Stream.of("", "harness/junit/", "node-image/", "workloads/"))
+            .toList()) {
       Element project = project(pom + "pom.xml");
       for (String needed : List.of("name", "description")) {
         assertTrue(!text(project, needed).isEmpty(), () -> pom + "pom.xml has no " + needed);

@@ -22,8 +22,8 @@ class ClassPathTest {
       Pattern.compile("(junit-(jupiter|platform)|opentest4j|apiguardian-api|jspecify)(-.*)?\\.jar");
 
   @Test
-  void has_the_harness_and_the_checkers_and_no_other_library() {
-    assertEquals(Set.of("minos-check", "minos-harness"), libraries());
+  void has_the_modules_of_the_harness_and_no_other_library() {
+    assertEquals(Set.of("check", "core", "worlds", "store", "harness"), libraries());
   }
 
   private static Set<String> libraries() {
@@ -38,14 +38,10 @@ class ClassPathTest {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** In a build that makes no jars, a module is a folder. */
+  /** The name of a jar, or of a module, which is a folder in a build that makes no jars. */
   private static String library(Path path) {
-    String name = path.getFileName().toString();
-    if (name.startsWith("minos-check") || path.endsWith("check/target/classes")) {
-      return "minos-check";
-    }
-    return name.startsWith("minos-harness") || path.endsWith("harness/target/classes")
-        ? "minos-harness"
-        : name;
+    return path.endsWith("target/classes")
+        ? path.getName(path.getNameCount() - 3).toString()
+        : path.getFileName().toString().replaceFirst("^minos-([a-z]+)-.*", "$1");
   }
 }
