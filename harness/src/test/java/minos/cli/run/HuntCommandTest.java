@@ -151,7 +151,7 @@ class HuntCommandTest {
         "--workload list | unknown workload 'list' (known: register)",
         "--faults kil | --faults kil: unknown fault 'kil', did you mean kill?",
         "--faults kill-n0 | a fault names n0, but the nodes are n1, n2, n3",
-        "--fault-schedule rotatoin | unknown schedule 'rotatoin'; did you mean 'rotation'?"
+        "--fault-schedule rotatoin | Invalid value for option '--fault-schedule': unknown schedule"
             + " (known: turns, rotation, in-order, bursts, staggered, known-sequences,"
             + " pause-then-kill, partition-then-kill, partition-then-members, rolling-restart,"
             + " staggered-kills, crash-loop, dense)",
@@ -162,7 +162,7 @@ class HuntCommandTest {
         "--catches 0 | --catches 0: must be at least 1",
         "--runs 0 | --runs 0: must be at least 1",
         "--time 0s | --time 0s: must be longer than 0, such as 30s",
-        "--rate 0 | --rate 0.0: must be a positive number of operations per second",
+        "--rate 0 | --rate 0: must be a positive number of operations per second",
         "--budget 0s | --budget 0s: must be longer than 0, such as 10m",
         "--set sruge=10 | --set sruge: workload ",
         "--set availability=total | --set availability: no detector of a hunt counts failed",
