@@ -187,14 +187,12 @@ public final class Hunt {
     Map<Capability, String> lacks = system.lacks(World.SIM);
     boolean swarm = conditions.faults().equals(TrialConditions.SWARM);
     Test test =
-        new Test(
-            pattern.deployment().withFlaws(flaw.equals(NONE) ? List.of() : List.of(flaw)),
-            pattern.clients().of(conditions.workload()),
-            pattern.faults().of(swarm ? List.of() : kinds(conditions, lacks)),
-            pattern.time(),
-            pattern.seed() + number);
-    return new Trial(
-        (swarm ? drawn(test, workload, lacks) : test).with(pattern.partSeeds()), workload, system);
+        pattern
+            .with(pattern.deployment().withFlaws(flaw.equals(NONE) ? List.of() : List.of(flaw)))
+            .with(pattern.clients().of(conditions.workload()))
+            .with(pattern.faults().of(swarm ? List.of() : kinds(conditions, lacks)))
+            .withSeed(pattern.seed() + number);
+    return new Trial(swarm ? drawn(test, workload, lacks) : test, workload, system);
   }
 
   private Workload workload(String name) {

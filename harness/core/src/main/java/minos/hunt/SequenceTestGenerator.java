@@ -30,18 +30,18 @@ final class SequenceTestGenerator {
   static Test draw(Test pattern, boolean choosesServers, Map<Capability, String> lacks) {
     Seed seed = new Seed(pattern.seed()).child("sequences");
     int nodes = seed.child("nodes").pick(List.of(3, 3, 5, 5, 4));
-    return new Test(
-        pattern
-            .deployment()
-            .withNodes(nodes)
-            .inSwarm(seed.child("unusual").below(UNUSUAL_ONE_IN) == 0),
-        ClientPlanGenerator.draw(pattern.clients(), choosesServers, seed),
-        SwarmTestGenerator.faultPlan(
-            faults(seed.child("faults"), new FaultSupport(nodes, lacks)),
-            SchedulePattern.KNOWN_SEQUENCES,
-            seed.child("interval").pick(List.of(1000, 1500, 2000))),
-        pattern.time(),
-        pattern.seed());
+    return pattern
+        .with(
+            pattern
+                .deployment()
+                .withNodes(nodes)
+                .inSwarm(seed.child("unusual").below(UNUSUAL_ONE_IN) == 0))
+        .with(ClientPlanGenerator.draw(pattern.clients(), choosesServers, seed))
+        .with(
+            SwarmTestGenerator.faultPlan(
+                faults(seed.child("faults"), new FaultSupport(nodes, lacks)),
+                SchedulePattern.KNOWN_SEQUENCES,
+                seed.child("interval").pick(List.of(1000, 1500, 2000))));
   }
 
   private static List<String> faults(Seed seed, FaultSupport support) {

@@ -74,15 +74,14 @@ final class StaggeredTestGenerator {
   static Test draw(Test pattern, boolean choosesServers, Map<Capability, String> lacks) {
     Seed seed = new Seed(pattern.seed()).child("staggered");
     int nodes = seed.child("nodes").pick(NODES);
-    return new Test(
-        pattern.deployment().withNodes(nodes).inSwarm(true),
-        ClientPlanGenerator.draw(pattern.clients(), choosesServers, seed),
-        SwarmTestGenerator.faultPlan(
-            faults(seed, nodes, new FaultSupport(nodes, lacks)),
-            SchedulePattern.STAGGERED,
-            seed.child("interval").pick(List.of(1000, 1750, 2750))),
-        pattern.time(),
-        pattern.seed());
+    return pattern
+        .with(pattern.deployment().withNodes(nodes).inSwarm(true))
+        .with(ClientPlanGenerator.draw(pattern.clients(), choosesServers, seed))
+        .with(
+            SwarmTestGenerator.faultPlan(
+                faults(seed, nodes, new FaultSupport(nodes, lacks)),
+                SchedulePattern.STAGGERED,
+                seed.child("interval").pick(List.of(1000, 1750, 2750))));
   }
 
   private static List<String> faults(Seed seed, int nodes, FaultSupport support) {

@@ -139,17 +139,17 @@ final class SwarmTestGenerator {
         rhythm == SchedulePattern.TURNS || seed.child("hurry").below(4) == 0
             ? seed.child("interval").between(HURRY_MIN_MILLIS, HURRY_MAX_MILLIS)
             : seed.child("interval").between(INTERVAL_MIN_MILLIS, intervalMax(time, faults.size()));
-    return new Test(
-        pattern.deployment().withNodes(nodes).inSwarm(true),
-        new ClientPlan(
-                pattern.clients().workload(),
-                seed.child("concurrency").pick(List.of(2, 5, 10, 20)),
-                seed.child("rate").pick(List.of(30, 100, 200)),
-                seed.child("keys").pick(List.of(1, 3, 5)))
-            .with(pattern.clients().settings()),
-        faultPlan(faults, rhythm, interval),
-        time,
-        pattern.seed());
+    return pattern
+        .with(pattern.deployment().withNodes(nodes).inSwarm(true))
+        .with(
+            new ClientPlan(
+                    pattern.clients().workload(),
+                    seed.child("concurrency").pick(List.of(2, 5, 10, 20)),
+                    seed.child("rate").pick(List.of(30, 100, 200)),
+                    seed.child("keys").pick(List.of(1, 3, 5)))
+                .with(pattern.clients().settings()))
+        .with(faultPlan(faults, rhythm, interval))
+        .withTime(time);
   }
 
   static FaultPlan faultPlan(List<String> faults, SchedulePattern rhythm, long intervalMillis) {

@@ -25,6 +25,7 @@ import minos.history.Op;
 import minos.run.ClientPlan;
 import minos.run.FaultPlan;
 import minos.run.OpScript;
+import minos.run.PartSeeds;
 import minos.run.PartSeeds.Part;
 import minos.run.Test;
 import org.jspecify.annotations.Nullable;
@@ -139,22 +140,26 @@ public record RunSchedule(
   public Test toTest(Test pattern) {
     ClientPlan asked = pattern.clients();
     Optional<Latency> before = pattern.deployment().latency();
-    return new Test(
-        pattern
-            .deployment()
-            .withNodes(nodes)
-            .apart(mishaps.map(each -> Latency.quiet(before, each)).or(() -> before)),
-        new ClientPlan(asked.workload(), clients, asked.rate(), asked.keys())
-            .promising(asked.isolation())
-            .with(asked.settings())
-            .doing(new OpScript(ops, finalReads)),
-        new FaultPlan(
-            faults.stream().map(entry -> entry.fault().label()).distinct().toList(),
-            faults.isEmpty() ? Optional.empty() : Optional.of(new FaultScript(SOURCE, faults)),
-            pattern.faults().timing(),
-            pattern.faults().recovery()),
-        Duration.ofMillis((end() + REST_NANOS) / 1_000_000),
-        seed);
+    return pattern
+        .with(
+            pattern
+                .deployment()
+                .withNodes(nodes)
+                .apart(mishaps.map(each -> Latency.quiet(before, each)).or(() -> before)))
+        .with(
+            new ClientPlan(asked.workload(), clients, asked.rate(), asked.keys())
+                .promising(asked.isolation())
+                .with(asked.settings())
+                .doing(new OpScript(ops, finalReads)))
+        .with(
+            new FaultPlan(
+                faults.stream().map(entry -> entry.fault().label()).distinct().toList(),
+                faults.isEmpty() ? Optional.empty() : Optional.of(new FaultScript(SOURCE, faults)),
+                pattern.faults().timing(),
+                pattern.faults().recovery()))
+        .withTime(Duration.ofMillis((end() + REST_NANOS) / 1_000_000))
+        .withSeed(seed)
+        .with(PartSeeds.NONE);
   }
 
   /** The names of all nodes. */
