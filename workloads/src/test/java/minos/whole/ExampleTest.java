@@ -36,19 +36,14 @@ class ExampleTest {
 
   @Test
   @Tag("long")
+  @Tag("alone") // Two of its tests run in real time.
   void runs_its_tests_with_nothing_but_the_installed_jars() throws Exception {
     LocalArtifacts.install(folder.resolve("repository"));
     Path project = copy(EXAMPLE, folder.resolve("example"));
 
     boolean hasEngine = new RaftKv().unavailable(World.DOCKER).isEmpty();
 
-    // Two of the tests run in real time, and end as unknown if a busy machine keeps a fault from
-    // being seen.
-    String said =
-        maven(
-            project,
-            "-Dsurefire.rerunFailingTestsCount=2",
-            "-DexcludedGroups=" + (hasEngine ? "none-such" : "containers"));
+    String said = maven(project, "-DexcludedGroups=" + (hasEngine ? "none-such" : "containers"));
 
     assertTrue(
         said.contains(

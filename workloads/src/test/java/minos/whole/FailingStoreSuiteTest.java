@@ -3,7 +3,6 @@ package minos.whole;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayName("A suite whose store fails without a wrong answer")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 @Tag("long")
+@Tag("alone")
 class FailingStoreSuiteTest {
   private static final String PROMISE = "faults: kill, fault-interval: 500ms, recovery: 1s";
 
@@ -140,19 +140,16 @@ class FailingStoreSuiteTest {
         """
                 .formatted(world)
             + String.join("", scenarios));
-    EmbeddedCommandLine.Result result =
-        EmbeddedCommandLine.execute(
-            List.of(
-                "suite",
-                file.toString(),
-                "--parallel",
-                Integer.toString(scenarios.length),
-                "--results",
-                folder.resolve("results").toString(),
-                "--junit-xml",
-                folder.resolve("junit.xml").toString()));
-    assumeFalse(result.text().contains("The machine was overloaded"), "no promise counts then");
-    return result;
+    return EmbeddedCommandLine.execute(
+        List.of(
+            "suite",
+            file.toString(),
+            "--parallel",
+            Integer.toString(scenarios.length),
+            "--results",
+            folder.resolve("results").toString(),
+            "--junit-xml",
+            folder.resolve("junit.xml").toString()));
   }
 
   private String junit() throws IOException {

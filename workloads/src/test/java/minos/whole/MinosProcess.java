@@ -17,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import minos.cli.ExitCode;
 import minos.time.Polling;
 
 /**
@@ -70,19 +69,8 @@ record MinosProcess(Process process, Path results, Path transcript) implements A
 
   record Ended(int exit, String said) {}
 
-  /**
-   * Runs it to its end; once more if Minos says that an overloaded machine kept it from a verdict.
-   */
+  /** Runs it to its end. */
   static Ended complete(
-      List<String> entrance, Path results, Map<String, String> environment, String... words)
-      throws IOException, InterruptedException {
-    Ended first = once(entrance, results, environment, words);
-    return first.exit() == ExitCode.UNKNOWN && first.said().contains("overloaded")
-        ? once(entrance, results, environment, words)
-        : first;
-  }
-
-  private static Ended once(
       List<String> entrance, Path results, Map<String, String> environment, String... words)
       throws IOException, InterruptedException {
     try (MinosProcess run = start(entrance, results, environment, words)) {
