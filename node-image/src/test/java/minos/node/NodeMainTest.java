@@ -12,6 +12,7 @@ import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -126,7 +127,8 @@ class NodeMainTest {
               folder.resolve("data").toString(),
               "--flaw",
               "RD01");
-      assertEquals(done(), one.client().put("x", "1"));
+      // The first call also waits for the JVM of the server to start.
+      assertEquals(done(), one.client(Duration.ofMinutes(1)).put("x", "1"));
 
       process.destroy();
 
