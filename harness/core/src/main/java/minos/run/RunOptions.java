@@ -28,8 +28,8 @@ public final class RunOptions {
           RunOption.of("in", OptionType.WORLD, "WORLD")
               .storedIn(test -> test.deployment().world())
               .help(
-                  "Where the nodes run: docker, sim, process (on this machine), ssh, kubernetes, or attach"
-                      + " (default: docker if available, else sim)."));
+                  "Where the nodes run: docker, sim, process (on this machine), ssh, kubernetes, or"
+                      + " attach (default: docker if available, else sim)."));
 
   public static final RunOption<List<String>> HOSTS =
       add(
@@ -78,8 +78,8 @@ public final class RunOptions {
               .optionalIn(test -> test.faults().recovery())
               .help(
                   "Fail (exit code 1) unless clients are served again within this time after all"
-                      + " faults were healed (default: exit code 2 after 30s, or longer if elections"
-                      + " are slow)."));
+                      + " faults were healed (default: exit code 2 after 30s, or longer if"
+                      + " elections are slow)."));
 
   public static final RunOption<Path> FAULT_SCRIPT =
       add(

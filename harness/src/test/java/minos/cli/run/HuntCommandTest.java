@@ -152,6 +152,7 @@ class HuntCommandTest {
         "--faults kil | --faults kil: unknown fault 'kil', did you mean kill?",
         "--faults kill-n0 | a fault names n0, but the nodes are n1, n2, n3",
         "--fault-schedule rotatoin | Invalid value for option '--fault-schedule': unknown schedule"
+            + " 'rotatoin'; did you mean 'rotation'?"
             + " (known: turns, rotation, in-order, bursts, staggered, known-sequences,"
             + " pause-then-kill, partition-then-kill, partition-then-members, rolling-restart,"
             + " staggered-kills, crash-loop, dense)",

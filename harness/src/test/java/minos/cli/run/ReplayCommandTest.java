@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import minos.cli.TestCommandLine;
+import minos.results.SoftwareVersions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -71,7 +72,8 @@ class ReplayCommandTest {
   void says_that_another_version_made_the_run_and_does_not_fail_where_histories_part()
       throws Exception {
     Path info = run.resolve("run.json");
-    Files.writeString(info, Files.readString(info).replace("\"development\"", "\"0.1.0\""));
+    String version = SoftwareVersions.current().minos();
+    Files.writeString(info, Files.readString(info).replace("\"" + version + "\"", "\"0.1.0\""));
     Path history = run.resolve("history.jsonl");
     Files.writeString(
         history, Files.readString(history).replaceFirst("\"time\":\\d+", "\"time\":1"));
@@ -82,7 +84,7 @@ class ReplayCommandTest {
     assertTrue(
         again
             .err()
-            .startsWith("minos: warning: Minos 0.1.0 recorded this run, and this is development"),
+            .startsWith("minos: warning: Minos 0.1.0 recorded this run, and this is " + version),
         again.err());
     assertTrue(again.out().contains("in line 1"), again.out());
     assertTrue(
