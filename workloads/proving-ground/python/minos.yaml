@@ -23,5 +23,6 @@ leads:
   http: GET http://{address}:{client}/status
   ok: {status: 200, has: '"role": ?"leader"'}
   value: /term
+state: {http: "GET http://{address}:{client}/status", value: /commit}
 events:
   line: ['became (?<role>\w+) in term (?<term>\d+)']

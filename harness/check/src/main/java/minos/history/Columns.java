@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -246,30 +247,31 @@ public final class Columns {
    * new order; all else returns what was recorded.
    *
    * @param moved whether an operation begins earlier
+   * @param begin the new time of such an operation; not before that of one which began earlier
    */
-  public Columns withEarlierBegins(IntPredicate moved, long nanos) {
+  public Columns withEarlierBegins(IntPredicate moved, IntToLongFunction begin) {
     boolean[] early = new boolean[events()];
     int[] earlier = new int[events()];
     int moving = 0;
     for (int event = 0; event < early.length; event++) {
       early[event] = (events[event] & 1) == 0 && moved.test(events[event] >> 1);
       if (early[event]) {
-        earlier[moving++] = event;
+        earlier[moving++] = events[event];
       }
     }
     int[] order = new int[early.length];
     int next = 0;
     int placed = 0;
     for (int event = 0; event < early.length; event++) {
-      while (next < moving && from.times[earlier[next]] - nanos <= from.times[event]) {
-        order[placed++] = events[earlier[next++]];
+      while (next < moving && begin.applyAsLong(earlier[next] >> 1) <= from.times[event]) {
+        order[placed++] = earlier[next++];
       }
       if (!early[event]) {
         order[placed++] = events[event];
       }
     }
     while (next < moving) {
-      order[placed++] = events[earlier[next++]];
+      order[placed++] = earlier[next++];
     }
     return new Columns(from, order);
   }

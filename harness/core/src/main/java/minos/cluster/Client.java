@@ -18,6 +18,12 @@ public interface Client extends AutoCloseable {
    */
   String CONTINUE_AT = "continue-at";
 
+  /** The field that marks an operation on a register of ballast, whose value may be a long text. */
+  String BALLAST = "ballast";
+
+  /** The operation that asks a node for its own state; see {@link StateRequest}. */
+  String STATE = "minos-state";
+
   /**
    * Starts an operation, one at a time, and returns at once.
    *

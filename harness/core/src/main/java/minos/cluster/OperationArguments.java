@@ -15,8 +15,11 @@ public final class OperationArguments {
     return op.key() == null ? ONLY_KEY : op.key().toString();
   }
 
-  /** Returns the value as text; it must be a whole number. */
+  /** Returns the value as text; it must be a whole number, unless it is ballast. */
   public static String text(Op op) {
+    if (op.extra().containsKey(Client.BALLAST)) {
+      return String.valueOf(op.value());
+    }
     return Long.toString(number(op, op.value()));
   }
 

@@ -1,6 +1,7 @@
 package minos.cluster;
 
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * Something that a store has just done, and that a fault can follow at once.
@@ -21,7 +22,21 @@ public record StoreEvent(Kind kind, String node) {
     /** Any other fault was healed. */
     HEAL,
     /** A node has logged a line that the store description names. */
-    LOG_LINE;
+    LOG_LINE,
+    /** Ballast has begun to flow. */
+    BALLAST,
+    /** A node has taken a snapshot. */
+    SNAPSHOT,
+    /** A node receives a snapshot from another, or installs it. */
+    SNAPSHOT_INSTALL,
+    /** A node has begun a new log file. */
+    LOG_ROLL,
+    /** A node has removed old data. */
+    COMPACTION;
+
+    /** What a store does only when it has enough data. */
+    public static final Set<Kind> MAINTENANCE =
+        Set.of(SNAPSHOT, SNAPSHOT_INSTALL, LOG_ROLL, COMPACTION);
 
     /** The name in faults.json. */
     public String label() {

@@ -11,10 +11,16 @@ import java.util.Optional;
  *     commit index
  * @param logLines the lines that the logs of servers must have, and must not have
  * @param clientTimeout how long clients wait for an answer, if the user has chosen that
+ * @param staleReads {@code stale} or {@code sequential}, if the store promises no more
  */
 public record StoreProfile(
-    Optional<ServerLogFormat> logFormat, LogLines logLines, Optional<Duration> clientTimeout) {
+    Optional<ServerLogFormat> logFormat,
+    LogLines logLines,
+    Optional<Duration> clientTimeout,
+    StateRequest state,
+    Optional<String> staleReads) {
   /** The profile of a store without a description. */
   public static final StoreProfile NONE =
-      new StoreProfile(Optional.empty(), LogLines.NONE, Optional.empty());
+      new StoreProfile(
+          Optional.empty(), LogLines.NONE, Optional.empty(), StateRequest.NONE, Optional.empty());
 }

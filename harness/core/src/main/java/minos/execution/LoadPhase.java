@@ -25,9 +25,11 @@ import minos.log.MinosLog;
 import minos.results.RunInfo;
 import minos.results.RunVerdicts;
 import minos.results.logs.NodeEventReader;
+import minos.run.BallastLimits;
 import minos.run.Coverage;
 import minos.run.RunPlan;
 import minos.run.RunResult;
+import minos.run.ballast.BallastProbe;
 import minos.run.loop.ClusterRun;
 import minos.run.loop.ClusterRun.FinalCheck;
 import minos.run.trust.AvailabilityCheck;
@@ -92,15 +94,25 @@ final class LoadPhase {
     }
   }
 
+  /** Finds out which ballast the store takes. */
+  BallastProbe.Result probe(Cluster cluster, Time time) {
+    return BallastProbe.run(cluster, time, request.run().plan(cluster), () -> stopAsked);
+  }
+
   /** Runs the load on a cluster, and writes the history to the sink. */
   Result run(
-      Cluster cluster, Time time, RunInfo info, HistorySink sink, ActiveFaultJournal journal) {
+      Cluster cluster,
+      BallastLimits ballast,
+      Time time,
+      RunInfo info,
+      HistorySink sink,
+      ActiveFaultJournal journal) {
     Optional<LiveChecker> live = liveChecker();
     try {
       warnOfUnknownLeader(request.run().faults(cluster));
-      RunPlan plan = request.run().plan(cluster);
+      RunPlan plan = request.run().plan(cluster).with(ballast);
       NotTestedFinder finder =
-          new NotTestedFinder(request.run(), request.run().support(cluster.lacks()), plan.faults());
+          new NotTestedFinder(request.run(), request.run().support(cluster.lacks()), plan);
       NotTestedText.sentences(finder.requiredButImpossible())
           .forEach(why -> listener.warning(secrets.mask("this run cannot pass. " + why)));
       ClusterRun active = runner(plan, cluster, time, sink, journal, live);
@@ -175,6 +187,10 @@ final class LoadPhase {
           live.ifPresent(checker -> listener.checked(checker.progress()));
           listener.status(status);
           stopIfAllNodesExited(cluster);
+          runner
+              .get()
+              .filter(run -> request.failFast() && run.hasWrongBallast())
+              .ifPresent(ClusterRun::stop);
         });
   }
 

@@ -24,7 +24,9 @@ import minos.results.RunOutcome;
 import minos.results.RunVerdicts;
 import minos.results.SoftwareVersions;
 import minos.results.VerdictJson;
+import minos.run.BallastLimits;
 import minos.run.Test;
+import minos.run.ballast.BallastProbe;
 import minos.run.loop.RunAbortedException;
 import minos.time.Time;
 import minos.time.WallClock;
@@ -155,14 +157,13 @@ public final class RunExecution {
       end(time);
     }
     try (ActiveFaultJournal journal = journal(folder);
-        Cluster cluster = started(folder, time)) {
-      running.set(Optional.of(cluster));
-      load.requireFaults(cluster.lacks());
+        ProbedCluster probed = probed(folder, time)) {
+      Cluster cluster = probed.cluster();
       RunInfo full =
           info.withCluster(secrets.mask(cluster.description()))
               .ofStore(request.system().storeName());
       full.writeTo(folder);
-      LoadPhase.Result ended = load.run(cluster, time, full, sink, journal);
+      LoadPhase.Result ended = load.run(cluster, probed.ballast(), time, full, sink, journal);
       if (request.keepsCluster()) {
         cluster.howToReach().forEach(listener::notice);
       }
@@ -178,6 +179,35 @@ public final class RunExecution {
               : "removing the cluster");
       return ended;
     }
+  }
+
+  /** A running cluster, with the ballast that it takes. */
+  private record ProbedCluster(Cluster cluster, BallastLimits ballast) implements AutoCloseable {
+    @Override
+    public void close() {
+      cluster.close();
+    }
+  }
+
+  /**
+   * A store must not fail the run over a value that it was never built for, so it may start anew.
+   */
+  private ProbedCluster probed(RunFolder folder, Time time) throws ClusterFailed {
+    Cluster first = started(folder, time);
+    BallastProbe.Result found;
+    try {
+      load.requireFaults(first.lacks());
+      found = load.probe(first, time);
+    } catch (ClusterFailed | RuntimeException e) {
+      first.close();
+      throw e;
+    }
+    if (!found.mayHaveHarmed() || request.keepsCluster() || request.system().isAttached()) {
+      return new ProbedCluster(first, found.limits());
+    }
+    LOG.info("starting the cluster again: {}", found.limits().reason().orElse(""));
+    first.close();
+    return new ProbedCluster(started(folder, time), found.limits());
   }
 
   private Cluster started(RunFolder folder, Time time) throws ClusterFailed {
@@ -202,7 +232,9 @@ public final class RunExecution {
             .setup(name(folder), request.keepsCluster(), request.checksInvariants())
             .leavingLogsIn(folder.nodes())
             .telling(listener);
-    return request.system().start(setup, time);
+    Cluster cluster = request.system().start(setup, time);
+    running.set(Optional.of(cluster));
+    return cluster;
   }
 
   /** Starts a fault journal if faults outlive a killed process. */

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import minos.check.StoreFailure;
 import minos.check.Validity;
 import minos.check.Verdict;
+import minos.run.Depth;
 import minos.run.trust.AvailabilityCheck;
 import minos.run.trust.RunTrustCheck;
 
@@ -56,10 +57,13 @@ public final class RunVerdicts {
         .isPresent();
   }
 
-  /** Whether the store broke a promise to its clients: too few successes, or no recovery. */
+  /**
+   * Whether the store broke a promise to its clients: too few successes, wrong data, or no
+   * recovery.
+   */
   private static boolean isAboutClients(Verdict part) {
     boolean isPromise =
-        part.checker().equals(AvailabilityCheck.NAME)
+        List.of(AvailabilityCheck.NAME, Depth.BALLAST, Depth.REPLICAS).contains(part.checker())
             || StoreFailure.in(part).equals(Optional.of(StoreFailure.DID_NOT_RECOVER));
     return isPromise && part.validity() == Validity.INVALID;
   }

@@ -1,5 +1,7 @@
 package minos.results;
 
+import static minos.json.JsonTrees.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
@@ -20,6 +22,7 @@ import minos.history.read.event.MissingEventCounts;
 import minos.history.read.jepsen.JepsenResults;
 import minos.json.JsonTrees;
 import minos.run.Coverage;
+import minos.run.Depth;
 import minos.schema.StoredJsonFormat;
 import minos.schema.UnreadableJsonException;
 import minos.untested.NotTestedJson;
@@ -54,6 +57,7 @@ public final class VerdictJson {
     ObjectNode objects =
         tested.putObject("objects").put("changed", read.changed()).put("readBack", read.anywhere());
     read.byNode().forEach(objects.putObject("readBackAt")::put);
+    fill(tested, coverage.depth());
     NotTestedText.sentences(coverage.notTested()).forEach(tested.putArray("advice")::add);
     NotTestedJson.write(coverage.notTested(), root);
     return JsonTrees.text(root);
@@ -187,6 +191,17 @@ public final class VerdictJson {
     } catch (IllegalArgumentException e) {
       throw new FileAccessException(file + " is invalid: " + e.getMessage());
     }
+  }
+
+  private static void fill(ObjectNode tested, Depth depth) {
+    if (depth.ballast().changes() > 0) {
+      tested.set("ballast", JSON.valueToTree(depth.ballast()));
+    }
+    depth
+        .maintenance()
+        .forEach(
+            (kind, count) -> tested.withObjectProperty("maintenance").put(kind.label(), count));
+    depth.agreeing().forEach(node -> tested.withArrayProperty("agreeing").add(node));
   }
 
   private static void fill(ObjectNode node, Coverage.Successes successes) {

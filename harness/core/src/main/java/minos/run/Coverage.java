@@ -13,6 +13,7 @@ import minos.untested.NotTested;
  *     not tell which node answered
  * @param total those of all nodes
  * @param leaderChanges how often another node became leader; empty if no leader was ever known
+ * @param depth what was tested outside the history
  * @param notTested what the run has left out, the most important first
  */
 public record Coverage(
@@ -20,10 +21,16 @@ public record Coverage(
     Successes total,
     OptionalInt leaderChanges,
     ReadBack readBack,
+    Depth depth,
     List<NotTested> notTested) {
   public static final Coverage NONE =
       new Coverage(
-          Map.of(), Successes.NONE, OptionalInt.empty(), new ReadBack(0, 0, Map.of()), List.of());
+          Map.of(),
+          Successes.NONE,
+          OptionalInt.empty(),
+          new ReadBack(0, 0, Map.of()),
+          Depth.NONE,
+          List.of());
 
   /**
    * Numbers of objects that were read after the last healing.
@@ -56,10 +63,14 @@ public record Coverage(
       names.forEach(name -> nodes.put(name, successes.getOrDefault(name, Successes.NONE)));
     }
     Successes total = successes.values().stream().reduce(Successes.NONE, Successes::plus);
-    return new Coverage(nodes, total, leaderChanges, readBack, List.of());
+    return new Coverage(nodes, total, leaderChanges, readBack, Depth.NONE, List.of());
   }
 
   public Coverage with(List<NotTested> entries) {
-    return new Coverage(nodes, total, leaderChanges, readBack, entries);
+    return new Coverage(nodes, total, leaderChanges, readBack, depth, entries);
+  }
+
+  public Coverage with(Depth reached) {
+    return new Coverage(nodes, total, leaderChanges, readBack, reached, notTested);
   }
 }

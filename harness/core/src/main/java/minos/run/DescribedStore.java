@@ -11,6 +11,9 @@ public interface DescribedStore {
    */
   boolean describes(Fault.Family family);
 
+  /** The ballast that a test asks for, as far as the description allows it. */
+  BallastLimits ballast(Test test);
+
   /** The parts of the description that a test does not use. */
   List<NotTested> leftOutBy(Test test);
 }

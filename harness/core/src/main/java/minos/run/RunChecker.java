@@ -11,6 +11,7 @@ import minos.check.Checker;
 import minos.check.Verdict;
 import minos.check.aggregate.AggregateChecks;
 import minos.check.linear.Linearizability;
+import minos.check.weaker.StaleReads;
 import minos.history.Columns;
 import minos.text.ClosestMatch;
 
@@ -52,14 +53,23 @@ public final class RunChecker {
     Optional<String> asked = options.settings().text(SETTING);
     if (asked.isEmpty()) {
       Checker own = workload.checker(options);
-      return own instanceof Linearizability linear
-              && options.settings().text(WorkloadSettings.CHANGES_PER_KEY).isPresent()
-          ? linear.acceptingUnread()
-          : own;
+      return own instanceof Linearizability linear ? asPromised(linear, options.settings()) : own;
     }
     List<Checker> checks =
         Stream.of(asked.get().split(Pattern.quote(AND), -1)).map(RunChecker::named).toList();
     return checks.size() == 1 ? checks.getFirst() : new All(asked.get(), checks);
+  }
+
+  private static Checker asPromised(Linearizability usual, WorkloadSettings settings) {
+    Linearizability linear =
+        settings.text(WorkloadSettings.CHANGES_PER_KEY).isPresent()
+            ? usual.acceptingUnread()
+            : usual;
+    return switch (settings.reads()) {
+      case "stale" -> new StaleReads(linear, false);
+      case "sequential" -> new StaleReads(linear, true);
+      default -> linear;
+    };
   }
 
   private static Checker named(String name) {

@@ -5,6 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
+import minos.check.Checker;
+import minos.check.linear.Linearizability;
+import minos.check.weaker.StaleReads;
+import minos.cluster.StateRequest;
 import minos.cluster.capability.ClientRouting;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
@@ -23,8 +27,52 @@ import minos.run.PartSeeds.Part;
  * @param time duration of the load
  */
 public record RunPlan(
-    Operations operations, Clients clients, Faults faults, Duration time, RunTimeouts limits) {
+    Operations operations,
+    Clients clients,
+    Faults faults,
+    Duration time,
+    RunTimeouts limits,
+    Deep deep) {
   private static final double NANOS_PER_SECOND = 1e9;
+
+  private static final int BALLAST_CLIENTS = 4;
+
+  /** Creates a plan in which all operations are in the history. */
+  public RunPlan(
+      Operations operations, Clients clients, Faults faults, Duration time, RunTimeouts limits) {
+    this(operations, clients, faults, time, limits, Deep.NONE);
+  }
+
+  /**
+   * What is tested outside the history.
+   *
+   * @param clients how many write ballast at the same time
+   * @param readsAreCurrent whether an old value of ballast is a violation at once, or only if it
+   *     stays
+   * @param readsSettle whether the final reads wait until the nodes agree
+   */
+  public record Deep(
+      BallastLimits ballast,
+      int clients,
+      boolean readsAreCurrent,
+      boolean readsSettle,
+      StateRequest state,
+      Seed seed) {
+    static final Deep NONE =
+        new Deep(BallastLimits.OFF, 0, false, false, StateRequest.NONE, new Seed(0));
+  }
+
+  /** A copy with the ballast that the store has turned out to take. */
+  public RunPlan with(BallastLimits ballast) {
+    return new RunPlan(
+        operations,
+        clients,
+        faults,
+        time,
+        limits,
+        new Deep(
+            ballast, deep.clients, deep.readsAreCurrent, deep.readsSettle, deep.state, deep.seed));
+  }
 
   /**
    * @param load of the clients; may be endless
@@ -103,7 +151,19 @@ public record RunPlan(
             adaptive(test)),
         faults(test, kinds(test, support), system.tellsWhoLeads()),
         test.time(),
-        test.faults().recovery().map(limits::promising).orElse(limits));
+        test.faults().recovery().map(limits::promising).orElse(limits),
+        deep(test, workload, system));
+  }
+
+  private static Deep deep(Test test, Workload workload, ClientRouting system) {
+    Checker checker = RunChecker.of(workload, test.workloadOptions());
+    return new Deep(
+        system instanceof DescribedStore store ? store.ballast(test) : BallastLimits.OFF,
+        system.hasCostlyClients() ? 1 : BALLAST_CLIENTS,
+        checker instanceof Linearizability,
+        checker instanceof StaleReads,
+        system.profile().state(),
+        new Seed(test.seed(Part.OPERATIONS)).child("ballast"));
   }
 
   private static Optional<Adaptive> adaptive(Test test) {

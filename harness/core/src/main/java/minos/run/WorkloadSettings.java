@@ -42,6 +42,15 @@ public record WorkloadSettings(Map<String, String> values) {
   /** The name of the setting for how soon a new object takes the place of one in use. */
   public static final String CHANGES_PER_KEY = "changes-per-key";
 
+  /** The name of the setting for the largest value of ballast, or {@code off}. */
+  public static final String BALLAST = "ballast";
+
+  /** The name of the setting for what a store promises of its reads. */
+  public static final String READS = "reads";
+
+  /** Its values, the default first. */
+  public static final List<String> READ_PROMISES = List.of("linearizable", "sequential", "stale");
+
   private static final String LEADER = "leader";
   private static final String ALL = "all";
 
@@ -131,6 +140,38 @@ public record WorkloadSettings(Map<String, String> values) {
    */
   public int surge() {
     return count(SURGE, 1);
+  }
+
+  /**
+   * The size of the largest value of ballast; empty for no ballast.
+   *
+   * @throws IllegalArgumentException with one clear line if it is neither off nor such a size
+   */
+  public OptionalInt ballastBytes() {
+    String text = values.getOrDefault(BALLAST, "off");
+    if (text.equals("off")) {
+      return OptionalInt.empty();
+    }
+    if (!text.matches("[1-9][0-9]{0,2}k|1m")) {
+      throw new IllegalArgumentException(
+          "%s=%s: must be off, or the size of the largest value, from 1k to 1m"
+              .formatted(BALLAST, text));
+    }
+    return OptionalInt.of((int) MemorySize.parse(text).bytes());
+  }
+
+  /**
+   * One of {@link #READ_PROMISES}.
+   *
+   * @throws IllegalArgumentException with one clear line if it is anything else
+   */
+  public String reads() {
+    String text = values.getOrDefault(READS, READ_PROMISES.getFirst());
+    if (!READ_PROMISES.contains(text)) {
+      throw new IllegalArgumentException(
+          "%s=%s: must be one of %s".formatted(READS, text, String.join(", ", READ_PROMISES)));
+    }
+    return text;
   }
 
   /** A copy in which clients read from all servers. */

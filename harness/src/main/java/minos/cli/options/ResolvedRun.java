@@ -29,6 +29,7 @@ import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.execution.RunRequest;
 import minos.local.CommandSplitter;
+import minos.run.DescribedStore;
 import minos.run.FaultPlan;
 import minos.run.RunDescription;
 import minos.run.Test;
@@ -126,6 +127,9 @@ public record ResolvedRun(
     BadArguments.unless(
         !system.needsProgram() || !options.get(PROGRAM).isBlank(),
         "--program is missing; system %s runs %s".formatted(system.name(), system.summary()));
+    BadArguments.unless(
+        !options.get(SET).containsKey(WorkloadSettings.BALLAST) || system instanceof DescribedStore,
+        "--set ballast: only a described store gets ballast; drop this setting");
     BadArguments.unless(
         !options.get(SET).containsKey(WorkloadSettings.PIPELINE) || system.pipelinesRequests(),
         "--set %s: clients of %s wait for each response; drop this setting"

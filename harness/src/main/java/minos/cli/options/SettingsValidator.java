@@ -1,6 +1,8 @@
 package minos.cli.options;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.check.Checker;
@@ -14,14 +16,19 @@ import minos.run.WorkloadSettings;
 
 /** Rejects names and values of {@code --set} that a workload does not have. */
 public final class SettingsValidator {
+  private static final List<String> OF_ALL_WORKLOADS =
+      List.of(
+          WorkloadSettings.AVAILABILITY,
+          WorkloadSettings.BALLAST,
+          WorkloadSettings.READS,
+          RunChecker.SETTING);
+
   private SettingsValidator() {}
 
   public static void validate(ClientPlan clients, Workload chosen) throws BadArguments {
     for (String name : clients.settings().values().keySet().stream().sorted().toList()) {
       BadArguments.unless(
-          name.equals(WorkloadSettings.AVAILABILITY)
-              || name.equals(RunChecker.SETTING)
-              || chosen.settings().containsKey(name),
+          OF_ALL_WORKLOADS.contains(name) || chosen.settings().containsKey(name),
           "--set %s: workload %s has only the settings %s"
               .formatted(name, chosen.name(), names(chosen)));
     }
@@ -30,6 +37,8 @@ public final class SettingsValidator {
       Optional<Double> unusedShare = options.settings().availability();
       int unusedClients = options.settings().pipeline();
       int unusedFactor = options.settings().surge();
+      OptionalInt unusedBytes = options.settings().ballastBytes();
+      String unusedPromise = options.settings().reads();
       Generator unusedLoad = chosen.generator(options);
       Checker unusedChecker = chosen.checker(options);
     } catch (IllegalArgumentException e) {

@@ -21,6 +21,8 @@ import java.util.Map;
 import minos.cli.BadArguments;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
+import minos.run.BallastLimits;
+import minos.run.DescribedStore;
 import minos.run.RunChecker;
 import minos.run.RunDescription;
 import minos.run.Workload;
@@ -84,8 +86,12 @@ final class SystemDefaults {
     system
         .promisedChecks(workload.name())
         .ifPresent(checks -> settings.put(RunChecker.SETTING, RunChecker.setting(checks)));
+    system.profile().staleReads().ifPresent(reads -> settings.put(WorkloadSettings.READS, reads));
     if (!given.faultTiming().isDense()) {
       return given.withDefaultPairs(SET, settings);
+    }
+    if (system instanceof DescribedStore && !system.isAttached()) {
+      settings.put(WorkloadSettings.BALLAST, BallastLimits.USUAL_SIZE.label());
     }
     if (!given.has(KEYS) && workload.settings().containsKey(WorkloadSettings.CHANGES_PER_KEY)) {
       settings.put(WorkloadSettings.CHANGES_PER_KEY, String.valueOf(DENSE_CHANGES_PER_KEY));

@@ -7,9 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import minos.check.Validity;
+import minos.cluster.StoreEvent;
 import minos.report.FaultPeriod;
 import minos.report.run.RunReport;
+import minos.run.BallastLimits;
 import minos.run.Coverage;
+import minos.run.Depth;
 import minos.untested.NotTested;
 import minos.untested.NotTestedText;
 
@@ -37,6 +40,8 @@ public final class CoverageText {
       lines.add(String.join(" · ", events));
     }
     readBack(coverage.readBack()).ifPresent(lines::add);
+    ballast(coverage.depth().ballast()).ifPresent(lines::add);
+    maintenance(coverage.depth()).ifPresent(lines::add);
     return lines;
   }
 
@@ -65,6 +70,49 @@ public final class CoverageText {
                 read.anywhere(),
                 read.changed(),
                 nodes.isEmpty() ? "" : " at " + where));
+  }
+
+  /** Formats {@code ballast: 8,120 changes, values up to 1 MB · 1,302 keys read back at n1, n2}. */
+  private static Optional<String> ballast(Depth.Ballast ballast) {
+    List<String> nodes = ballast.readBackAt();
+    return ballast.changes() == 0
+        ? Optional.empty()
+        : Optional.of(
+            String.format(
+                Locale.ROOT,
+                "ballast: %,d changes, %s · %,d keys read back%s",
+                ballast.changes(),
+                ballast.largestBytes() == 0
+                    ? "only numbers"
+                    : "values up to " + BallastLimits.size(ballast.largestBytes()),
+                ballast.readBack(),
+                nodes.isEmpty() || nodes.size() > NODES_MAX
+                    ? ""
+                    : " at " + String.join(", ", nodes)));
+  }
+
+  /** Formats {@code snapshots: 41 taken, 2 installed · compactions: 9 · 3 replicas agree}. */
+  private static Optional<String> maintenance(Depth depth) {
+    List<String> parts = new ArrayList<>();
+    long taken = depth.count(StoreEvent.Kind.SNAPSHOT);
+    long installed = depth.count(StoreEvent.Kind.SNAPSHOT_INSTALL);
+    if (taken + installed > 0) {
+      parts.add(
+          "snapshots: "
+              + taken
+              + " taken"
+              + (installed > 0 ? ", " + installed + " installed" : ""));
+    }
+    if (depth.count(StoreEvent.Kind.LOG_ROLL) > 0) {
+      parts.add("new log files: " + depth.count(StoreEvent.Kind.LOG_ROLL));
+    }
+    if (depth.count(StoreEvent.Kind.COMPACTION) > 0) {
+      parts.add("compactions: " + depth.count(StoreEvent.Kind.COMPACTION));
+    }
+    if (depth.agreeing().size() > 1) {
+      parts.add(depth.agreeing().size() + " replicas agree");
+    }
+    return Optional.of(String.join(" · ", parts)).filter(line -> !line.isEmpty());
   }
 
   /** Formats {@code reads/changes ok: n1 310/122 · n2 0/0}. */

@@ -18,15 +18,18 @@ import minos.cluster.StoreProfile;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.fault.Fault;
+import minos.run.BallastLimits;
 import minos.run.DescribedStore;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.run.WorkloadSource;
 import minos.store.client.RunKeys;
 import minos.store.description.Attachment;
+import minos.store.description.StoreClients;
 import minos.store.description.StoreDescription;
 import minos.store.description.StoreWorkloads;
 import minos.store.parse.StoreDescriptionParser;
+import minos.store.request.ReaderPositions;
 import minos.store.world.StoreWorld;
 import minos.time.Time;
 import minos.untested.NotTested;
@@ -76,6 +79,25 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
   @Override
   public boolean describes(Fault.Family family) {
     return new DescribedFaultLimits(store).describes(family);
+  }
+
+  @Override
+  public BallastLimits ballast(Test test) {
+    StoreClients clients = store.clients();
+    String workload = test.clients().workload();
+    if (!clients.hasOnRegister("read") || !clients.hasOnRegister("write")) {
+      return BallastLimits.none("the description has no registers");
+    }
+    // A watch sees the changes of all keys, and a workload of the user's may mean anything by
+    // write.
+    if ((clients.driver().isEmpty() && workload.equals(ReaderPositions.WATCHES))
+        || new StoreWorkloads(store).own(workload).isPresent()) {
+      return BallastLimits.none("it could disturb the workload " + workload);
+    }
+    OptionalInt bytes = test.clients().settings().ballastBytes();
+    return bytes.isEmpty()
+        ? BallastLimits.OFF
+        : new BallastLimits(bytes, clients.hasOnRegister("delete"), Optional.empty());
   }
 
   @Override

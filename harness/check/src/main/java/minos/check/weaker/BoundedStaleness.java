@@ -82,7 +82,9 @@ public final class BoundedStaleness implements Checker {
     try {
       IntPredicate isRead =
           op -> history.isOk(op) && model.onlyReads(CallsByObject.call(history, op));
-      Columns older = history.withEarlierBegins(isRead, age.get().toNanos());
+      Columns older =
+          history.withEarlierBegins(
+              isRead, op -> history.time(history.invoked(op)) - age.get().toNanos());
       return withAllowance(linear.check(older, budget));
     } catch (IllegalArgumentException e) {
       return Verdict.unknown(name, "Not checked: %s.".formatted(e.getMessage()));
@@ -91,18 +93,24 @@ public final class BoundedStaleness implements Checker {
 
   /** Adds to each reason that stale reads were allowed. */
   private Verdict withAllowance(Verdict verdict) {
+    return withAllowance(name, allowance, verdict);
+  }
+
+  static Verdict withAllowance(String name, String allowance, Verdict verdict) {
     if (!verdict.parts().isEmpty()) {
-      return Verdict.of(name, verdict.parts().stream().map(this::withAllowance).toList());
+      return Verdict.of(
+          name,
+          verdict.parts().stream().map(part -> withAllowance(name, allowance, part)).toList());
     }
     return new Verdict(
         verdict.validity(),
         verdict.checker(),
         verdict.reasons().stream().map(reason -> allowance + reason).toList(),
         List.of(),
-        verdict.counterexample().map(this::withAllowance));
+        verdict.counterexample().map(example -> withAllowance(allowance, example)));
   }
 
-  private Counterexample withAllowance(Counterexample example) {
+  private static Counterexample withAllowance(String allowance, Counterexample example) {
     return new Counterexample(
         example.refused(),
         example.possible(),

@@ -1,8 +1,10 @@
 package minos.fault.inject;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -138,6 +140,20 @@ final class FaultLog {
   Predicate<String> hitLater() {
     int next = entries.size();
     return node -> lastHits.getOrDefault(node, -1) >= next;
+  }
+
+  /**
+   * Whether another kind of fault has hit one of these nodes since shortly before a fault began.
+   */
+  boolean wasDisturbed(int number, Set<String> nodes, long beforeNanos) {
+    Entry own = entries.get(number);
+    long since = own.record.askedNanos() - beforeNanos;
+    return entries.stream()
+        .filter(other -> other.fault.family() != own.fault.family())
+        .filter(other ->
+            Objects.requireNonNullElse(other.record.healedNanos(), Long.MAX_VALUE) >= since)
+        .flatMap(other -> chosen(other).stream())
+        .anyMatch(other -> !Collections.disjoint(other.named(), nodes));
   }
 
   private static boolean isOfProcesses(Fault fault) {

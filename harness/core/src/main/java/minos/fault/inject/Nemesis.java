@@ -191,10 +191,27 @@ public final class Nemesis {
     time.offload(
         () -> tooEarly ? TOO_EARLY : unlessEmpty(inject(fault, open, chance)),
         attempt -> {
-          FaultOutcome outcome = outcome(attempt);
+          FaultOutcome outcome = excused(fault, number, outcome(attempt));
           log.applied(number, outcome, witness, cluster.roles());
           done.accept(outcome.asCompletion());
         });
+  }
+
+  /** The command of a description may rightly fail at a server that is down or catching up. */
+  private FaultOutcome excused(Fault fault, int number, FaultOutcome outcome) {
+    FaultValue hit = outcome.value();
+    if (fault.family() != Family.CUSTOM
+        || outcome.isWhole()
+        || hit == null
+        || !log.wasDisturbed(number, hit.nodes(), cluster.takeover().toNanos())) {
+      return outcome;
+    }
+    return new FaultOutcome(
+        hit,
+        outcome.errors(),
+        List.of(),
+        FaultExposure.harmless(
+            "it failed during or just after another fault: " + outcome.errors().getFirst()));
   }
 
   /**

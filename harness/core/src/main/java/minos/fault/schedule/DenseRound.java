@@ -3,7 +3,6 @@ package minos.fault.schedule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -66,32 +65,22 @@ final class DenseRound {
   private final DenseFaults faults;
   private final DenseTargets targets;
   private final StoreView view;
-  private final int faultsBefore;
-  private final List<DenseStep> steps = new ArrayList<>();
-  private final List<FaultType> used = new ArrayList<>();
+  private final RoundSteps steps;
 
   /** What heals the faults of the latest move, and those that last until the end of the round. */
   private final List<DenseStep> moveHeals = new ArrayList<>();
 
   private final List<DenseStep> roundHeals = new ArrayList<>();
-  private Seed seed;
 
   /**
    * @param targets whose view tells which kinds of events the store has
-   * @param faultsBefore number of faults in earlier rounds
    */
-  DenseRound(DenseFaults faults, DenseTargets targets, int faultsBefore, Seed seed) {
+  DenseRound(DenseFaults faults, DenseTargets targets, RoundSteps steps, Seed seed) {
     this.faults = faults;
     this.targets = targets;
     this.view = targets.view();
-    this.faultsBefore = faultsBefore;
-    this.seed = seed;
+    this.steps = steps;
     this.style = DenseStyle.draw(seed.child("style"));
-  }
-
-  /** The type of each fault that was drawn. */
-  List<FaultType> used() {
-    return used;
   }
 
   boolean canSeparate() {
@@ -108,15 +97,15 @@ final class DenseRound {
             .draw(FaultType::isBetweenNodes)
             .or(() -> faults.draw(is(DenseUse.SEPARATE)))
             .orElseThrow();
-    moveHeals.add(inject(type, DenseTargets::leader));
-    awaitElection();
+    moveHeals.add(steps.inject(type, DenseTargets::leader));
+    steps.awaitElection();
     steps.add(new DenseStep.Pause(0.25, view.takeoverNanos() * 11 / 10));
     return finish();
   }
 
   List<DenseStep> singleFault() {
-    roundHeals.add(inject(faults.draw(is(DenseUse.ALONE)).orElseThrow(), DenseTargets::any));
-    await(Kind.WRITE, Purpose.TRIGGER);
+    roundHeals.add(steps.inject(faults.draw(is(DenseUse.ALONE)).orElseThrow(), DenseTargets::any));
+    steps.await(Kind.WRITE, Purpose.TRIGGER);
     steps.add(new DenseStep.Pause(2, 0));
     return finish();
   }
@@ -124,10 +113,10 @@ final class DenseRound {
   List<DenseStep> walk() {
     BACKGROUNDS.forEach(
         family -> background(family, family == Family.PACKETS ? style.packets() : RARELY));
-    await(Kind.WRITE, Purpose.TRIGGER);
-    int moves = MOVES_MIN + draw().below(style.movesMax() - MOVES_MIN + 1);
+    steps.await(Kind.WRITE, Purpose.TRIGGER);
+    int moves = MOVES_MIN + steps.draw().below(style.movesMax() - MOVES_MIN + 1);
     for (int move = 0; move < moves; move++) {
-      if (canFreeze() && chance(style.freezes())) {
+      if (canFreeze() && steps.chance(style.freezes())) {
         freeze();
       } else if (!move(side())) {
         break;
@@ -137,28 +126,28 @@ final class DenseRound {
   }
 
   private Side side() {
-    if (targets.roles().hit().size() > 1 && chance(OTHER_ROLES)) {
+    if (targets.roles().hit().size() > 1 && steps.chance(OTHER_ROLES)) {
       return Side.OTHER_ROLE;
     }
-    return chance(style.leaderMoves()) ? Side.LEADER : draw().pick(OTHER_SIDES);
+    return steps.chance(style.leaderMoves()) ? Side.LEADER : steps.draw().pick(OTHER_SIDES);
   }
 
   private void background(Family family, int percent) {
     Predicate<FaultType> wanted = is(DenseUse.BACKGROUND).and(type -> type.family() == family);
-    if (!faults.isMissing(wanted) && canSeparate() && !chance(percent)) {
+    if (!faults.isMissing(wanted) && canSeparate() && !steps.chance(percent)) {
       return;
     }
     faults
         .draw(wanted)
         .ifPresent(type -> {
-          Seed own = draw();
+          Seed own = steps.draw();
           roundHeals.add(
               type == BuiltInFaultType.PACKETS_DELAY
-                  ? inject(
+                  ? steps.inject(
                       type,
                       new DenseStep.Inject(
                           (now, election) -> targets.at(now, own).delayed(type, election)))
-                  : inject(type, DenseTargets::any));
+                  : steps.inject(type, DenseTargets::any));
         });
   }
 
@@ -175,18 +164,19 @@ final class DenseRound {
             && (!canSeparate()
                 || (losesLeader
                     && !earlierHeals.isEmpty()
-                    && (faults.isMissing(is(DenseUse.DAMAGE)) || chance(style.restarts() / 2))));
+                    && (faults.isMissing(is(DenseUse.DAMAGE))
+                        || steps.chance(style.restarts() / 2))));
     if (damages) {
       roundHeals.addFirst(
-          inject(faults.draw(is(DenseUse.DAMAGE)).orElseThrow(), DenseTargets::remaining));
-    } else if (side == Side.NOBODY || chance(style.restarts())) {
+          steps.inject(faults.draw(is(DenseUse.DAMAGE)).orElseThrow(), DenseTargets::remaining));
+    } else if (side == Side.NOBODY || steps.chance(style.restarts())) {
 
-      boolean unused = restart(chance(MOSTLY) ? DenseTargets::remaining : DenseTargets::any);
+      boolean unused = restart(steps.chance(MOSTLY) ? DenseTargets::remaining : DenseTargets::any);
     }
     steps.addAll(earlierHeals);
     if (damages) {
-      awaitElection();
-      pause(1);
+      steps.awaitElection();
+      steps.pause(1);
     } else {
       awaitNextMove(losesLeader);
     }
@@ -203,14 +193,15 @@ final class DenseRound {
    * time had passed.
    */
   private void freeze() {
-    DenseStep resume = inject(faults.draw(DenseRound::isPause).orElseThrow(), DenseTargets::leader);
+    DenseStep resume =
+        steps.inject(faults.draw(DenseRound::isPause).orElseThrow(), DenseTargets::leader);
     DenseStep heal =
-        inject(faults.draw(FaultType::isBetweenNodes).orElseThrow(), DenseTargets::paused);
+        steps.inject(faults.draw(FaultType::isBetweenNodes).orElseThrow(), DenseTargets::paused);
     steps.addAll(moveHeals);
     moveHeals.clear();
     moveHeals.add(heal);
-    awaitElection();
-    await(Kind.WRITE, Purpose.TRIGGER);
+    steps.awaitElection();
+    steps.await(Kind.WRITE, Purpose.TRIGGER);
     steps.add(new DenseStep.Pause(0.1, 0)); // for the reads that clients send to the former leader
     steps.add(resume);
     steps.add(new DenseStep.Pause(0.25, 0));
@@ -221,7 +212,7 @@ final class DenseRound {
     Optional<FaultType> type = side == Side.NOBODY ? Optional.empty() : separator();
     type.ifPresent(it ->
         moveHeals.add(
-            inject(
+            steps.inject(
                 it,
                 switch (side) {
                   case LEADER -> DenseTargets::leader;
@@ -231,7 +222,7 @@ final class DenseRound {
                   case ANY, NOBODY -> DenseTargets::any;
                 })));
     if (side == Side.OTHER_ROLE) {
-      pause(3); // no event tells when that role has noticed
+      steps.pause(3); // no event tells when that role has noticed
     }
     return type.isPresent() && (side == Side.LEADER || side == Side.DEAF_LEADER);
   }
@@ -239,7 +230,7 @@ final class DenseRound {
   private Optional<FaultType> separator() {
     boolean isPartition =
         !faults.isMissing(is(DenseUse.SEPARATE).and(type -> !type.isBetweenNodes()))
-            && chance(style.partitions());
+            && steps.chance(style.partitions());
     return faults
         .draw(is(DenseUse.SEPARATE).and(type -> type.isBetweenNodes() == isPartition))
         .or(() -> faults.draw(is(DenseUse.SEPARATE)));
@@ -249,86 +240,45 @@ final class DenseRound {
   private boolean restart(BiFunction<DenseTargets, FaultType, Fault> target) {
     Optional<FaultType> type =
         faults.draw(is(DenseUse.SEPARATE).and(it -> it.family() == Family.KILL));
-    type.ifPresent(it -> steps.add(inject(it, target)));
+    type.ifPresent(it -> steps.add(steps.inject(it, target)));
     return type.isPresent();
   }
 
   private void awaitNextMove(boolean losesLeader) {
-    if (losesLeader && view.events().containsKey(Kind.VOTE) && chance(style.restarts() / 2)) {
+    if (losesLeader && view.events().containsKey(Kind.VOTE) && steps.chance(style.restarts() / 2)) {
       restartAfter(Kind.VOTE);
     }
     if (losesLeader) {
-      awaitElection();
+      steps.awaitElection();
     }
-    if (view.events().containsKey(Kind.LOG_LINE) && chance(style.restarts())) {
+    if (view.events().containsKey(Kind.LOG_LINE) && steps.chance(style.restarts())) {
       restartAfter(Kind.LOG_LINE);
     }
     // Otherwise the next move follows the election, or the return of the nodes.
-    if (losesLeader ? draw().flip() : !chance(RARELY)) {
-      await(Kind.WRITE, Purpose.TRIGGER);
+    if (losesLeader ? steps.draw().flip() : !steps.chance(RARELY)) {
+      steps.await(Kind.WRITE, Purpose.TRIGGER);
     }
-    if (chance(style.pauses())) {
-      pause(losesLeader ? 1 : 3);
+    if (steps.chance(style.pauses())) {
+      steps.pause(losesLeader ? 1 : 3);
     }
   }
 
   private void restartAfter(Kind event) {
-    await(event, Purpose.TRIGGER);
+    steps.await(event, Purpose.TRIGGER);
     boolean unused = restart((now, type) -> now.nodeOf(event, type));
   }
 
-  private void awaitElection() {
-    await(view.leader().isPresent() ? Kind.LEADER : Kind.WRITE, Purpose.ELECTION);
-  }
-
-  /** Heals everything, and gives clients the time to read what has become of their changes. */
   private List<DenseStep> finish() {
     steps.addAll(moveHeals);
     steps.addAll(roundHeals);
-    await(Kind.WRITE, Purpose.RECOVERY);
-    pause(1);
-    return List.copyOf(steps);
+    return steps.finish();
   }
 
-  /** Adds a fault, and returns the step that heals it. */
-  private DenseStep inject(FaultType type, BiFunction<DenseTargets, FaultType, Fault> target) {
-    Seed own = draw();
-    return inject(
-        type, new DenseStep.Inject((now, election) -> target.apply(targets.at(now, own), type)));
-  }
-
-  private DenseStep inject(FaultType type, DenseStep.Inject step) {
-    if (!steps.isEmpty() && steps.getLast() instanceof DenseStep.Heal(FaultAction.Heal last)) {
-      await(last.family() == Family.KILL ? Kind.RESTART : Kind.HEAL, Purpose.TRIGGER);
-    }
-    steps.add(step);
-    used.add(type);
-    return new DenseStep.Heal(
-        new FaultAction.Heal(type.family(), OptionalLong.of(faultsBefore + (long) used.size())));
-  }
-
-  private void await(Kind event, Purpose purpose) {
-    steps.add(new DenseStep.Await(event, purpose));
-  }
-
-  private void pause(double electionsMax) {
-    steps.add(new DenseStep.Pause(draw().uniform() * electionsMax, 0));
-  }
-
-  private static Predicate<FaultType> is(DenseUse use) {
+  static Predicate<FaultType> is(DenseUse use) {
     return type -> type.denseUse() == use;
   }
 
   private static boolean isPause(FaultType type) {
     return type.family() == Family.PAUSE;
-  }
-
-  private boolean chance(int percent) {
-    return draw().below(100) < percent;
-  }
-
-  private Seed draw() {
-    seed = seed.child("next");
-    return seed;
   }
 }

@@ -90,17 +90,23 @@ record DenseSchedule(DenseRounds rounds, ElectionTime election, Position positio
     long unit = election.nanos(view.takeoverNanos());
     return switch (position.left().getFirst()) {
       case DenseStep.Await await -> await(await, since, nanos);
-      case DenseStep.Pause(double elections, long age) -> {
-        long end = Math.max(since + (long) (elections * unit), position.actedNanos() + age);
-        yield nanos < end
-            ? new Next.Wait(end, this)
-            : at(position.next(position.actedNanos(), Optional.empty())).next(nanos);
-      }
+      case DenseStep.Pause(double elections, long age) ->
+          waitUntil(
+              Math.max(since + (long) (elections * unit), position.actedNanos() + age), nanos);
+      case DenseStep.Sleep(long length) -> waitUntil(since + length, nanos);
       case DenseStep.Inject inject ->
           begin(
-              new FaultAction.Inject(inject.fault().apply(view, unit), position.trigger()), nanos);
-      case DenseStep.Heal heal -> begin(heal.action(), nanos);
+              new FaultAction.Inject(inject.fault().apply(view, unit), position.trigger()),
+              inject.awaited(),
+              nanos);
+      case DenseStep.Heal heal -> begin(heal.action(), true, nanos);
     };
+  }
+
+  private Next waitUntil(long end, long nanos) {
+    return nanos < end
+        ? new Next.Wait(end, this)
+        : at(position.next(position.actedNanos(), Optional.empty())).next(nanos);
   }
 
   private Next await(DenseStep.Await await, long since, long nanos) {
@@ -134,8 +140,8 @@ record DenseSchedule(DenseRounds rounds, ElectionTime election, Position positio
     };
   }
 
-  private Next begin(FaultAction action, long nanos) {
-    return new Next.Begin(action, true, false, at(position.next(nanos, Optional.empty())));
+  private Next begin(FaultAction action, boolean awaited, long nanos) {
+    return new Next.Begin(action, awaited, false, at(position.next(nanos, Optional.empty())));
   }
 
   private DenseSchedule at(Position other) {

@@ -27,8 +27,15 @@ sealed interface DenseStep {
   /**
    * @param fault chooses its nodes when its time has come, and gets the election time in
    *     nanoseconds
+   * @param awaited whether the next step waits until the fault has taken effect
    */
-  record Inject(BiFunction<StoreView, Long, Fault> fault) implements DenseStep {}
+  record Inject(BiFunction<StoreView, Long, Fault> fault, boolean awaited) implements DenseStep {
+    Inject(BiFunction<StoreView, Long, Fault> fault) {
+      this(fault, true);
+    }
+  }
+
+  record Sleep(long nanos) implements DenseStep {}
 
   record Heal(FaultAction.Heal action) implements DenseStep {}
 }

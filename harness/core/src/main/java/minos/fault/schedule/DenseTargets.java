@@ -52,7 +52,7 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
   /**
    * The leader; for a store that does not name it, the node that has acknowledged a change last.
    */
-  private String leader() {
+  String leader() {
     return view.leader()
         .or(() -> view.nodeOf(StoreEvent.Kind.WRITE))
         .filter(nodes()::contains)
@@ -60,7 +60,7 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
   }
 
   /** The other nodes in random order, but those first that no fault keeps away. */
-  private List<String> followers() {
+  List<String> followers() {
     Set<String> away = away();
     String leader = leader();
     return seed.shuffle(nodes()).stream()
@@ -83,7 +83,7 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
     return away;
   }
 
-  private int minority() {
+  int minority() {
     return Math.max(1, (nodes().size() - 1) / 2);
   }
 
@@ -126,6 +126,13 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
         : Fault.on(type, side);
   }
 
+  /** Takes these nodes away. */
+  Fault away(FaultType type, List<String> side) {
+    return type.isBetweenNodes()
+        ? separated(type, new ExplicitTargetNodes(side), side)
+        : Fault.on(type, side);
+  }
+
   /**
    * Lets the leader's messages pass but not the replies, so that it does not know what its
    * followers have stored.
@@ -144,6 +151,12 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
     }
     return partition(
         type, NamedPartitionShape.ONE_WAY, new Grudge(Map.of(leader(), Set.copyOf(followers()))));
+  }
+
+  /** Whether the type is selected for the main role. */
+  boolean hitsMainRole(FaultType type) {
+    return !roles.areNamed()
+        || among(type, fault -> fault.role().equals(Optional.of(roles.main().name()))).isPresent();
   }
 
   /** Any of the usual targets of the type. */
@@ -170,8 +183,7 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
    * acknowledged.
    */
   Fault remaining(FaultType type) {
-    if (roles.areNamed()
-        && among(type, fault -> fault.role().equals(Optional.of(roles.main().name()))).isEmpty()) {
+    if (!hitsMainRole(type)) {
       return any(type);
     }
     Set<String> away = away();

@@ -14,11 +14,13 @@ import minos.fault.target.ExplicitTargetNodes;
  * The nodes and links that are affected by injecting or healing a fault, as far as known in
  * advance. Changes whose footprints do not overlap can run at the same time.
  *
- * @param parts names of nodes, {@link #LINKS} or {@link #MEMBERS}; empty for anything
+ * @param parts names of nodes, {@link #LINKS}, {@link #MEMBERS} or {@link #ACTIONS}; empty for
+ *     anything
  */
 public record FaultFootprint(Set<String> parts) {
   private static final String LINKS = "links";
   private static final String MEMBERS = "members";
+  private static final String ACTIONS = "actions";
 
   /** The footprint of a change that must run alone. */
   private static final FaultFootprint ANYTHING = new FaultFootprint(Set.of());
@@ -35,6 +37,9 @@ public record FaultFootprint(Set<String> parts) {
     }
     if (family == Family.MEMBERS) {
       return new FaultFootprint(Set.of(MEMBERS));
+    }
+    if (family == Family.CUSTOM && !nodes(fault).isEmpty()) {
+      return new FaultFootprint(Set.of(ACTIONS)); // so that a kill can interrupt a compaction
     }
     return family.has(FamilyTrait.OF_PROCESSES) ? of(nodes(fault), true) : ANYTHING;
   }

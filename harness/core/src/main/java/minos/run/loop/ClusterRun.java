@@ -91,6 +91,11 @@ public final class ClusterRun {
     return new RunFindings(result, endNanos, cluster.sighting(), unsettled, livenessFailure);
   }
 
+  /** Whether a read of ballast has returned a wrong value so far. */
+  public boolean hasWrongBallast() {
+    return runner.hasWrongBallast();
+  }
+
   /** Nanoseconds since the run began. */
   public long nanos() {
     return runner.nanos();

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import minos.cluster.Client;
 import minos.cluster.Client.Completion;
 import minos.generate.Generator;
@@ -82,9 +83,12 @@ final class FinalReadRunner {
     this.deadlineNanos = begin + limitNanos;
   }
 
-  void start() {
+  /**
+   * @param marker may add fields to each read
+   */
+  void start(UnaryOperator<Invocation> marker) {
     recorder.changed().beginFinalReads();
-    feeder.start();
+    feeder.replacing(marker).start();
   }
 
   /** Sets a shorter time limit, which begins now. */
@@ -156,6 +160,10 @@ final class FinalReadRunner {
   /** The nodes at which objects were to be read; empty if clients choose their nodes. */
   Set<String> askedNodes() {
     return Collections.unmodifiableSet(askedNodes);
+  }
+
+  Set<String> answeringNodes() {
+    return Collections.unmodifiableSet(answeringNodes);
   }
 
   /** How long to wait for the final reads, in all. */

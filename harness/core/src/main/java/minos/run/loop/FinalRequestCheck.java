@@ -86,7 +86,7 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
     return requests;
   }
 
-  private static void forEach(Generator generator, BiConsumer<String, Invocation> action) {
+  static void forEach(Generator generator, BiConsumer<String, Invocation> action) {
     Generator left = generator;
     long nanos = 0;
     int process = NEWCOMER;

@@ -47,6 +47,7 @@ public final class Runner {
   private final NemesisProcess faults;
   private final ClockOffsetRecorder clocks;
   private final LeaderRecorder leaders;
+  private final DeepChecks deep;
   private final Ticks ticks = new Ticks();
   private final List<RunResult.Span> phases = new ArrayList<>();
   private Generator loadFinalReads = Generators.nothing();
@@ -105,6 +106,7 @@ public final class Runner {
             .orElseGet(() -> generatedLoad().at(rate).with(rereads));
     this.clocks = new ClockOffsetRecorder(cluster, time, nemesis, recorder);
     this.leaders = new LeaderRecorder(cluster, time, recorder);
+    this.deep = new DeepChecks(plan, cluster, time, recorder);
     LoadSurges surges = new LoadSurges(load, plan.clients().surge(), time);
     FaultPacer pacer = new FaultPacer(plan, cluster, nemesis, recorder.observer(), leaders);
     Runnable onChange =
@@ -122,6 +124,8 @@ public final class Runner {
         router.ifPresent(ClientRouter::visitAll);
         rereads.ifPresent(it -> it.afterElection(recorder.nanos(), leaders.former()));
       });
+    } else if (plan.deep().ballast().valueBytes().isPresent()) {
+      watchStore(() -> {});
     }
   }
 
@@ -166,7 +170,8 @@ public final class Runner {
    *     could not be healed are suppressed exceptions
    */
   public RunResult run() {
-    try (processes) {
+    try (processes;
+        deep) {
       return runToEnd();
     } catch (RunAbortedException e) {
       throw e;
@@ -178,6 +183,7 @@ public final class Runner {
 
   private RunResult runToEnd() {
     load.start();
+    deep.start(leaders);
     faults.advance();
     tick();
     time.runUntil(() -> advance() == Phase.DONE);
@@ -187,6 +193,10 @@ public final class Runner {
   /** The operations that the load would have continued with; no client has used their values. */
   Generator unusedLoad() {
     return unusedLoad;
+  }
+
+  boolean hasWrongBallast() {
+    return deep.hasViolation();
   }
 
   /** Nanoseconds since the run began. */
@@ -215,20 +225,24 @@ public final class Runner {
         }
       }
       case DRAIN -> {
-        if (processes.open() == 0 && !faults.isBusy()) {
+        if (deep.isDrained() && processes.open() == 0 && !faults.isBusy()) {
           enter(Phase.HEAL);
           cluster.clearUp();
           faults.heal();
         }
       }
       case HEAL -> {
-        if (!faults.isBusy()) {
+        if (!faults.isBusy() && (stopAsked || deep.hasSettled(this::workloadFinalReads))) {
           enter(Phase.FINAL_READS);
           beginFinalReads();
         }
       }
       case FINAL_READS -> {
-        if (finalReads.orElseThrow().isOver()) {
+        FinalReadRunner reads = finalReads.orElseThrow();
+        if (reads.isOver()
+            && (stopAsked
+                || !reads.missing().isEmpty()
+                || deep.isReadBack(reads.answeringNodes()))) {
           enter(Phase.DONE);
         }
       }
@@ -247,16 +261,20 @@ public final class Runner {
         || (load.isEmpty() && processes.open() == 0 && !faultsPending);
   }
 
-  private void beginFinalReads() {
+  private Generator workloadFinalReads() {
     Generator last =
         plan.clients().areRouted()
             ? NodeSwitches.atEachNode(nodes, loadFinalReads)
             : loadFinalReads;
-    Generator all = Generators.sequence(plan.operations().finalReads(), last);
+    return Generators.sequence(plan.operations().finalReads(), last);
+  }
+
+  private void beginFinalReads() {
     FinalReadRunner reads =
-        new FinalReadRunner(all, plan, processes, time, recorder, cluster.takeover());
+        new FinalReadRunner(
+            workloadFinalReads(), plan, processes, time, recorder, cluster.takeover());
     finalReads = Optional.of(reads);
-    reads.start();
+    reads.start(deep::markIfSettled);
   }
 
   private void enter(Phase next) {
@@ -303,8 +321,8 @@ public final class Runner {
     FinalReadRunner reads = finalReads.orElseThrow();
     List<String> asked = nodes.stream().filter(reads.askedNodes()::contains).toList();
     Coverage coverage =
-        Coverage.of(
-            nodes, recorder.successes(), leaders.changes(), recorder.changed().count(asked));
+        Coverage.of(nodes, recorder.successes(), leaders.changes(), recorder.changed().count(asked))
+            .with(deep.depth());
     List<FaultRecord> records =
         plan.operations().script().isPresent()
             ? nemesis.records()
@@ -349,7 +367,8 @@ public final class Runner {
     return answers;
   }
 
-  private static Optional<String> state(Node node) {
+  /** Empty if it is running. */
+  static Optional<String> state(Node node) {
     try {
       return switch (node.state()) {
         case RUNNING -> Optional.empty();

@@ -13,6 +13,13 @@ final class StoreEvents {
   private final Map<StoreEvent.Kind, StoreView.Seen> latest = new EnumMap<>(StoreEvent.Kind.class);
   private final List<Consumer<StoreEvent.Kind>> listeners = new ArrayList<>();
 
+  private final Map<StoreEvent.Kind, Long> maintenance = new EnumMap<>(StoreEvent.Kind.class);
+
+  /** How often each kind of maintenance has happened. */
+  Map<StoreEvent.Kind, Long> maintenance() {
+    return new EnumMap<>(maintenance);
+  }
+
   void listen(Consumer<StoreEvent.Kind> listener) {
     listeners.add(listener);
   }
@@ -23,6 +30,9 @@ final class StoreEvents {
 
   /** See {@link StoreView.Seen}. */
   void add(StoreEvent event, long nanos, long beganNanos) {
+    if (StoreEvent.Kind.MAINTENANCE.contains(event.kind())) {
+      maintenance.merge(event.kind(), 1L, Long::sum);
+    }
     latest.merge(
         event.kind(),
         new StoreView.Seen(event.node(), nanos, beganNanos),

@@ -97,6 +97,10 @@ public final class ChangedObjects {
     }
   }
 
+  public Stream<Changed> all() {
+    return select(any -> true);
+  }
+
   /** The objects that no final read has shown, the oldest first. */
   public Stream<Changed> unread() {
     return select(this::isUnread);

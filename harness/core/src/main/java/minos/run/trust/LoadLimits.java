@@ -1,13 +1,9 @@
 package minos.run.trust;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
-import minos.run.Coverage;
 import minos.run.RunResult;
 import minos.untested.NotTested;
 import minos.untested.NotTested.Importance;
@@ -27,35 +23,16 @@ record LoadLimits(RunResult result, boolean isOwnWorkload) {
   }
 
   private Stream<NotTested> sizes() {
-    Coverage coverage = result.operations().coverage();
-    List<String> names = new ArrayList<>(List.of("many keys"));
-    if (hasSucceeded("enqueue") || hasSucceeded("append")) {
-      names.add("long queues and lists");
-    }
-    if (!isOwnWorkload) {
-      names.add("large or non-numeric values");
-    }
-    // A damaged snapshot proves that there was one.
-    if (UntestedFaults.counted(result.faults()).stream()
-        .noneMatch(FaultTopic.DAMAGED_SNAPSHOTS::has)) {
-      names.add("snapshots and compaction");
-    }
-    long objects = coverage.readBack().changed();
-    String reason =
-        String.format(
-            Locale.ROOT,
-            "a run made only %,d small changes to %,d %s",
-            coverage.total().changes(),
-            objects,
-            objects == 1 ? "object" : "objects");
-    return names.stream()
-        .map(name ->
+    return Stream.of("enqueue", "append")
+        .filter(this::hasSucceeded)
+        .limit(1)
+        .map(any ->
             new NotTested(
                 Kind.OBJECTS,
                 Importance.HIGH,
-                name,
-                reason,
-                "lower the store's limits and thresholds, or add a workload of your own"));
+                "long queues and lists",
+                "the workload keeps them short, and ballast has only registers",
+                "add a workload of your own"));
   }
 
   private Stream<NotTested> outages() {

@@ -23,7 +23,7 @@ import minos.untested.NotTested.Kind;
  *
  * @param support the faults that its running cluster supports
  */
-public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan.Faults asked) {
+public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan plan) {
   /** From this size on, a leader can have company in its minority. */
   private static final int LARGE_CLUSTER = 5;
 
@@ -53,7 +53,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan.Fa
   }
 
   private UntestedFaults faults() {
-    return new UntestedFaults(support, asked, described());
+    return new UntestedFaults(support, plan.faults(), described());
   }
 
   private Stream<NotTested> ofDescription() {
@@ -105,7 +105,11 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan.Fa
         run.system() instanceof WorkloadSource source
             && source.ownWorkloads().stream()
                 .anyMatch(own -> own.name().equals(run.workload().name()));
-    return described().isEmpty() ? Stream.empty() : new LoadLimits(result, isOwnWorkload).entries();
+    return described().isEmpty()
+        ? Stream.empty()
+        : Stream.concat(
+            new UntestedDepth(plan.deep(), result, support.nodes()).entries(),
+            new LoadLimits(result, isOwnWorkload).entries());
   }
 
   private Stream<NotTested> failover(RunResult result) {

@@ -34,24 +34,31 @@ public final class RunTrustCheck {
   private RunTrustCheck() {}
 
   /**
-   * Returns valid, or unknown with the reasons; invalid only if the store did not recover although
-   * the user promised that it would.
+   * Returns valid, or unknown with the reasons; invalid only if ballast or replicas were wrong, or
+   * if the store did not recover although the user promised that it would.
    */
   public static Verdict of(RunResult result) {
     FaultTrustCheck faults = new FaultTrustCheck(result);
     List<Verdict> parts =
-        List.of(
-            verdict(FAULTS, faults.doubts()),
-            nodes(result),
-            verdict(PROGRESS, progress(result)),
-            ClientRecoveryCheck.of(result));
+        Stream.concat(
+                result.operations().coverage().depth().verdicts().stream(),
+                Stream.of(
+                    verdict(FAULTS, faults.doubts()),
+                    nodes(result),
+                    verdict(PROGRESS, progress(result)),
+                    ClientRecoveryCheck.of(result)))
+            .toList();
     List<String> reasons =
         parts.stream()
-            .sorted(Comparator.comparing(part -> StoreFailure.in(part).isEmpty()))
+            .sorted(
+                Comparator.comparing(
+                    part -> part.validity() != Validity.INVALID && StoreFailure.in(part).isEmpty()))
             .flatMap(part -> part.reasons().stream())
             .toList();
     boolean isExplained =
         result.stopped()
+            || result.operations().coverage().depth().verdicts().stream()
+                .anyMatch(part -> part.validity() == Validity.INVALID)
             || !result.servers().deaths().isEmpty()
             || faults.hasMissed()
             || neverSucceeded(result).findAny().isPresent();

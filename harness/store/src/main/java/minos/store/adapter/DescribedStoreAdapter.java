@@ -24,6 +24,8 @@ import minos.cluster.NodeVersions;
 import minos.cluster.Roles;
 import minos.cluster.StoreEvent;
 import minos.cluster.SystemUnderTest.Setup;
+import minos.cluster.World;
+import minos.history.Op;
 import minos.host.cluster.ClusterReadiness;
 import minos.host.cluster.Servers;
 import minos.host.cluster.StoreAdapter;
@@ -36,6 +38,7 @@ import minos.store.client.PositionedClient;
 import minos.store.client.RunKeys;
 import minos.store.description.ClusterPlaceholders;
 import minos.store.description.RoleDescription;
+import minos.store.description.ServerFiles;
 import minos.store.description.StoreDescription;
 import minos.store.driver.StoreDriver;
 import minos.store.request.RequestSender;
@@ -77,6 +80,8 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   /** The driver of the built-in client, which is created for the first client. */
   private Optional<StoreDriver> driver = Optional.empty();
+
+  private volatile Optional<MaintenanceWatch> maintenance = Optional.empty();
 
   /**
    * @param programs runs the client program, if the store has one
@@ -220,7 +225,31 @@ public final class DescribedStoreAdapter implements StoreAdapter {
             .or(() -> clients.map(pool -> new ExternalProgramClient(pool, process)))
             .orElseGet(
                 () -> new DescribedStoreClient(store, cluster.ofClients(), sender, process, time));
-    return positions.apply(guard.apply(keys.around(client)));
+    return positions.apply(guard.apply(keys.around(withState(client, process))));
+  }
+
+  /** Sends the request {@code state} itself, whatever the kind of the client. */
+  private Client withState(Client client, int process) {
+    if (store.clients().state().isEmpty()) {
+      return client;
+    }
+    Client requests = new DescribedStoreClient(store, cluster.ofClients(), sender, process, time);
+    return new Client() {
+      @Override
+      public void invoke(Op op, Consumer<Completion> done) {
+        (op.f().equals(STATE) ? requests : client).invoke(op, done);
+      }
+
+      @Override
+      public void prepare(Op read, Runnable ready) {
+        client.prepare(read, ready);
+      }
+
+      @Override
+      public void close() {
+        client.close();
+      }
+    };
   }
 
   @Override
@@ -270,13 +299,25 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     mainLeader()
         .ifPresent(watch ->
             watch.onClaim(node -> listener.accept(new StoreEvent(StoreEvent.Kind.LEADER, node))));
-    output.watch(event -> {
-      if (event.kind() == StoreEvent.Kind.LEADER) {
-        leaders.values().forEach(watch -> watch.askNow(event.node()));
-      } else {
-        listener.accept(event);
+    MaintenanceWatch watch = new MaintenanceWatch(time, listener);
+    maintenance = Optional.of(watch);
+    output.watch(
+        event -> {
+          if (event.kind() == StoreEvent.Kind.LEADER) {
+            leaders.values().forEach(each -> each.askNow(event.node()));
+          } else {
+            listener.accept(event);
+          }
+        },
+        watch::read);
+    for (String node : hitNodes()) {
+      ServerFiles files = store.roleOf(node).server().files();
+      if (!files.stored().isEmpty()
+          && setup.deployment().world() == World.PROCESS
+          && store.attached().isEmpty()) {
+        watch.follow(cluster.inside(node), files.layout(cluster.inside(node)));
       }
-    });
+    }
   }
 
   private Optional<LeaderWatch> mainLeader() {
@@ -300,6 +341,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
       ownFaults.healRest();
     }
     leaders.values().forEach(LeaderWatch::close);
+    maintenance.ifPresent(MaintenanceWatch::close);
     clients.ifPresent(ClientProgramPool::close);
     driver.ifPresent(StoreDriver::close);
     sender.close();

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -33,6 +34,7 @@ final class ServerOutputWatch implements LeaderWatch.Question {
 
   private final AtomicBoolean hasBegun = new AtomicBoolean();
   private volatile Consumer<StoreEvent> listener = event -> {};
+  private volatile BiConsumer<String, String> reader = (node, line) -> {};
 
   /**
    * @param triggers lines that faults should follow
@@ -58,9 +60,12 @@ final class ServerOutputWatch implements LeaderWatch.Question {
   /**
    * Reports events from now on; any line about the role of a server counts as {@link
    * StoreEvent.Kind#LEADER}.
+   *
+   * @param lines also gets each node with each of its lines
    */
-  void watch(Consumer<StoreEvent> next) {
+  void watch(Consumer<StoreEvent> next, BiConsumer<String, String> lines) {
     listener = next;
+    reader = lines;
     begin();
   }
 
@@ -82,6 +87,7 @@ final class ServerOutputWatch implements LeaderWatch.Question {
       }
       listener.accept(new StoreEvent(StoreEvent.Kind.LEADER, node));
     }
+    reader.accept(node, line);
     if (VOTE.test(line)) {
       listener.accept(new StoreEvent(StoreEvent.Kind.VOTE, node));
     }

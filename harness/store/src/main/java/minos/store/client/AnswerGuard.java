@@ -42,6 +42,10 @@ public final class AnswerGuard implements Client {
 
   @Override
   public void invoke(Op op, Consumer<Completion> done) {
+    if (op.extra().containsKey(BALLAST) || op.f().equals(STATE)) {
+      client.invoke(op, done); // no part of the history
+      return;
+    }
     if (!Objects.equals(op.value(), shortenedIn(op.value()))) {
       hasSentLongText.set(true);
     }

@@ -109,6 +109,8 @@ public final class DescribedStoreClient implements Client {
     if (op.f().equals("cas") && op.value() instanceof List<?> pair) {
       values.put("old", String.valueOf(pair.getFirst()));
       values.put("new", String.valueOf(pair.getLast()));
+    } else if (op.extra().containsKey(BALLAST) && !request.hasValueInJson()) {
+      values.put("value", String.valueOf(op.value()));
     } else {
       values.put("value", ClientProgramProtocol.text(op.value()));
     }

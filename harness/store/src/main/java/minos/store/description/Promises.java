@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import minos.check.anomaly.Isolation;
 import minos.fault.Fault;
+import minos.run.WorkloadSettings;
 import minos.text.ClosestMatch;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
@@ -17,9 +18,11 @@ import minos.yaml.YamlFields;
  *
  * @param isolation of transactions
  * @param queue checks of the workload {@code queue}; empty for a linearizable FIFO queue
+ * @param staleReads {@code stale} or {@code sequential}; empty if reads are linearizable
  * @param faults the families of faults under which this holds
  */
-public record Promises(Isolation isolation, Optional<String> queue, List<String> faults) {
+public record Promises(
+    Isolation isolation, Optional<String> queue, Optional<String> staleReads, List<String> faults) {
   public static final String KEY = "promises";
 
   private static final String TXN = "txn";
@@ -46,11 +49,11 @@ public record Promises(Isolation isolation, Optional<String> queue, List<String>
   public static Promises parse(YamlFields root, boolean isAttached) throws MalformedYamlException {
     List<String> usual = isAttached ? List.of(Fault.Family.CUSTOM.label()) : FAMILIES;
     if (root.node(KEY).isEmpty()) {
-      return new Promises(Isolation.STRICT_SERIALIZABLE, Optional.empty(), usual);
+      return new Promises(Isolation.STRICT_SERIALIZABLE, Optional.empty(), Optional.empty(), usual);
     }
     YamlFields part = root.parts(KEY).getFirst();
-    part.requireKnownKeys(List.of(TXN, QUEUE, FAULTS));
-    return new Promises(isolation(part), queue(part), faults(part, usual));
+    part.requireKnownKeys(List.of(TXN, QUEUE, WorkloadSettings.READS, FAULTS));
+    return new Promises(isolation(part), queue(part), staleReads(part), faults(part, usual));
   }
 
   /** See {@link minos.cluster.SystemUnderTest#promisedChecks}. */
@@ -67,6 +70,17 @@ public record Promises(Isolation isolation, Optional<String> queue, List<String>
               .formatted(name, String.join(", ", new TreeSet<>(QUEUE_CHECKS.keySet())), FIFO));
     }
     return Optional.ofNullable(QUEUE_CHECKS.get(name));
+  }
+
+  private static Optional<String> staleReads(YamlFields part) throws MalformedYamlException {
+    List<String> known = WorkloadSettings.READ_PROMISES;
+    String name = part.text(WorkloadSettings.READS).orElse(known.getFirst());
+    if (!known.contains(name)) {
+      throw part.error(
+          WorkloadSettings.READS,
+          "is '%s'; use one of %s".formatted(name, String.join(", ", known)));
+    }
+    return Optional.of(name).filter(any -> !name.equals(known.getFirst()));
   }
 
   private static Isolation isolation(YamlFields part) throws MalformedYamlException {

@@ -1,5 +1,7 @@
 package minos.store.description;
 
+import java.nio.file.PathMatcher;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
@@ -26,9 +28,15 @@ public record ServerFiles(
 
   /** Tells whether a file, named relative to {@code {data}} or in full, is of a kind. */
   public BiPredicate<StoredFiles.Kind, String> layout(ServerLocation server) {
+    Map<StoredFiles.Kind, List<PathMatcher>> patterns = new EnumMap<>(StoredFiles.Kind.class);
+    stored.forEach((kind, texts) ->
+        patterns.put(
+            kind,
+            texts.stream()
+                .map(text -> new FileGlob(text.fill(Placeholders.values(server))).matcher())
+                .toList()));
     return (kind, name) ->
-        stored.getOrDefault(kind, List.of()).stream()
-            .map(pattern -> new FileGlob(pattern.fill(Placeholders.values(server))))
+        patterns.getOrDefault(kind, List.of()).stream()
             .anyMatch(pattern -> pattern.matches(server.data().resolve(name)));
   }
 }

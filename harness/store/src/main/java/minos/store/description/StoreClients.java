@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import minos.cluster.Client;
+import minos.cluster.StateRequest;
 import minos.history.Op;
 import minos.run.Workload;
 import minos.store.http.ConnectionSettings;
@@ -19,13 +21,25 @@ import minos.store.request.StoreOperations;
  * @param program client program for the operations, if there is one
  * @param driver client of Minos for the store's protocol, if the file names one
  * @param ownWorkloads those that the description defines
+ * @param state asks a node for its own state, beside any kind of client
  */
 public record StoreClients(
     Map<String, RequestDescription> calls,
     Optional<ClientProgramDescription> program,
     Optional<BuiltInClientDescription> driver,
     ConnectionSettings connection,
-    List<Workload> ownWorkloads) {
+    List<Workload> ownWorkloads,
+    Optional<RequestDescription> state) {
+  public StateRequest stateRequest() {
+    return state
+        .map(call -> call.request().sends("key") ? StateRequest.BY_KEY : StateRequest.WHOLE)
+        .orElse(StateRequest.NONE);
+  }
+
+  /** Whether it has this operation on a register. */
+  public boolean hasOnRegister(String f) {
+    return supports(new Op(0, 0, 0, Op.Type.INVOKE, f, 0L, null, Map.of()));
+  }
 
   /** The operations that the description names. */
   public Set<String> operations() {
@@ -46,7 +60,9 @@ public record StoreClients(
    * @throws IllegalArgumentException if the description has none for this operation
    */
   public RequestDescription call(Op op) {
-    return Optional.ofNullable(calls.get(StoreOperations.name(op)))
+    return (op.f().equals(Client.STATE)
+            ? state
+            : Optional.ofNullable(calls.get(StoreOperations.name(op))))
         .orElseThrow(() ->
             new IllegalArgumentException(
                 "the description has no request for '%s'; add it below 'operations'"
@@ -55,8 +71,9 @@ public record StoreClients(
 
   /** Why the store would not get the keys that Minos chooses for an operation; else empty. */
   Optional<String> whyWithoutKey(Op op) {
-    if (driver.isPresent()) {
-      return Optional.empty(); // All its keys and tables have the prefix of the run.
+    if (driver.isPresent() || op.f().equals(Client.STATE)) {
+      return Optional
+          .empty(); // All keys of a driver have the prefix of the run; a state is only read.
     }
     String name = StoreOperations.name(op);
     Object key = op.key();

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import minos.cluster.Client;
 import minos.cluster.Client.Completion;
 import minos.cluster.OperationArguments;
 import minos.cluster.UnreadableAnswerException;
@@ -55,7 +56,7 @@ record EtcdOperationTranslator(
     return switch (op.f()) {
       case "read", "get" ->
           new EtcdOperationTranslator(
-              op, RANGE, keyed(key).toString(), false, EtcdOperationTranslator::valueRead);
+              op, RANGE, keyed(key).toString(), false, body -> valueRead(op, body));
       case "write", "put" -> put(op, key, OperationArguments.text(op));
       case "delete" -> change(op, "/v3/kv/deleterange", keyed(key));
       case "cas" -> compareAndSet(op, key);
@@ -127,12 +128,13 @@ record EtcdOperationTranslator(
     return JSON.createObjectNode().put("key", Base64Text.encode(key));
   }
 
-  private static Answer valueRead(JsonNode body) {
+  private static Answer valueRead(Op op, JsonNode body) {
     JsonNode found = body.path("kvs").path(0);
-    return Answer.ok(
-        found.isMissingNode()
-            ? null
-            : Long.valueOf(Base64Text.decode(found.path("value").asText())));
+    if (found.isMissingNode()) {
+      return Answer.ok(null);
+    }
+    String text = Base64Text.decode(found.path("value").asText());
+    return Answer.ok(op.extra().containsKey(Client.BALLAST) ? text : Long.valueOf(text));
   }
 
   private static Answer elements(JsonNode body, String prefix) {

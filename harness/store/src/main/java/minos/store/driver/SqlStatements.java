@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import minos.cluster.Client;
 import minos.cluster.OperationArguments;
 import minos.history.Op;
 import minos.store.request.StoreOperations;
@@ -40,7 +41,8 @@ final class SqlStatements {
     if (op.f().equals("txn")) {
       return transaction(op);
     }
-    String object = StoreOperations.object(op);
+    String object =
+        op.extra().containsKey(Client.BALLAST) ? Client.BALLAST : StoreOperations.object(op);
     Object key = op.key();
     return switch (object + " " + op.f()) {
       case "register read", "register get" -> value("minos_register", key);
@@ -50,6 +52,12 @@ final class SqlStatements {
         yield op.value();
       }
       case "register cas" -> compareAndSet(op);
+      case "ballast read" -> text(key);
+      case "ballast write" -> {
+        updateOrInsert("minos_ballast", "?", key, OperationArguments.text(op));
+        yield op.value();
+      }
+      case "ballast delete" -> update("DELETE FROM minos_ballast WHERE id = ?", key);
       case "set add" -> {
         int ignored = update("INSERT INTO minos_set (id, element) VALUES (?, ?)", key, op.value());
         yield op.value();
@@ -195,6 +203,14 @@ final class SqlStatements {
   private @Nullable Object value(String table, @Nullable Object key) throws SQLException {
     List<Object> values = query("SELECT val FROM " + table + " WHERE id = ?", key);
     return values.isEmpty() ? null : values.getFirst();
+  }
+
+  /** Some drivers return a long text as a handle, unless they are asked for a string. */
+  private @Nullable String text(@Nullable Object key) throws SQLException {
+    try (PreparedStatement statement = prepared("SELECT val FROM minos_ballast WHERE id = ?", key);
+        ResultSet rows = statement.executeQuery()) {
+      return rows.next() ? rows.getString(1) : null;
+    }
   }
 
   private List<Long> list(@Nullable Object key) throws SQLException {

@@ -6,6 +6,7 @@ import java.sql.Statement;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Creates the tables that a run needs, once on each server, before the first operation there. A
@@ -23,6 +24,9 @@ final class SqlTables {
           "CREATE TABLE IF NOT EXISTS minos_list (id BIGINT PRIMARY KEY, val VARCHAR(10000))",
           "CREATE TABLE IF NOT EXISTS minos_set (id BIGINT, element BIGINT,"
               + " PRIMARY KEY (id, element))");
+
+  private static final String BALLAST =
+      "CREATE TABLE IF NOT EXISTS minos_ballast (id BIGINT PRIMARY KEY, val TEXT)";
 
   private static final String USUAL_PREFIX = "minos_";
 
@@ -44,7 +48,7 @@ final class SqlTables {
 
   void drop(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement()) {
-      for (String sql : STATEMENTS) {
+      for (String sql : Stream.concat(STATEMENTS.stream(), Stream.of(BALLAST)).toList()) {
         boolean ignored =
             statement.execute(
                 named(
@@ -63,12 +67,16 @@ final class SqlTables {
       return;
     }
     try (Statement statement = connection.createStatement()) {
-      boolean isSqlServer =
-          connection.getMetaData().getDatabaseProductName().contains("SQL Server");
+      String product = connection.getMetaData().getDatabaseProductName();
+      boolean isSqlServer = product.contains("SQL Server");
       for (String sql : STATEMENTS) {
         boolean ignored = statement.execute(named(isSqlServer ? forSqlServer(sql) : sql));
       }
       created = true;
+      // Last, since a database that knows no long texts can still run all workloads.
+      String ballast =
+          product.matches("MySQL|MariaDB") ? BALLAST.replace("TEXT", "MEDIUMTEXT") : BALLAST;
+      boolean ignored = statement.execute(named(isSqlServer ? forSqlServer(ballast) : ballast));
     } catch (SQLException e) {
       if (!created) {
         throw e;
@@ -82,6 +90,6 @@ final class SqlTables {
     return statement
         .replaceFirst(
             "CREATE TABLE IF NOT EXISTS (\\w+)", "IF OBJECT_ID('$1') IS NULL CREATE TABLE $1")
-        .replace("VARCHAR(10000)", "VARCHAR(MAX)");
+        .replaceFirst("VARCHAR\\(10000\\)|TEXT", "VARCHAR(MAX)");
   }
 }

@@ -53,7 +53,8 @@ record ClientDescriptionParser(YamlFields root, DescriptionContext context, Plac
   private static final String GENERATOR = "generator";
   private static final String MODEL = "model";
   private static final String CHECKER = "checker";
-  static final List<String> KEYS = List.of(CLIENT, OPERATIONS, TLS, TIMEOUT, WORKLOADS);
+  private static final String STATE = "state";
+  static final List<String> KEYS = List.of(CLIENT, OPERATIONS, TLS, TIMEOUT, WORKLOADS, STATE);
 
   StoreClients parse() throws MalformedYamlException {
     Optional<BuiltInClientDescription> driver = driver();
@@ -65,7 +66,13 @@ record ClientDescriptionParser(YamlFields root, DescriptionContext context, Plac
     if (obstacle.isPresent()) {
       throw root.error(TLS, obstacle.get());
     }
-    return new StoreClients(calls(), program, driver, connection, workloads());
+    return new StoreClients(
+        calls(),
+        program,
+        driver,
+        connection,
+        workloads(),
+        RequestDescriptionParser.state(root, STATE, places));
   }
 
   private Map<String, RequestDescription> calls() throws MalformedYamlException {

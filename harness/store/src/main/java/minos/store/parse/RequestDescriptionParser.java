@@ -56,6 +56,14 @@ final class RequestDescriptionParser {
     return call(root, key, places.ofServer(), false, true);
   }
 
+  /** Parses the request for a node's own state, which may be that of a key. */
+  static Optional<RequestDescription> state(YamlFields root, String key, Placeholders places)
+      throws MalformedYamlException {
+    List<String> known = places.ofServer();
+    known.add("key");
+    return call(root, key, known, false, true);
+  }
+
   /** Parses a request that changes the members; empty if the file has none. */
   static Optional<RequestDescription> change(YamlFields part, String key, Placeholders places)
       throws MalformedYamlException {

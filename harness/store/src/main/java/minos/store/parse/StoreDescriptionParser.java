@@ -136,18 +136,21 @@ public final class StoreDescriptionParser {
         new ClientDescriptionParser(
                 root, context, placeholders(role -> role.role().servesClients()))
             .parse();
+    Promises promises = Promises.parse(root, isAttached());
     StoreDescription store =
         new StoreDescription(
             source,
             context.store(),
             roles,
             clients,
-            Promises.parse(root, isAttached()),
+            promises,
             setup(),
             new StoreProfile(
                 ServerLogFormatParser.format(root),
                 ServerLogFormatParser.lines(root),
-                clients.connection().timeout()),
+                clients.connection().timeout(),
+                clients.stateRequest(),
+                promises.staleReads()),
             ServerDescriptionParser.duration(root, "takeover", Cluster.USUAL_TAKEOVER),
             compose.leftOut(services));
     requireWorkload(store);

@@ -4,10 +4,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A request with placeholders for the server, the key and the value. */
 public sealed interface RequestTemplate {
+  Pattern VALUE_IN_JSON = Pattern.compile("[:,\\[]\\s*\\{value}\\s*[,}\\]]");
+
   /** The texts of the request that identify the server. */
   List<TextTemplate> destination();
 
@@ -28,6 +31,11 @@ public sealed interface RequestTemplate {
     Stream<TextTemplate> body = this instanceof Http http ? http.body().stream() : Stream.empty();
     return Stream.concat(destination().stream(), body)
         .anyMatch(text -> text.placeholders().contains(argument));
+  }
+
+  /** Whether a text at {@code {value}} needs quotation marks, as in <code>{"v": {value}}</code>. */
+  default boolean hasValueInJson() {
+    return texts().stream().anyMatch(text -> VALUE_IN_JSON.matcher(text.text()).find());
   }
 
   /** All texts of the request that may have placeholders. */

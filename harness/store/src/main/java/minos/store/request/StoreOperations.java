@@ -2,6 +2,7 @@ package minos.store.request;
 
 import java.util.List;
 import java.util.Set;
+import minos.cluster.Client;
 import minos.history.Op;
 import minos.run.OperationEffect;
 
@@ -81,7 +82,8 @@ public final class StoreOperations {
 
   /** Whether it may take effect once the request is sent. */
   public static boolean changes(String name) {
-    return name.equals("txn") || OperationEffect.of(name, null).changes();
+    return name.equals("txn")
+        || (!name.equals(Client.STATE) && OperationEffect.of(name, null).changes());
   }
 
   public static boolean mayHaveResult(String name) {
@@ -91,6 +93,9 @@ public final class StoreOperations {
   public static Result result(Op op) {
     String name = name(op);
     String object = object(op);
+    if (name.equals(Client.STATE)) {
+      return Result.JSON;
+    }
     if (!OBJECTS.contains(object)) {
       return Result.OPTIONAL;
     }

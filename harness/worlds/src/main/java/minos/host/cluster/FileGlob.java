@@ -2,6 +2,7 @@ package minos.host.cluster;
 
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 
 /**
  * A pattern for absolute paths of files; {@code *}, {@code ?} and <code>{a,b}</code> match parts of
@@ -21,7 +22,11 @@ public record FileGlob(String text) {
   }
 
   public boolean matches(Path file) {
-    return FileSystems.getDefault().getPathMatcher("glob:" + Path.of(text)).matches(file);
+    return matcher().matches(file);
+  }
+
+  public PathMatcher matcher() {
+    return FileSystems.getDefault().getPathMatcher("glob:" + Path.of(text));
   }
 
   /**

@@ -1,0 +1,81 @@
+package minos.check.weaker;
+
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import minos.check.Budget;
+import minos.check.Checker;
+import minos.check.Validity;
+import minos.check.Verdict;
+import minos.check.calls.CallsByObject;
+import minos.check.linear.Linearizability;
+import minos.history.Columns;
+
+/**
+ * Checks a store whose reads may return any state that an object once had. Changes must be
+ * linearizable, and the {@linkplain #FINAL final reads} must show all that were acknowledged.
+ *
+ * @param keepsSessions whether a client must also never go back; see {@link SessionOrder}
+ */
+public record StaleReads(Linearizability linear, boolean keepsSessions) implements Checker {
+  /** The field that marks the reads which begin when the nodes have had the time to agree. */
+  public static final String FINAL = "final";
+
+  @Override
+  public String name() {
+    return keepsSessions ? "sequential-reads" : "stale-reads";
+  }
+
+  @Override
+  public Checker brief() {
+    return new StaleReads(linear.brief(), keepsSessions);
+  }
+
+  @Override
+  public Verdict check(Columns history, Budget budget) {
+    try {
+      IntPredicate isRead =
+          op -> history.isOk(op) && linear.model().onlyReads(CallsByObject.call(history, op));
+      Verdict states = checkStates(history, isRead, budget);
+      return keepsSessions && states.validity() != Validity.INVALID
+          ? new SessionOrder(history, isRead)
+              .violation()
+              .map(why -> Verdict.invalid(name(), why))
+              .orElse(states)
+          : states;
+    } catch (IllegalArgumentException e) {
+      return Verdict.unknown(name(), "Not checked: %s.".formatted(e.getMessage()));
+    }
+  }
+
+  /**
+   * A stale read counts as if it had begun with the run. The final ones count as if they had begun
+   * together, since a change of unknown outcome may still reach one node after the other.
+   */
+  private Verdict checkStates(Columns history, IntPredicate isRead, Budget budget) {
+    int firstFinal =
+        IntStream.range(0, history.size())
+            .filter(op -> isRead.test(op) && isFinal(history, op))
+            .findFirst()
+            .orElse(history.size());
+    // A node that had no time to catch up may still be read after the first final read.
+    Columns older =
+        history
+            .withEarlierBegins(
+                op -> isRead.test(op) && isFinal(history, op),
+                op -> history.time(history.invoked(firstFinal)))
+            .withEarlierBegins(
+                op -> isRead.test(op) && !isFinal(history, op), op -> Long.MIN_VALUE);
+    Verdict verdict =
+        BoundedStaleness.withAllowance(
+            name(), "Even if reads may be stale: ", linear.named(name()).check(older, budget));
+    boolean needsFinalReads = IntStream.range(0, history.size()).anyMatch(isRead);
+    return verdict.validity() == Validity.VALID && needsFinalReads && firstFinal == history.size()
+        ? Verdict.unknown(
+            name(), "No read was made after the nodes had agreed, so a lost change would not show.")
+        : verdict;
+  }
+
+  private static boolean isFinal(Columns history, int op) {
+    return history.furtherFields(history.invoked(op)).containsKey(FINAL);
+  }
+}

@@ -1,0 +1,30 @@
+package minos.run;
+
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * The ballast that a store takes.
+ *
+ * @param valueBytes size of the largest value; 0 for numbers only, empty for no ballast at all
+ * @param reason why there is no more; empty if the store takes all that the test asks for
+ */
+public record BallastLimits(OptionalInt valueBytes, boolean deletes, Optional<String> reason) {
+  public static final BallastLimits OFF =
+      new BallastLimits(OptionalInt.empty(), false, Optional.empty());
+
+  /** The default of the setting {@link WorkloadSettings#BALLAST}. */
+  public static final MemorySize USUAL_SIZE = new MemorySize(1 << 20);
+
+  public static BallastLimits none(String reason) {
+    return new BallastLimits(OptionalInt.empty(), false, Optional.of(reason));
+  }
+
+  /** Formats {@code 16 bytes}, {@code 128 KB} or {@code 1 MB}, rounded down. */
+  public static String size(long bytes) {
+    if (bytes < 1 << 10) {
+      return bytes + " bytes";
+    }
+    return bytes < 1 << 20 ? (bytes >> 10) + " KB" : (bytes >> 20) + " MB";
+  }
+}

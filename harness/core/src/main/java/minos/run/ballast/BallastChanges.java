@@ -1,0 +1,88 @@
+package minos.run.ballast;
+
+import java.util.List;
+import minos.generate.Seed;
+import minos.run.BallastLimits;
+
+/**
+ * Draws the changes of ballast. Keys with an even number are written once, so that no later write
+ * hides their loss; the others are overwritten and deleted, which gives a store something to
+ * compact.
+ */
+final class BallastChanges {
+  /**
+   * The keys grow with the root of the changes: 1,400 after 10,000. All must be read in the end.
+   */
+  private static final int KEYS_BEFORE_SLOWING = 100;
+
+  private static final int SMALL_BYTES = 200;
+  private static final int MEDIUM_BYTES = 4 << 10;
+
+  /**
+   * Only so many keys get larger values, since a young store may write all its data at each
+   * snapshot.
+   */
+  private static final int LARGE_KEYS = 6;
+
+  /** A long run must not fill the disks: large values end at half of this, and then all ballast. */
+  private static final long TOTAL_BYTES = 256 << 20;
+
+  /** What a store may need to keep a change, apart from its value. */
+  private static final int OVERHEAD_BYTES = 100;
+
+  private final BallastLedger ledger;
+  private final int bytesMax;
+  private final boolean deletes;
+  private Seed seed;
+  private long totalBytes;
+
+  BallastChanges(BallastLedger ledger, BallastLimits limits, Seed seed) {
+    this.ledger = ledger;
+    this.bytesMax = limits.valueBytes().orElse(0);
+    this.deletes = limits.deletes();
+    this.seed = seed;
+  }
+
+  boolean hasMore() {
+    return totalBytes < TOTAL_BYTES;
+  }
+
+  BallastLedger.Change next() {
+    totalBytes += OVERHEAD_BYTES;
+    List<BallastLedger.Key> keys = ledger.keys();
+    boolean isLarge = bytesMax > MEDIUM_BYTES && totalBytes < TOTAL_BYTES / 2 && oneIn(40);
+    int rewritable = keys.size() / 2;
+    boolean isNew = rewritable == 0 || oneIn(Math.max(4, keys.size() / KEYS_BEFORE_SLOWING));
+    BallastLedger.Key key =
+        isNew
+            ? ledger.addKey()
+            : keys.get(
+                1 + 2 * draw().below(isLarge ? Math.min(rewritable, LARGE_KEYS) : rewritable));
+    if (!key.mayChange()) {
+      return write(ledger.addKey(), 1, SMALL_BYTES);
+    }
+    if (!isNew && isLarge) {
+      return write(key, oneIn(10) ? bytesMax : MEDIUM_BYTES, bytesMax);
+    }
+    return !isNew && deletes && oneIn(6)
+        ? ledger.delete(key)
+        : write(key, 1, oneIn(8) ? MEDIUM_BYTES : SMALL_BYTES);
+  }
+
+  /** Each order of magnitude of the size is as likely as the others. */
+  private BallastLedger.Change write(BallastLedger.Key key, int least, int most) {
+    double size = least * Math.pow((double) most / least, draw().uniform());
+    int bytes = (int) Math.min(bytesMax, Math.round(size));
+    totalBytes += bytes;
+    return ledger.write(key, bytes);
+  }
+
+  private boolean oneIn(int draws) {
+    return draw().below(draws) == 0;
+  }
+
+  private Seed draw() {
+    seed = seed.next();
+    return seed;
+  }
+}

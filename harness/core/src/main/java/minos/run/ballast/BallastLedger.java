@@ -1,0 +1,164 @@
+package minos.run.ballast;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import minos.generate.Generator.Invocation;
+import minos.history.Op;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Knows what each key of ballast may hold. A key has one change at a time, and none after one of
+ * unknown outcome, so it has at most two possible states. Pure.
+ */
+final class BallastLedger {
+  /** Far above the keys of workloads, and within the range that a run has in an attached store. */
+  static final long FIRST_KEY = 4_000_000;
+
+  private final List<Key> keys = new ArrayList<>();
+
+  /** By their version, less one. */
+  private final List<Change> writes = new ArrayList<>();
+
+  /** A write or a delete. */
+  static final class Change {
+    private final Key key;
+    private final Optional<BallastValue> value;
+    private Op.Type outcome = Op.Type.INVOKE;
+    private String node = "";
+    private long nanos;
+
+    private Change(Key key, Optional<BallastValue> value) {
+      this.key = key;
+      this.value = value;
+    }
+
+    Invocation request() {
+      return value.map(BallastValue::write).orElseGet(() -> BallastValue.delete(key.number));
+    }
+
+    void end(Op.Type type, String at, long atNanos) {
+      outcome = type;
+      node = at;
+      nanos = atNanos;
+      if (type == Op.Type.OK) {
+        key.acknowledged = this;
+      }
+      if (type != Op.Type.INFO) {
+        key.open = null;
+      }
+    }
+
+    private boolean explains(@Nullable Object found) {
+      return value.map(it -> it.matches(found)).orElse(found == null);
+    }
+
+    private String describe() {
+      return value.map(it -> BallastValue.describe(it.content())).orElse("its deletion")
+          + String.format(Locale.ROOT, " at %.1f s", nanos / 1e9);
+    }
+  }
+
+  /** A key, with its latest changes. */
+  static final class Key {
+    private final long number;
+    private @Nullable Change acknowledged;
+
+    /** Under way, or of unknown outcome. */
+    private @Nullable Change open;
+
+    private int readers;
+
+    private Key(long number) {
+      this.number = number;
+    }
+
+    boolean mayChange() {
+      return open == null && readers == 0;
+    }
+
+    boolean mayBeRead() {
+      return open == null || open.outcome == Op.Type.INFO;
+    }
+
+    /** Keeps changes away until {@link #endRead}. */
+    Invocation beginRead() {
+      readers++;
+      return BallastValue.read(number);
+    }
+
+    void endRead() {
+      readers--;
+    }
+  }
+
+  /**
+   * A result that a key must not have.
+   *
+   * @param wasOnceRight whether a store with stale reads may return it
+   */
+  record Mismatch(String sentence, boolean wasOnceRight) {}
+
+  List<Key> keys() {
+    return Collections.unmodifiableList(keys);
+  }
+
+  Key addKey() {
+    keys.add(new Key(FIRST_KEY + keys.size()));
+    return keys.getLast();
+  }
+
+  /**
+   * @param bytes see {@link BallastValue}
+   */
+  Change write(Key key, int bytes) {
+    key.open = new Change(key, Optional.of(new BallastValue(key.number, writes.size() + 1, bytes)));
+    writes.add(key.open);
+    return key.open;
+  }
+
+  Change delete(Key key) {
+    key.open = new Change(key, Optional.empty());
+    return key.open;
+  }
+
+  /** Compares the result of a read with what the key may hold; empty if it is right. */
+  Optional<Mismatch> check(Key key, @Nullable Object found, String node, long nanos) {
+    Change last = key.acknowledged;
+    if ((last == null ? found == null : last.explains(found))
+        || (key.open != null && key.open.explains(found))) {
+      return Optional.empty();
+    }
+    Optional<Change> source = source(key, found);
+    boolean wasRefused = source.filter(write -> write.outcome == Op.Type.FAIL).isPresent();
+    String origin =
+        source
+            .map(
+                write -> wasRefused ? ", which " + write.node + " had refused" : ", an older value")
+            .orElse(found == null ? "" : ", which nobody wrote there");
+    String sentence =
+        String.format(
+            Locale.ROOT,
+            "Ballast key %d: at %.1f s, %s returned %s%s; %s.",
+            key.number,
+            nanos / 1e9,
+            node,
+            BallastValue.describe(found),
+            origin,
+            last == null
+                ? "no write was acknowledged"
+                : last.node + " had acknowledged " + last.describe());
+    return Optional.of(
+        new Mismatch(sentence, found == null || (source.isPresent() && !wasRefused)));
+  }
+
+  private Optional<Change> source(Key key, @Nullable Object found) {
+    int version = found == null ? 0 : BallastValue.versionOf(found).orElse(0);
+    return version < 1 || version > writes.size()
+        ? Optional.empty()
+        : Optional.of(writes.get(version - 1))
+            .filter(write -> write.key.number == key.number && write.explains(found));
+  }
+}

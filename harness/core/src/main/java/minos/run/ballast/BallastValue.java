@@ -1,0 +1,77 @@
+package minos.run.ballast;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import minos.cluster.Client;
+import minos.generate.Generator.Invocation;
+import minos.generate.Seed;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A value of ballast, such as {@code k4000017v523-Qm3x...}. It names its key and its version, and
+ * the rest follows from them, so that a run need not keep what it wrote.
+ *
+ * @param version counts the writes of a run, from 1
+ * @param bytes its length; 0 for a store that takes only numbers, which gets the version
+ */
+record BallastValue(long key, int version, int bytes) {
+  private static final String LETTERS =
+      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
+
+  private static final Pattern VERSION = Pattern.compile("(?:k\\d+v)?(\\d{1,9})(?:-|$)");
+
+  /** Random letters, so that a store cannot compress them away. */
+  Object content() {
+    if (bytes == 0) {
+      return (long) version;
+    }
+    StringBuilder text = new StringBuilder(bytes).append("k" + key + "v" + version + "-");
+    for (Seed seed = new Seed(version); text.length() < bytes; seed = seed.next()) {
+      text.append(LETTERS.charAt(seed.below(LETTERS.length())));
+    }
+    return text.toString();
+  }
+
+  /** Stores return numbers as texts, too. */
+  boolean matches(@Nullable Object found) {
+    return found != null && found.toString().equals(content().toString());
+  }
+
+  /** The version that a value claims to be; empty if it does not even begin like ballast. */
+  static OptionalInt versionOf(Object found) {
+    Matcher start = VERSION.matcher(found.toString());
+    return start.lookingAt()
+        ? OptionalInt.of(Integer.parseInt(start.group(1)))
+        : OptionalInt.empty();
+  }
+
+  Invocation write() {
+    return request("write", key, content());
+  }
+
+  static Invocation read(long key) {
+    return request("read", key, null);
+  }
+
+  static Invocation delete(long key) {
+    return request("delete", key, null);
+  }
+
+  private static Invocation request(String f, long key, @Nullable Object value) {
+    return new Invocation(f, key, value, Map.of(Client.BALLAST, true));
+  }
+
+  /** Describes what a read has returned, in a few words. */
+  static String describe(@Nullable Object found) {
+    if (found == null) {
+      return "nothing";
+    }
+    String text = found.toString();
+    return text.length() <= 30
+        ? "'" + text + "'"
+        : String.format(Locale.ROOT, "'%.24s...' (%,d characters)", text, text.length());
+  }
+}

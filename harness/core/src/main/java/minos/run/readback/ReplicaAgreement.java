@@ -1,0 +1,178 @@
+package minos.run.readback;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import minos.check.Verdict;
+import minos.cluster.Client.Completion;
+import minos.generate.Generator.Invocation;
+import minos.history.Op;
+import minos.run.Depth;
+import minos.run.SideClient;
+import minos.time.Time;
+
+/**
+ * Asks all nodes the same questions after the healing, each until their answers are equal. Used on
+ * the run's event loop.
+ */
+public final class ReplicaAgreement implements AutoCloseable {
+  private static final long RETRY_NANOS = 100_000_000;
+
+  /**
+   * Nodes whose answers keep changing get this many times the patience; they may be catching up.
+   */
+  private static final int PATIENCES_MAX = 3;
+
+  private final Deque<Invocation> questions;
+  private final Map<String, SideClient> clients = new LinkedHashMap<>();
+  private final Time time;
+  private final long patienceNanos;
+  private final long endNanos;
+  private long dropSilentNanos = Long.MAX_VALUE;
+  private Map<String, Completion> answers = Map.of();
+  private long changedNanos;
+  private boolean isOver;
+
+  /** Begins at once. */
+  public ReplicaAgreement(
+      List<Invocation> questions,
+      List<String> nodes,
+      SideClient.Source source,
+      Time time,
+      Duration patience) {
+    this.questions = new ArrayDeque<>(questions);
+    this.time = time;
+    this.patienceNanos = patience.toNanos();
+    this.changedNanos = time.nanos();
+    this.endNanos = changedNanos + PATIENCES_MAX * patienceNanos;
+    nodes.forEach(node -> clients.put(node, source.open()));
+    ask();
+  }
+
+  /** Goes on without nodes that fail after this time, such as followers that refuse all reads. */
+  public ReplicaAgreement droppingSilentAfter(Duration wait) {
+    dropSilentNanos = time.nanos() + wait.toNanos();
+    return this;
+  }
+
+  private void ask() {
+    isOver = questions.isEmpty() || clients.isEmpty();
+    if (isOver) {
+      return;
+    }
+    Map<String, Completion> round = new TreeMap<>();
+    clients.forEach((node, client) ->
+        client.send(
+            questions.getFirst(),
+            node,
+            completion -> {
+              round.put(node, completion);
+              if (round.size() == clients.size()) {
+                compare(round);
+              }
+            }));
+  }
+
+  private void compare(Map<String, Completion> round) {
+    if (time.nanos() >= dropSilentNanos && !states(round).isEmpty()) {
+      silent(round).forEach(node -> Objects.requireNonNull(clients.remove(node)).close());
+      round.keySet().retainAll(clients.keySet());
+    }
+    boolean agree = silent(round).isEmpty() && states(round).size() == 1;
+    if (agree || !states(round).equals(states(answers))) {
+      changedNanos = time.nanos();
+    }
+    answers = round;
+    if (agree) {
+      questions.removeFirst();
+      ask();
+    } else if (hasStalled() || time.nanos() >= endNanos) {
+      isOver = true;
+    } else {
+      time.after(RETRY_NANOS, this::ask);
+    }
+  }
+
+  private boolean hasStalled() {
+    return time.nanos() - changedNanos >= patienceNanos;
+  }
+
+  /** The nodes by their answer. */
+  private static Map<String, List<String>> states(Map<String, Completion> round) {
+    return round.entrySet().stream()
+        .filter(answer -> answer.getValue().type() == Op.Type.OK)
+        .collect(
+            Collectors.groupingBy(
+                answer -> Objects.toString(answer.getValue().value(), "nothing"),
+                LinkedHashMap::new,
+                Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
+  }
+
+  private static List<String> silent(Map<String, Completion> round) {
+    return round.keySet().stream()
+        .filter(node -> Objects.requireNonNull(round.get(node)).type() != Op.Type.OK)
+        .toList();
+  }
+
+  public boolean isOver() {
+    return isOver;
+  }
+
+  public Set<String> nodes() {
+    return Set.copyOf(clients.keySet());
+  }
+
+  /** The nodes, if they have agreed on everything; else none. */
+  public List<String> agreeing() {
+    return questions.isEmpty() ? List.copyOf(clients.keySet()) : List.of();
+  }
+
+  /** Empty if the nodes have agreed, or if the run did not wait for that. */
+  public Optional<Verdict> verdict() {
+    if (!isOver || questions.isEmpty() || answers.isEmpty()) {
+      return Optional.empty();
+    }
+    Object key = questions.getFirst().key();
+    String state = key == null ? "state" : "state of key " + key;
+    long seconds = patienceNanos / 1_000_000_000;
+    if (states(answers).size() < 2) {
+      String node = silent(answers).getFirst();
+      return Optional.of(
+          Verdict.unknown(
+              Depth.REPLICAS,
+              "%s did not show its %s within %d s after the healing: %s."
+                  .formatted(
+                      node,
+                      state,
+                      seconds,
+                      SideClient.error(Objects.requireNonNull(answers.get(node))))));
+    }
+    String shown =
+        states(answers).entrySet().stream()
+            .map(same -> "%.80s at %s".formatted(same.getKey(), String.join(", ", same.getValue())))
+            .collect(Collectors.joining("; "));
+    return Optional.of(
+        hasStalled()
+            ? Verdict.invalid(
+                Depth.REPLICAS,
+                "The replicas do not agree: after the healing, their %s stayed different for %d s: %s."
+                    .formatted(state, seconds, shown))
+            : Verdict.unknown(
+                Depth.REPLICAS,
+                "The %s of the replicas kept changing after the healing, and was never the same: %s. Let 'state' ask for something that stands still without clients."
+                    .formatted(state, shown)));
+  }
+
+  @Override
+  public void close() {
+    clients.values().forEach(SideClient::close);
+  }
+}

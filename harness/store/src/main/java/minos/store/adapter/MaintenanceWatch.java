@@ -1,0 +1,160 @@
+package minos.store.adapter;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import minos.cluster.StoreEvent;
+import minos.cluster.StoreEvent.Kind;
+import minos.cluster.StoredFiles;
+import minos.host.cluster.ServerLocation;
+import minos.text.KeywordFilter;
+import minos.time.Polling;
+import minos.time.Time;
+
+/**
+ * Notices that servers take and install snapshots, begin log files and compact: by the usual words
+ * in their output, and by their {@code files} if these are on this machine. Thread-safe.
+ */
+final class MaintenanceWatch implements AutoCloseable {
+  private static final Duration POLL = Duration.ofMillis(100);
+  private static final Predicate<String> MAY_MATCH =
+      new KeywordFilter(
+          "snapshot", "compact", "segment", "saved on disk", "resync", "rewrite", "checkpoint");
+  private static final Pattern NOT_DONE = pattern("fail|error|skip|reject|ignor|cancel|\\bnot?\\b");
+
+  /** The first that is found in a line counts. */
+  private static final List<Map.Entry<Kind, Pattern>> LINES =
+      List.of(
+          Map.entry(
+              Kind.SNAPSHOT_INSTALL,
+              pattern(
+                  "\\b(install|receiv|appl)(s|ed|ing|ying|ied)? (\\S+ ){0,3}snapshot|snapshot (\\S+"
+                      + " ){0,2}(installed|received)|full resync from")),
+          Map.entry(
+              Kind.SNAPSHOT,
+              pattern(
+                  "\\b(saved|created|wrote|took) (\\S+ ){0,2}snapshot|snapshot (\\S+"
+                      + " ){0,3}(saved|created|written|taken|complete)|snapshotting:|db saved on"
+                      + " disk|checkpoint complete")),
+          Map.entry(
+              Kind.LOG_ROLL,
+              pattern("(created|rolled) (\\S+ ){0,3}segment|segmented wal file .* created")),
+          Map.entry(
+              Kind.COMPACTION,
+              pattern(
+                  "\\bcompacted\\b|finished (\\S+ )?compaction|compaction"
+                      + " (done|finished|complete)|aof rewrite finished")));
+
+  /** Stores write several lines about one event, and a transfer takes a while. */
+  private static final Map<Kind, Duration> SAME_EVENT =
+      Map.of(Kind.SNAPSHOT_INSTALL, Duration.ofSeconds(2), Kind.SNAPSHOT, POLL.multipliedBy(2));
+
+  private final Time time;
+  private final Consumer<StoreEvent> listener;
+  private final Map<StoreEvent, Long> latest = new HashMap<>();
+  private volatile boolean closed;
+
+  MaintenanceWatch(Time time, Consumer<StoreEvent> listener) {
+    this.time = time;
+    this.listener = listener;
+  }
+
+  private static Pattern pattern(String text) {
+    return Pattern.compile(text, Pattern.CASE_INSENSITIVE);
+  }
+
+  /** What a line of a server's output says has happened. */
+  static Optional<Kind> kindOf(String line) {
+    return MAY_MATCH.test(line) && !NOT_DONE.matcher(line).find()
+        ? LINES.stream()
+            .filter(it -> it.getValue().matcher(line).find())
+            .map(Map.Entry::getKey)
+            .findFirst()
+        : Optional.empty();
+  }
+
+  void read(String node, String line) {
+    kindOf(line).ifPresent(kind -> report(new StoreEvent(kind, node)));
+  }
+
+  private synchronized void report(StoreEvent event) {
+    long now = time.nanos();
+    Long before = latest.get(event);
+    if (before == null || now - before > SAME_EVENT.getOrDefault(event.kind(), POLL).toNanos()) {
+      latest.put(event, now);
+      listener.accept(event);
+    }
+  }
+
+  /** Looks at the files of a server until it is closed. */
+  void follow(ServerLocation server, BiPredicate<StoredFiles.Kind, String> layout) {
+    Thread unused =
+        Thread.startVirtualThread(() -> {
+          Optional<Listing> before = Listing.of(server.data(), layout);
+          while (!closed) {
+            Polling.pause(POLL);
+            Optional<Listing> now = Listing.of(server.data(), layout);
+            if (before.isPresent() && now.isPresent()) {
+              now.get()
+                  .since(before.get())
+                  .forEach(kind -> report(new StoreEvent(kind, server.node())));
+            }
+            before = now.isPresent() ? now : before;
+          }
+        });
+  }
+
+  /**
+   * The files of a server, each with its identity: a store may rename a new file over the old one.
+   */
+  record Listing(Map<Path, String> logs, Map<Path, String> snapshots) {
+    /** Empty if a file has vanished meanwhile. */
+    static Optional<Listing> of(Path folder, BiPredicate<StoredFiles.Kind, String> layout) {
+      Listing listing = new Listing(new HashMap<>(), new HashMap<>());
+      try (Stream<Path> all = Files.walk(folder)) {
+        for (Path file : all.toList()) {
+          boolean isLog = layout.test(StoredFiles.Kind.LOG, file.toString());
+          if (isLog || layout.test(StoredFiles.Kind.SNAPSHOT, file.toString())) {
+            BasicFileAttributes state = Files.readAttributes(file, BasicFileAttributes.class);
+            (isLog ? listing.logs : listing.snapshots).put(file, String.valueOf(state.fileKey()));
+          }
+        }
+        return Optional.of(listing);
+      } catch (IOException | UncheckedIOException e) {
+        return Optional.empty();
+      }
+    }
+
+    List<Kind> since(Listing before) {
+      List<Kind> events = new ArrayList<>();
+      if (!before.snapshots.entrySet().containsAll(snapshots.entrySet())) {
+        events.add(Kind.SNAPSHOT);
+      }
+      if (!before.logs.isEmpty() && !before.logs.keySet().containsAll(logs.keySet())) {
+        events.add(Kind.LOG_ROLL);
+      }
+      if (!logs.isEmpty() && !logs.entrySet().containsAll(before.logs.entrySet())) {
+        events.add(Kind.COMPACTION);
+      }
+      return events;
+    }
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+  }
+}
