@@ -83,7 +83,9 @@ public enum Capability {
   /** A node is restarted with another version of the store. */
   UPGRADE,
   /** The store defines faults of its own. */
-  CUSTOM_FAULTS;
+  CUSTOM_FAULTS,
+  /** A process is held or killed at a system call on its files. */
+  SYSTEM_CALLS;
 
   /**
    * Whether the system itself must support the capability, not only the operating system that it

@@ -1,6 +1,8 @@
 package minos.cluster;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -10,11 +12,30 @@ import java.util.OptionalLong;
  * @param written bytes in them that have changed since clients began
  * @param lost those of them that the latest power loss took; empty if they were not counted
  * @param torn bytes at the ends of files that were not fsynced, but that it has kept
+ * @param undone files whose creation, renaming or removal it has undone
+ * @param blindness why it could take nothing
  */
-public record DiskUse(String folders, long written, OptionalLong lost, long torn) {
+public record DiskUse(
+    String folders,
+    long written,
+    OptionalLong lost,
+    long torn,
+    List<String> undone,
+    Optional<String> blindness) {
+  public DiskUse(String folders, long written, OptionalLong lost, long torn) {
+    this(folders, written, lost, torn, List.of(), Optional.empty());
+  }
+
+  /** Whether a power loss could have taken anything. */
+  public boolean isExposed() {
+    return written > 0 && blindness.isEmpty();
+  }
 
   /** Describes it in one line, as evidence. */
   public String describe(String node) {
+    if (blindness.isPresent()) {
+      return node + " lost nothing: " + blindness.get();
+    }
     if (written == 0) {
       return "%s had written nothing to %s; name its data folders in 'data'"
           .formatted(node, folders);
@@ -27,6 +48,10 @@ public record DiskUse(String folders, long written, OptionalLong lost, long torn
             Locale.ROOT, "%s had written %,d bytes to %s%s", node, written, folders, loss)
         + (lost.isPresent() && torn > 0
             ? String.format(Locale.ROOT, "; it kept %,d of a torn write", torn)
-            : "");
+            : "")
+        + (undone.isEmpty()
+            ? ""
+            : "; changes of names in an unsynced folder were undone: "
+                + String.join(", ", undone.subList(0, Math.min(undone.size(), 8))));
   }
 }

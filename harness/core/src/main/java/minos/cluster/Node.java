@@ -47,6 +47,11 @@ public interface Node {
     throw cannot("have faults injected inside its process");
   }
 
+  /** Empty if nothing watches its system calls. */
+  default Optional<SystemCalls> systemCalls() {
+    return Optional.empty();
+  }
+
   /** The files of the node, while its process is down. */
   default StoredFiles files() throws FaultNotInjected {
     throw cannot("have its files corrupted");

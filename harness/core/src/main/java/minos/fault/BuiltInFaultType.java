@@ -1,5 +1,6 @@
 package minos.fault;
 
+import static minos.fault.FaultDefinition.atCall;
 import static minos.fault.FaultDefinition.corruption;
 import static minos.fault.FaultDefinition.crash;
 import static minos.fault.FaultDefinition.define;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import minos.cluster.CallPoint;
 import minos.cluster.Capability;
 import minos.cluster.CrashPoint;
 import minos.cluster.Grudge.Manner;
@@ -235,7 +237,17 @@ public enum BuiltInFaultType implements FaultType {
   DELETE_POD(
       kill(Node::deletePod, Capability.POD_DELETION, "a new pod at a new address")
           .notWithFamily()
-          .provokes(BugClass.CRASHES));
+          .provokes(BugClass.CRASHES)),
+  CRASH_AT_CALL(
+      atCall(
+              CallPoint.Then.KILL,
+              "kill -9 before or after a system call on a file, such as a rename")
+          .denseWeight(2)),
+  POWER_LOSS_AT_CALL(
+      atCall(CallPoint.Then.POWER_LOSS, "power loss before or after a system call on a file")
+          .denseWeight(3)),
+  STALL_AT_CALL(
+      atCall(CallPoint.Then.GO_ON, "holds one thread at a system call on a file, for up to 3 s"));
 
   /** Kept, since a hunt looks faults up by name hundreds of times for each test that it draws. */
   private static final Map<BuiltInFaultType, List<Fault>> FAULTS = new ConcurrentHashMap<>();

@@ -8,6 +8,8 @@ public enum DenseUse {
   DAMAGE,
   /** Lasts for a whole round, whose other faults it makes harder to bear. */
   BACKGROUND,
+  /** Waits for a system call of a node, in rounds that are aimed at its files. */
+  AT_CALL,
   /** Needs a healthy cluster, and gets a round of its own. */
   ALONE
 }

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import minos.cluster.CallPoint;
 import minos.cluster.Capability;
 import minos.cluster.CrashPoint;
 import minos.cluster.Grudge.Manner;
@@ -80,6 +81,15 @@ public final class FaultDefinition {
   static FaultDefinition crash(CrashPoint point, String when) {
     return define(Family.CRASH, Capability.CRASH_POINT, "crashes " + when)
         .changes(seed -> new NodeChange.Crash(point));
+  }
+
+  static FaultDefinition atCall(CallPoint.Then then, String summary) {
+    return define(Family.CRASH, Capability.SYSTEM_CALLS, summary)
+        .changes(seed -> NodeChanges.atCall(then, seed))
+        .survived()
+        .notWithFamily()
+        .dense(DenseUse.AT_CALL)
+        .provokes(BugClass.NARROW_WINDOWS);
   }
 
   static FaultDefinition wipe(NodeChange change, Capability needs, String summary) {

@@ -2,6 +2,7 @@ package minos.fault;
 
 import java.math.BigDecimal;
 import java.util.Locale;
+import minos.cluster.CallPoint;
 import minos.cluster.ClockSetting;
 import minos.cluster.CrashPoint;
 
@@ -53,6 +54,13 @@ public sealed interface NodeChange {
   }
 
   record Crash(CrashPoint point) implements NodeChange {
+    @Override
+    public String label() {
+      return point.label();
+    }
+  }
+
+  record AtCall(CallPoint point) implements NodeChange {
     @Override
     public String label() {
       return point.label();

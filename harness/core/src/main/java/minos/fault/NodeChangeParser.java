@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import minos.cluster.CallPoint;
 import minos.cluster.ClockSetting;
 import minos.cluster.CrashPoint;
 import minos.fault.NodeChange.Plain;
@@ -32,7 +33,11 @@ record NodeChangeParser(String text) {
                           + " 'cut FILE to SIZE'"));
       case CRASH ->
           among(Stream.of(CrashPoint.values()).map(NodeChange.Crash::new))
-              .orElse(unknown("a crash point is a name such as before-log-force"));
+              .or(() -> CallPoint.parse(text).map(NodeChange.AtCall::new))
+              .orElse(
+                  unknown(
+                      "a crash point is a name such as before-log-force, or a call as in"
+                          + " faults.json"));
       case WIPE -> among(Stream.of(Plain.WIPE_AND_RESTART)).orElse(Plain.WIPE);
       case MEMBERS ->
           among(Stream.of(Plain.REMOVE, Plain.REPLACE, Plain.DEMOTE, Plain.TRANSFER, Plain.JOIN))

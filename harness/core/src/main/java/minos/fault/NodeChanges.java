@@ -1,6 +1,7 @@
 package minos.fault;
 
 import java.math.BigDecimal;
+import minos.cluster.CallPoint;
 import minos.cluster.ClockSetting;
 import minos.generate.Seed;
 
@@ -38,5 +39,20 @@ final class NodeChanges {
   /** A delay of packets, from about the shortest election timeout that stores have. */
   static long lateMillis(Seed seed) {
     return seed.between(300, 1_500);
+  }
+
+  /** Half of the crashes come without a hold; of a hold, each order of magnitude is as likely. */
+  static NodeChange atCall(CallPoint.Then then, Seed seed) {
+    boolean goesOn = then == CallPoint.Then.GO_ON;
+    boolean holds = goesOn || seed.child("holds").flip();
+    long millis =
+        holds ? Math.round(Math.pow(goesOn ? 3_000 : 200, seed.child("hold").uniform())) : 0;
+    return new NodeChange.AtCall(
+        new CallPoint(
+            CallPoint.ANY + seed.state(),
+            !goesOn && seed.child("after").flip(),
+            millis,
+            then,
+            !goesOn && seed.child("start").below(5) == 0));
   }
 }

@@ -201,6 +201,9 @@ public final class VerdictJson {
         .maintenance()
         .forEach(
             (kind, count) -> tested.withObjectProperty("maintenance").put(kind.label(), count));
+    if (depth.calls().seen() > 0) {
+      tested.set("kindsOfCalls", JSON.valueToTree(depth.calls()));
+    }
     depth.agreeing().forEach(node -> tested.withArrayProperty("agreeing").add(node));
   }
 

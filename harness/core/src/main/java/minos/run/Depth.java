@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import minos.check.Verdict;
 import minos.cluster.StoreEvent;
+import minos.cluster.SystemCalls;
 
 /**
  * How far a run has taken a store below its surface.
@@ -15,9 +16,11 @@ import minos.cluster.StoreEvent;
 public record Depth(
     Ballast ballast,
     Map<StoreEvent.Kind, Long> maintenance,
+    SystemCalls.Kinds calls,
     List<String> agreeing,
     List<Verdict> verdicts) {
-  public static final Depth NONE = new Depth(Ballast.NONE, Map.of(), List.of(), List.of());
+  public static final Depth NONE =
+      new Depth(Ballast.NONE, Map.of(), SystemCalls.Kinds.NONE, List.of(), List.of());
 
   /** The names of the verdicts. */
   public static final String BALLAST = "ballast";

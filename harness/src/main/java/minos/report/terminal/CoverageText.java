@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import minos.check.Validity;
 import minos.cluster.StoreEvent;
+import minos.cluster.SystemCalls;
 import minos.report.FaultPeriod;
 import minos.report.run.RunReport;
 import minos.run.BallastLimits;
@@ -35,6 +36,10 @@ public final class CoverageText {
         .leaderChanges()
         .ifPresent(
             changes -> events.add(changes + (changes == 1 ? " leader change" : " leader changes")));
+    SystemCalls.Kinds calls = coverage.depth().calls();
+    if (calls.hit() > 0) {
+      events.add(calls.hit() + " of " + calls.seen() + " kinds of disk calls hit");
+    }
     faults(run.faultPeriods()).ifPresent(events::add);
     if (!events.isEmpty()) {
       lines.add(String.join(" · ", events));

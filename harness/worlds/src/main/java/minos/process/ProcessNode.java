@@ -9,11 +9,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import minos.cluster.DiskUse;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node.State;
 import minos.cluster.StoredFiles;
+import minos.cluster.SystemCalls;
 import minos.host.ServerNode;
 import minos.host.clock.VdsoClock;
+import minos.process.syscall.SupervisedServer;
 import minos.time.Polling;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +39,7 @@ final class ProcessNode implements ServerNode {
   private final ProtocolViolations violations = new ProtocolViolations();
 
   private final VdsoClock clock;
+  private final Optional<SupervisedServer> supervised;
 
   private @Nullable RunningProgram current;
 
@@ -57,6 +61,7 @@ final class ProcessNode implements ServerNode {
     this.launcher = launcher;
     this.outputFiles = outputFiles;
     this.clock = new VdsoClock(name, this::recentProcesses);
+    this.supervised = launcher.supervisor(name).map(it -> new SupervisedServer(this, it));
   }
 
   @Override
@@ -241,6 +246,32 @@ final class ProcessNode implements ServerNode {
   @Override
   public StoredFiles files() throws FaultNotInjected {
     return launcher.files(name);
+  }
+
+  @Override
+  public Optional<SystemCalls> systemCalls() {
+    return supervised.map(it -> it);
+  }
+
+  @Override
+  public SupervisedServer saboteur() throws FaultNotInjected {
+    return supervised.orElseThrow(
+        () -> new FaultNotInjected("nothing watches the disk of " + name));
+  }
+
+  @Override
+  public void losePower() throws FaultNotInjected {
+    saboteur().losePower(false);
+  }
+
+  @Override
+  public void losePowerTearing() throws FaultNotInjected {
+    saboteur().losePower(true);
+  }
+
+  @Override
+  public Optional<DiskUse> diskUse() throws FaultNotInjected {
+    return supervised.isEmpty() ? Optional.empty() : Optional.of(saboteur().diskUse());
   }
 
   @Override

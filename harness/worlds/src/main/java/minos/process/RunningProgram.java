@@ -2,9 +2,11 @@ package minos.process;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.StoredFiles;
+import minos.process.syscall.Supervisor;
 
 /** The program of a node, from its start to its end. */
 public interface RunningProgram {
@@ -45,6 +47,11 @@ public interface RunningProgram {
     /** See {@link minos.cluster.Node#files()}. */
     default StoredFiles files(String node) throws FaultNotInjected {
       throw new FaultNotInjected(node + " has no data folder");
+    }
+
+    /** Empty if nothing watches the calls of the node on its files. */
+    default Optional<Supervisor> supervisor(String node) {
+      return Optional.empty();
     }
 
     /** The time limit for a program to become ready. */

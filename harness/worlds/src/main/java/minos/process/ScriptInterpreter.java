@@ -16,7 +16,7 @@ import minos.local.LocalProgram;
  * Finds out whether the interpreter of a script is missing, which the operating system reports as
  * if the script itself were.
  */
-final class ScriptInterpreter {
+public final class ScriptInterpreter {
   /** As for the kernel, a carriage return belongs to the name. */
   private static final Pattern FIRST_LINE = Pattern.compile("#![ \\t]*([^ \\t\\n]+)");
 
@@ -25,7 +25,7 @@ final class ScriptInterpreter {
   private ScriptInterpreter() {}
 
   /** Why the command cannot be started, in one line; empty unless its interpreter is missing. */
-  static Optional<String> missing(LocalProgram command) {
+  public static Optional<String> missing(LocalProgram command) {
     String program = command.words().getFirst();
     File folder = command.folder().toFile();
     return find(program, folder)

@@ -53,7 +53,11 @@ final class FaultInjector {
     permanentKills = new PermanentKillInjector(cluster);
     clocks = new MultiNodeFaultInjector(cluster, new ClockFaultInjector(), limit);
     disks = new MultiNodeFaultInjector(cluster, new DiskFaultInjector(cluster), limit);
-    crashes = new MultiNodeFaultInjector(cluster, new CrashPointInjector(cluster), limit);
+    // The nodes of a cluster have either kind of crash points.
+    boolean hasCalls = cluster.nodes().stream().anyMatch(node -> node.systemCalls().isPresent());
+    crashes =
+        new MultiNodeFaultInjector(
+            cluster, hasCalls ? new CallPointInjector() : new CrashPointInjector(cluster), limit);
     wipes = new MultiNodeFaultInjector(cluster, new WipeInjector(requests), limit);
     resources = new MultiNodeFaultInjector(cluster, new ResourceLimitInjector(), limit);
     members = new MembershipChangeInjector(cluster, requests, limit);

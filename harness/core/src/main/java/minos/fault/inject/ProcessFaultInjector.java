@@ -51,7 +51,7 @@ record ProcessFaultInjector(Cluster cluster, State broken, NodeAction undo)
       try {
         Optional<DiskUse> use = names.contains(node.name()) ? node.diskUse() : Optional.empty();
         use.ifPresent(it -> evidence.add(it.describe(node.name())));
-        hasHitData |= use.filter(it -> it.written() > 0).isPresent();
+        hasHitData |= use.filter(DiskUse::isExposed).isPresent();
       } catch (FaultNotInjected e) {
         return outcome.and(FaultOutcome.failed(e));
       }

@@ -111,20 +111,12 @@ record DenseRounds(
     RoundSteps steps = new RoundSteps(targets, faults, seed);
     // Actions are short, and only one that has had its turn can be part of other rounds.
     boolean lacksAction = missing.stream().anyMatch(type -> type.family() == Fault.Family.CUSTOM);
-    if (!lacksAction
-        && view.events().containsKey(StoreEvent.Kind.BALLAST)
-        && ((absence.isEmpty() && roles.nodeCount() > 2) || seed.child("maintenance").flip())) {
-      MaintenanceRound round = new MaintenanceRound(drawn, targets, steps);
-      if (round.canInterrupt() && (!round.canCatchUp() || seed.child("action").below(3) == 0)) {
-        return new Drawn(round.interruptedAction(), after(steps, false, absence));
-      }
-      if (round.canCatchUp()) {
-        Absence away =
-            absence
-                .map(last -> last.next(view, nanos))
-                .orElseGet(() -> new Absence(seed.child("absence").below(3), nanos));
-        return new Drawn(round.catchUp(away.nanos()), after(steps, false, Optional.of(away)));
-      }
+    Optional<Drawn> aimed =
+        lacksAction
+            ? Optional.empty()
+            : aimedAtFiles(new MaintenanceRound(drawn, targets, steps), steps, view, nanos);
+    if (aimed.isPresent()) {
+      return aimed.get();
     }
     DenseRound round = new DenseRound(drawn, targets, steps, seed);
     boolean isLong =
@@ -136,13 +128,43 @@ record DenseRounds(
     boolean isAlone =
         !alone.isEmpty()
             && (lacksAction
-                || alone.size() == types.size()
+                || types.stream()
+                    .allMatch(type -> alone.contains(type) || type.denseUse() == DenseUse.AT_CALL)
                 || seed.child("alone")
                         .below(Collections.disjoint(alone, missing) ? ALONE_ONE_IN : 2)
                     == 0);
     return new Drawn(
         isLong ? round.longSeparation() : isAlone ? round.singleFault() : round.walk(),
         after(steps, isLong, absence));
+  }
+
+  /** Empty if it is the turn of another kind of round. */
+  private Optional<Drawn> aimedAtFiles(
+      MaintenanceRound round, RoundSteps steps, StoreView view, long nanos) {
+    boolean hasBallast = view.events().containsKey(StoreEvent.Kind.BALLAST);
+    if (hasBallast && round.canCatchUp() && (absence.isEmpty() || oneIn(3, "catch up"))) {
+      Absence away =
+          absence
+              .map(last -> last.next(view, nanos))
+              .orElseGet(() -> new Absence(seed.child("absence").below(3), nanos));
+      return Optional.of(
+          new Drawn(round.catchUp(away.nanos()), after(steps, false, Optional.of(away))));
+    }
+    if (hasBallast && round.canInterrupt() && oneIn(2, "action")) {
+      return Optional.of(new Drawn(round.interruptedAction(), after(steps, false, absence)));
+    }
+    boolean hasOthers =
+        selected.stream().anyMatch(fault -> fault.type().denseUse() != DenseUse.AT_CALL);
+    // A single server has few bugs but those of its files.
+    boolean isDue =
+        roles.nodeCount() == 1 ? !oneIn(4, "others") : oneIn(hasBallast ? 2 : 8, "calls");
+    return round.canStrikeCalls() && (isDue || !hasOthers)
+        ? Optional.of(new Drawn(round.strikesAtCalls(), after(steps, false, absence)))
+        : Optional.empty();
+  }
+
+  private boolean oneIn(int draws, String name) {
+    return seed.child(name).below(draws) == 0;
   }
 
   private DenseRounds after(RoundSteps round, boolean wasLong, Optional<Absence> latest) {

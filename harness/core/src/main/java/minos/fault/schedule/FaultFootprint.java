@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import minos.fault.DenseUse;
 import minos.fault.FamilyTrait;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
@@ -37,6 +38,9 @@ public record FaultFootprint(Set<String> parts) {
     }
     if (family == Family.MEMBERS) {
       return new FaultFootprint(Set.of(MEMBERS));
+    }
+    if (fault.type().denseUse() == DenseUse.AT_CALL) {
+      return of(nodes(fault), true);
     }
     if (family == Family.CUSTOM && !nodes(fault).isEmpty()) {
       return new FaultFootprint(Set.of(ACTIONS)); // so that a kill can interrupt a compaction

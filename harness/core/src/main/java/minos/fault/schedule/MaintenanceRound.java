@@ -2,8 +2,10 @@ package minos.fault.schedule;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import minos.cluster.StoreEvent.Kind;
+import minos.fault.BuiltInFaultType;
 import minos.fault.DenseUse;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
@@ -11,18 +13,24 @@ import minos.fault.FaultType;
 import minos.fault.schedule.DenseStep.Purpose;
 
 /**
- * Draws the steps of a round that is aimed at snapshots, and at the actions of a description, such
- * as a compaction. It needs ballast.
+ * Draws the steps of a round that is aimed at what a store does with its files: at snapshots, at
+ * the actions of a description, such as a compaction, and at single system calls.
  */
 final class MaintenanceRound {
   private static final int HALF = 50;
   private static final long MILLISECOND = 1_000_000;
+
+  /** A single server has no elections to spend its time on. */
+  private static final int STRIKES_IF_ALONE = 16;
+
+  private static final int STRIKES = 3;
 
   private final DenseFaults faults;
   private final DenseTargets targets;
   private final RoundSteps steps;
   private final Predicate<FaultType> separates;
   private final Predicate<FaultType> kills;
+  private final Predicate<FaultType> atCall;
   private final Predicate<FaultType> isAction;
 
   MaintenanceRound(DenseFaults faults, DenseTargets targets, RoundSteps steps) {
@@ -35,6 +43,7 @@ final class MaintenanceRound {
             .and(type -> type.family() != Family.PAUSE)
             .and(targets::hitsMainRole);
     this.kills = separates.and(type -> type.family() == Family.KILL);
+    this.atCall = DenseRound.is(DenseUse.AT_CALL).and(targets::hitsMainRole);
     // Each must have had a quiet turn, which shows that its command works.
     this.isAction =
         type ->
@@ -49,7 +58,49 @@ final class MaintenanceRound {
   }
 
   boolean canInterrupt() {
-    return faults.has(isAction) && faults.has(kills);
+    return faults.has(isAction) && faults.has(kills.or(atCall));
+  }
+
+  boolean canStrikeCalls() {
+    return faults.has(atCall);
+  }
+
+  /** Strikes one node at several system calls; then it may have to lead with what it has left. */
+  List<DenseStep> strikesAtCalls() {
+    List<String> followers = targets.followers();
+    boolean hitsLeader = followers.isEmpty() || steps.chance(HALF);
+    String node = hitsLeader ? targets.leader() : followers.getFirst();
+    for (int left = followers.isEmpty() ? STRIKES_IF_ALONE : STRIKES; left > 0; left--) {
+      // A plain power loss also takes what was overwritten, and a kill leaves unsynced data behind.
+      boolean isPlain = followers.isEmpty() && faults.has(kills) && steps.chance(25);
+      hit(isPlain ? kills : atCall, node);
+      steps.await(Kind.WRITE, Purpose.RECOVERY);
+      pauseBriefly(300);
+    }
+    if (!hitsLeader && canCatchUp()) {
+      makeLeader(followers);
+    }
+    return steps.finish();
+  }
+
+  /**
+   * Injects a fault into a node and heals it; a node whose thread is held may be cut off meanwhile.
+   */
+  private void hit(Predicate<FaultType> wanted, String node) {
+    FaultType type = faults.draw(wanted).orElseThrow();
+    DenseStep heal = steps.inject(type, (now, any) -> Fault.on(type, List.of(node)));
+    if (type == BuiltInFaultType.STALL_AT_CALL) {
+      Optional<DenseStep> back =
+          faults
+              .draw(FaultType::isBetweenNodes)
+              .filter(any -> steps.chance(HALF))
+              .map(cut -> steps.inject(cut, (now, any) -> now.away(cut, List.of(node))));
+      pauseBriefly(3_000);
+      steps.add(heal);
+      back.ifPresent(steps::add);
+    } else {
+      steps.add(heal);
+    }
   }
 
   /** Runs an action at any node, and kills that node during it or just after it. */
@@ -77,8 +128,13 @@ final class MaintenanceRound {
     strike(lagging.getFirst());
     steps.await(Kind.WRITE, Purpose.RECOVERY);
     steps.pause(1);
-    // After a write without the other followers, only those that lagged have a log that can win.
-    DenseStep othersBack = takeAway(followers.subList(lagging.size(), followers.size()));
+    makeLeader(followers);
+    return steps.finish();
+  }
+
+  /** After a write without the other followers, only the first few have a log that can win. */
+  private void makeLeader(List<String> followers) {
+    DenseStep othersBack = takeAway(followers.subList(targets.minority(), followers.size()));
     steps.await(Kind.WRITE, Purpose.RECOVERY);
     DenseStep leaderBack = steps.inject(faults.draw(separates).orElseThrow(), DenseTargets::leader);
     steps.add(othersBack);
@@ -86,19 +142,22 @@ final class MaintenanceRound {
     steps.await(Kind.WRITE, Purpose.TRIGGER);
     steps.pause(1);
     steps.add(leaderBack);
-    return steps.finish();
   }
 
   private void awaitTransfer() {
     if (targets.view().events().containsKey(Kind.SNAPSHOT_INSTALL)) {
       steps.await(Kind.SNAPSHOT_INSTALL, Purpose.TRIGGER);
     }
-    pauseBriefly(500);
   }
 
   private void strike(String node) {
+    if (canStrikeCalls() && steps.chance(HALF)) {
+      hit(atCall, node); // the calls of a transfer are rare, so they come first
+      return;
+    }
+    pauseBriefly(500);
     if (faults.has(isAction) && steps.chance(HALF)) {
-      act(node, faults.has(kills) && steps.chance(HALF));
+      act(node, canInterrupt() && steps.chance(HALF));
     } else if (steps.chance(75)) {
       String hit = steps.chance(75) ? node : targets.leader();
       DenseStep back = takeAway(List.of(hit));
@@ -118,10 +177,12 @@ final class MaintenanceRound {
       steps.add(end);
       return;
     }
-    pauseBriefly(300);
+    boolean isAtCall = canStrikeCalls() && (!faults.has(kills) || steps.chance(75));
+    pauseBriefly(isAtCall ? 50 : 300);
     DenseStep back =
         steps.inject(
-            faults.draw(kills).orElseThrow(), (now, type) -> Fault.on(type, List.of(node)));
+            faults.draw(isAtCall ? atCall : kills).orElseThrow(),
+            (now, type) -> Fault.on(type, List.of(node)));
     steps.add(end);
     steps.add(back);
   }

@@ -42,6 +42,7 @@ public final class BallastLoad implements AutoCloseable {
   private final BallastChanges changes;
   private final Map<String, Reader> readers = new LinkedHashMap<>();
   private final List<SideClient> clients = new ArrayList<>();
+  private final List<SideClient> writers = new ArrayList<>();
   private final List<String> violations = new ArrayList<>();
   private Runnable onFirstChange = () -> {};
   private Optional<BallastReadBack> readBack = Optional.empty();
@@ -80,11 +81,18 @@ public final class BallastLoad implements AutoCloseable {
       return;
     }
     onFirstChange = flows;
-    for (int writer = 0; writer < setting.plan().clients(); writer++) {
-      write(client());
-    }
+    startWriters();
     setting.nodes().forEach(node -> readers.put(node, new Reader(node)));
     readers.values().forEach(Reader::read);
+  }
+
+  /** Those from before end after their open change, which may hang at a former leader. */
+  private void startWriters() {
+    writers.clear();
+    for (int writer = 0; writer < setting.plan().clients(); writer++) {
+      writers.add(client());
+    }
+    List.copyOf(writers).forEach(this::write);
   }
 
   private SideClient client() {
@@ -96,6 +104,9 @@ public final class BallastLoad implements AutoCloseable {
   public void elected(String node) {
     if (setting.nodes().contains(node)) {
       writeNode = node;
+      if (open > 0 && !isStopped) {
+        startWriters();
+      }
     }
     Optional.ofNullable(readers.get(node)).ifPresent(Reader::inspect);
   }
@@ -106,7 +117,8 @@ public final class BallastLoad implements AutoCloseable {
   }
 
   private void write(SideClient client) {
-    if (isStopped || !changes.hasMore()) {
+    if (isStopped || !changes.hasMore() || !writers.contains(client)) {
+      client.close();
       return;
     }
     BallastLedger.Change change = changes.next();

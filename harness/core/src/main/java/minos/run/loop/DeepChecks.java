@@ -15,6 +15,7 @@ import minos.cluster.Cluster;
 import minos.cluster.Node;
 import minos.cluster.StateRequest;
 import minos.cluster.StoreEvent;
+import minos.cluster.SystemCalls;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.run.Depth;
@@ -61,8 +62,8 @@ final class DeepChecks implements AutoCloseable {
   }
 
   /**
-   * Ballast flows in the second half of the load. Before, nodes that fall behind catch up from the
-   * log and not by a snapshot, and that has bugs of its own.
+   * In a cluster, ballast flows in the second half of the load. Before, nodes that fall behind
+   * catch up from the log and not by a snapshot, and that has bugs of its own.
    */
   void start(LeaderRecorder leaders) {
     ballast.ifPresent(load -> {
@@ -76,7 +77,8 @@ final class DeepChecks implements AutoCloseable {
       });
       Runnable flows =
           () -> events.add(new StoreEvent(StoreEvent.Kind.BALLAST, ""), recorder.nanos());
-      time.after(plan.time().toNanos() / 2, () -> load.start(flows));
+      time.after(
+          cluster.nodes().size() == 1 ? 0 : plan.time().toNanos() / 2, () -> load.start(flows));
     });
   }
 
@@ -169,6 +171,11 @@ final class DeepChecks implements AutoCloseable {
     return new Depth(
         ballast.map(BallastLoad::summary).orElse(Depth.Ballast.NONE),
         recorder.observer().events().maintenance(),
+        cluster.nodes().stream()
+            .flatMap(node -> node.systemCalls().stream())
+            .map(SystemCalls::kinds)
+            .findFirst()
+            .orElse(SystemCalls.Kinds.NONE),
         states.or(() -> settling).map(ReplicaAgreement::agreeing).orElse(List.of()),
         Stream.concat(
                 ballast.flatMap(BallastLoad::verdict).stream(),

@@ -6,9 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import minos.cluster.BrokenOff;
 import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
@@ -21,6 +19,8 @@ import minos.process.OrphanProcessKiller;
 import minos.process.ProgramSystemUnderTest;
 import minos.process.relay.RelayedServers;
 import minos.process.relay.ServerPlan;
+import minos.process.relay.ServerSupervisors;
+import minos.process.syscall.SupervisorProbe;
 import minos.store.description.ClusterPlaceholders;
 import minos.store.description.RoleDescription;
 import minos.store.description.ServerDescription;
@@ -34,16 +34,6 @@ import minos.time.Time;
  * Runs the servers of a described store as processes on this machine, with a relay between them.
  */
 public final class ProcessWorld implements StoreWorld {
-  private static final Set<Capability> BY_LINKS =
-      Set.of(
-          Capability.PARTITION,
-          Capability.REJECT,
-          Capability.PACKETS_LOSS,
-          Capability.PACKETS_DELAY,
-          Capability.PACKETS_NETEM,
-          Capability.PACKETS_HALF_OPEN,
-          Capability.PACKETS_RATE,
-          Capability.HELD_DATA);
 
   @Override
   public World world() {
@@ -66,22 +56,22 @@ public final class ProcessWorld implements StoreWorld {
     lacks.remove(Capability.CLOCK_WALL);
     VdsoClock.obstacle().ifPresent(why -> lacks.put(Capability.CLOCK_WALL, why));
     lacks.put(Capability.CLOCK_RATE, "the rate of a clock can be changed only in containers");
-    Stream.of(
-            Capability.POWER_LOSS,
-            Capability.TORN_WRITES,
-            Capability.DISK_TROUBLE,
-            Capability.DISK_SLOW)
-        .forEach(disk -> lacks.put(disk, "plain processes have no disk of their own"));
+    lacks.keySet().removeAll(ServerSupervisors.OF_FILES);
+    SupervisorProbe.here()
+        .filesObstacle()
+        .ifPresent(why -> ServerSupervisors.OF_FILES.forEach(disk -> lacks.put(disk, why)));
     lacks.put(Capability.PACKETS_DUPLICATE, "TCP discards duplicates");
     lacks.put(
         Capability.PARTITION_CLIENT, "clients connect to the servers directly, not through Minos");
     store
         .filter(it -> it.roles().stream().noneMatch(role -> role.server().hasLinks()))
-        .map(it ->
-            it.source().file()
-                + " has no {PORT.link}, so Minos cannot relay messages between servers")
+        .flatMap(it ->
+            (it.hasPeers()
+                    ? SupervisorProbe.here().connectObstacle()
+                    : Optional.of("its servers do not know one another"))
+                .map(why -> it.source().file() + " has no {PORT.link}, and " + why))
         .or(RelayedServers::whyUnsupported)
-        .ifPresent(why -> BY_LINKS.forEach(network -> lacks.put(network, why)));
+        .ifPresent(why -> ServerSupervisors.OF_LINKS.forEach(network -> lacks.put(network, why)));
     return lacks;
   }
 
@@ -110,7 +100,8 @@ public final class ProcessWorld implements StoreWorld {
                   server::logs,
                   server.files()::layout,
                   server.startLimit(),
-                  server.restarts());
+                  server.restarts(),
+                  server.hasLinks());
             });
     return new Prepared(
         servers,

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
@@ -34,6 +35,7 @@ import minos.process.ProgramOutput;
 import minos.process.ProtocolViolations;
 import minos.process.RunningProgram;
 import minos.process.message.MessageLog;
+import minos.process.syscall.Supervisor;
 import minos.time.Time;
 
 /** Ordinary servers on this machine, with a relay between them. */
@@ -53,6 +55,7 @@ public final class RelayedServers implements Servers {
   private final MessageLog log;
   private final RelayedMessageLog messages;
   private final Function<String, ServerPlan> plans;
+  private final ServerSupervisors supervisors;
   private final Time time;
 
   /** Number among the clusters of this process. */
@@ -69,6 +72,7 @@ public final class RelayedServers implements Servers {
       sites.put(node, site(node, folder, plans.apply(node).ports()));
     }
     this.plans = plans;
+    this.supervisors = new ServerSupervisors(setup, folder, locations(), plans);
     this.programs = new ClusterPrograms(setup, folder, time, ServerLauncher::new);
     this.log = new MessageLog(folder);
     this.messages = new RelayedMessageLog(log, time, setup.nodes());
@@ -94,15 +98,21 @@ public final class RelayedServers implements Servers {
       ServerLocation site = Objects.requireNonNull(sites.get(node));
       return new ServerProgram(
           site,
-          plans.apply(node).launch().prepare(site, locations()),
+          supervisors.around(node, plans.apply(node).launch().prepare(site, locations())),
           startLimit(node),
           time,
           output);
     }
 
     @Override
+    public Optional<Supervisor> supervisor(String node) {
+      return supervisors.ofFiles(node);
+    }
+
+    @Override
     public StoredFiles files(String node) throws FaultNotInjected {
       ServerLocation site = Objects.requireNonNull(sites.get(node));
+      supervisor(node).ifPresent(Supervisor::expectForeignChanges);
       return new VolumeFiles(site.data(), plans.apply(node).layout().apply(site));
     }
 
@@ -218,6 +228,14 @@ public final class RelayedServers implements Servers {
     }
   }
 
+  /**
+   * What a store has written to set itself up is not at stake, as if an operator had called sync.
+   */
+  @Override
+  public void ready(Predicate<String> restarts) {
+    supervisors.syncAll();
+  }
+
   @Override
   public Network network() {
     return relay;
@@ -270,6 +288,7 @@ public final class RelayedServers implements Servers {
   public void close() {
 
     programs.end();
+    supervisors.close();
     relay.close();
     messages.close();
     programs.close();

@@ -18,6 +18,7 @@ import minos.local.LocalProgram;
  * @param layout tells which files in its data folder are of which kind
  * @param startLimit for it to listen on its ports
  * @param restarts whether it is restarted if it exits, as a service manager would do
+ * @param usesLinks whether servers know the ports of the relay; if not, they are connected to it
  */
 public record ServerPlan(
     List<ServerPort> ports,
@@ -25,7 +26,8 @@ public record ServerPlan(
     Function<ServerLocation, List<FileGlob>> logs,
     Function<ServerLocation, BiPredicate<StoredFiles.Kind, String>> layout,
     Duration startLimit,
-    boolean restarts) {
+    boolean restarts,
+    boolean usesLinks) {
 
   /** Called at each start, since the version of a server may change, and its files may be lost. */
   public interface Launch {

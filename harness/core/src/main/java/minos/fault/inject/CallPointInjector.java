@@ -1,0 +1,53 @@
+package minos.fault.inject;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import minos.cluster.CallPoint;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node;
+import minos.cluster.SystemCalls;
+import minos.fault.NodeChange;
+
+/** Kills or holds a node at a system call. */
+final class CallPointInjector implements SingleNodeFaultInjector {
+  @Override
+  public Injected inject(Node node, NodeChange change) throws FaultNotInjected {
+    if (!(change instanceof NodeChange.AtCall(CallPoint wanted))) {
+      throw change.refusal();
+    }
+    SystemCalls.Hit hit =
+        calls(node)
+            .strike(wanted)
+            .orElseThrow(() ->
+                new FaultNotApplicableException(
+                    node.name() + " made no such call on a file in its data folder"));
+    Node.State state = node.state();
+    if (wanted.then() != CallPoint.Then.GO_ON && !state.isGone()) {
+      throw new FaultNotInjected(node.name() + " is " + state + " after its kill");
+    }
+    List<String> evidence =
+        new ArrayList<>(
+            List.of(
+                "%s: %s at %s: %s".formatted(node.name(), state, hit.file(), hit.point().label())));
+    if (wanted.then() == CallPoint.Then.POWER_LOSS) {
+      node.diskUse().ifPresent(use -> evidence.add(use.describe(node.name())));
+    }
+    return new Injected(new NodeChange.AtCall(hit.point()), evidence);
+  }
+
+  @Override
+  public List<String> heal(Node node, Set<String> still) throws FaultNotInjected {
+    calls(node).release();
+    if (node.state() == Node.State.GONE && !still.contains(node.name())) {
+      node.start();
+    }
+    return List.of(node.name() + ": " + node.state());
+  }
+
+  private static SystemCalls calls(Node node) throws FaultNotInjected {
+    return node.systemCalls()
+        .orElseThrow(
+            () -> new FaultNotInjected("nothing watches the system calls of " + node.name()));
+  }
+}

@@ -1,0 +1,120 @@
+package minos.process.relay;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.nio.file.PathMatcher;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Function;
+import minos.cluster.Capability;
+import minos.cluster.SystemUnderTest.Setup;
+import minos.host.cluster.FileGlob;
+import minos.host.cluster.ServerLocation;
+import minos.local.LocalProgram;
+import minos.process.ScriptInterpreter;
+import minos.process.syscall.CallKinds;
+import minos.process.syscall.Supervisor;
+import minos.process.syscall.SupervisorProbe;
+
+/** The supervisors of a cluster's servers; none if its faults need none. */
+public final class ServerSupervisors implements AutoCloseable {
+  /** What plain processes have through their calls on files. */
+  public static final Set<Capability> OF_FILES =
+      Set.of(
+          Capability.POWER_LOSS,
+          Capability.TORN_WRITES,
+          Capability.DISK_TROUBLE,
+          Capability.DISK_SLOW,
+          Capability.SYSTEM_CALLS);
+
+  /** What they have through the relay. */
+  public static final Set<Capability> OF_LINKS =
+      Set.of(
+          Capability.PARTITION,
+          Capability.REJECT,
+          Capability.PACKETS_LOSS,
+          Capability.PACKETS_DELAY,
+          Capability.PACKETS_NETEM,
+          Capability.PACKETS_HALF_OPEN,
+          Capability.PACKETS_RATE,
+          Capability.HELD_DATA);
+
+  private final Map<String, Supervisor> byNode = new HashMap<>();
+  private final boolean watchesFiles;
+
+  ServerSupervisors(
+      Setup setup, Path folder, List<ServerLocation> servers, Function<String, ServerPlan> plans)
+      throws IOException {
+    this.watchesFiles =
+        !Collections.disjoint(setup.needs(), OF_FILES)
+            && SupervisorProbe.here().filesObstacle().isEmpty();
+    boolean redirects =
+        servers.size() > 1
+            && !Collections.disjoint(setup.needs(), OF_LINKS)
+            && servers.stream().noneMatch(server -> plans.apply(server.node()).usesLinks())
+            && SupervisorProbe.here().connectObstacle().isEmpty();
+    CallKinds kinds = new CallKinds(setup.deployment().system() + setup.deployment().program());
+    for (ServerLocation server : watchesFiles || redirects ? servers : List.<ServerLocation>of()) {
+      List<PathMatcher> logs =
+          plans.apply(server.node()).logs().apply(server).stream().map(FileGlob::matcher).toList();
+      Supervisor.Watch watch =
+          new Supervisor.Watch(
+              watchesFiles,
+              redirects ? Optional.of(target -> link(server, servers, target)) : Optional.empty(),
+              file -> logs.stream().anyMatch(log -> log.matches(file)),
+              kinds);
+      byNode.put(
+          server.node(),
+          new Supervisor(server.data(), folder.resolve(server.node() + ".calls"), watch));
+    }
+  }
+
+  /** The port of the relay that leads to a port of another server. */
+  private static OptionalInt link(
+      ServerLocation caller, List<ServerLocation> servers, InetSocketAddress target) {
+    String address = target.getAddress().getHostAddress();
+    boolean isLocalhost =
+        address.equals(ServerLocation.LOCALHOST) && !caller.ports().containsValue(target.getPort());
+    return servers.stream()
+        .filter(
+            server -> !server.equals(caller) && (isLocalhost || server.address().equals(address)))
+        .flatMapToInt(server ->
+            server.ports().entrySet().stream()
+                .filter(port -> port.getValue() == target.getPort())
+                .mapToInt(port -> server.links().getOrDefault(port.getKey(), port.getValue())))
+        .findFirst();
+  }
+
+  LocalProgram around(String node, LocalProgram program) throws IOException {
+    Supervisor supervisor = byNode.get(node);
+    return supervisor == null || ScriptInterpreter.missing(program).isPresent()
+        ? program
+        : supervisor.around(program);
+  }
+
+  Optional<Supervisor> ofFiles(String node) {
+    return Optional.ofNullable(byNode.get(node)).filter(any -> watchesFiles);
+  }
+
+  void syncAll() {
+    try {
+      for (Supervisor supervisor : byNode.values()) {
+        supervisor.syncAll();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    byNode.values().forEach(Supervisor::close);
+  }
+}

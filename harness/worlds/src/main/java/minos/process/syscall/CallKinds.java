@@ -1,0 +1,100 @@
+package minos.process.syscall;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import minos.cluster.CallPoint;
+import minos.cluster.SystemCalls;
+import minos.time.RealTime;
+
+/**
+ * Learns the kinds of calls that the servers of a cluster make on their files, and chooses among
+ * them. A kind is a call, the pattern of its file, and the call before it on such a file.
+ * Thread-safe.
+ */
+public final class CallKinds {
+  private static final Pattern NUMBER = Pattern.compile("(?<=tmp)\\w{6,}|[0-9a-f]{8,}|\\d+");
+
+  /** Names that still differ beyond that, such as random ones, are all one pattern. */
+  private static final int PATTERNS_MAX = 100;
+
+  /** How many calls are chosen in a second, if all kinds keep coming. */
+  private static final double CHOICES_PER_SECOND = 4;
+
+  /** The runs of a suite share their hits, so that together they get to all kinds. */
+  private static final Map<String, Map<String, Integer>> HITS_BY_STORE = new ConcurrentHashMap<>();
+
+  private final RealTime clock = new RealTime();
+  private final Map<String, Integer> earlierHits;
+  private final Map<String, Long> counts = new HashMap<>();
+  private final Set<String> patterns = new HashSet<>();
+  private final Set<String> hit = new HashSet<>();
+
+  /**
+   * @param store the same for all runs of a store
+   */
+  public CallKinds(String store) {
+    this.earlierHits = HITS_BY_STORE.computeIfAbsent(store, any -> new ConcurrentHashMap<>());
+  }
+
+  /**
+   * Counts a call, and returns its kind.
+   *
+   * @param file within the data folder
+   * @param latest the server's latest call by pattern; is updated
+   */
+  synchronized String count(String call, Path file, Map<String, String> latest) {
+    String pattern = pattern(file);
+    String before = latest.put(pattern, call);
+    if (call.equals("create") || call.equals("rename") || call.equals("unlink")) {
+      latest.put(pattern(Objects.requireNonNullElse(file.getParent(), Path.of(""))), call);
+    }
+    String kind = call + " " + pattern + (before == null ? "" : " after " + before);
+    counts.merge(kind, 1L, Long::sum);
+    return kind;
+  }
+
+  private String pattern(Path file) {
+    String pattern =
+        file.toString().isEmpty() ? "." : NUMBER.matcher(file.toString()).replaceAll("*");
+    if (patterns.size() < PATTERNS_MAX) {
+      patterns.add(pattern);
+    }
+    return patterns.contains(pattern) ? pattern : "*";
+  }
+
+  /**
+   * How likely a fault takes a call. Each kind gets the same chance in a second, however often it
+   * comes, and less with each hit; the longer a fault has waited, the less particular it is.
+   */
+  synchronized double chance(String kind, CallPoint fault, double waitedSeconds) {
+    double weights = counts.keySet().stream().mapToDouble(each -> weight(each, fault)).sum();
+    double secondsPerCall = clock.nanos() / 1e9 / counts.getOrDefault(kind, 1L);
+    double impatience = 1 + Math.pow(2 * waitedSeconds, 4);
+    // Below 1, so that the first of a series of rare calls does not take all.
+    return Math.min(
+        0.5, CHOICES_PER_SECOND * secondsPerCall * weight(kind, fault) / weights * impatience);
+  }
+
+  private double weight(String kind, CallPoint fault) {
+    return Math.pow(1 + earlierHits.getOrDefault(variant(kind, fault), 0), -2);
+  }
+
+  private static String variant(String kind, CallPoint fault) {
+    return kind + fault.isAfter() + fault.then();
+  }
+
+  synchronized void hit(CallPoint point) {
+    hit.add(point.kind());
+    earlierHits.merge(variant(point.kind(), point), 1, Integer::sum);
+  }
+
+  synchronized SystemCalls.Kinds count() {
+    return new SystemCalls.Kinds(counts.size(), hit.size());
+  }
+}

@@ -1,0 +1,223 @@
+package minos.process.syscall;
+
+import com.sun.jna.Memory;
+import com.sun.jna.Native;
+import com.sun.jna.Pointer;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
+import minos.local.LocalProgram;
+import minos.text.BundledText;
+import minos.time.Polling;
+
+/**
+ * Receives the filtered system calls of one program and its descendants, on a thread of its own;
+ * see seccomp_unotify(2). Each caller waits until its {@link Call} is answered.
+ */
+final class CallListener implements AutoCloseable {
+  private static final String LAUNCHER = BundledText.of(CallListener.class, "filter.pl");
+  private static final short AF_UNIX = 1;
+  private static final int SOCK_DGRAM_CLOEXEC = 2 | 0x80000;
+  private static final int MSG_CMSG_CLOEXEC = 0x40000000;
+  private static final int PATH_BYTES = 108;
+  private static final short POLLIN = 1;
+  private static final int POLL_MILLIS = 200;
+  private static final long RECEIVE = 0xC0502100L;
+  private static final long SEND = 0xC0182101L;
+  private static final long IS_VALID = 0x40082102L;
+  private static final long SET_FLAGS = 0x40082104L;
+  private static final int CONTINUE = 1;
+  private static final int EINTR = 4;
+
+  /** Since Linux 6.6: caller and supervisor take turns on one processor, which is much faster. */
+  private static final long SYNC_WAKE_UP = 1;
+
+  private final Path socketFile;
+  private final Consumer<Call> handler;
+  private final Memory polled = new Memory(8);
+  private final Memory response = new Memory(24);
+  private final CountDownLatch ended = new CountDownLatch(1);
+
+  /** First the socket at which the listener arrives, then the listener; negative once closed. */
+  private int descriptor;
+
+  private volatile boolean closed;
+
+  /** A thread that waits in a system call. */
+  final class Call {
+    final SystemCall which;
+    final int thread;
+    private final long id;
+    private final long[] arguments;
+
+    private Call(Memory notification) {
+      id = notification.getLong(0);
+      thread = notification.getInt(8);
+      which = SystemCall.of(notification.getInt(16));
+      arguments = notification.getLongArray(32, 6);
+    }
+
+    long argument(int position) {
+      return arguments[position];
+    }
+
+    /** A file in the thread's folder below {@code /proc}. */
+    Path proc(String name) {
+      return Path.of("/proc/" + thread + "/" + name);
+    }
+
+    /** What an argument points to; fewer bytes if the memory ends before. */
+    byte[] memory(int position, int bytes) throws IOException {
+      try (RandomAccessFile memory = new RandomAccessFile(proc("mem").toFile(), "r")) {
+        byte[] read = new byte[bytes];
+        memory.seek(arguments[position]);
+        return Arrays.copyOf(read, Math.max(0, memory.read(read)));
+      }
+    }
+
+    /** False if the thread was killed meanwhile. */
+    boolean isWaiting() {
+      Memory argument = new Memory(8);
+      argument.setLong(0, id);
+      synchronized (CallListener.this) {
+        return descriptor >= 0 && Libc.ioctl(descriptor, IS_VALID, argument) == 0;
+      }
+    }
+
+    void proceed() {
+      answer(id, 0, CONTINUE);
+    }
+
+    /** Ends the call without the kernel, with 0 or the number of an error. */
+    void endWith(int error) {
+      answer(id, -error, 0);
+    }
+  }
+
+  /**
+   * @param handler must answer each call, at once or later, unless its thread is to be killed
+   */
+  CallListener(Path socketFile, Consumer<Call> handler) throws IOException {
+    this.socketFile = socketFile;
+    this.handler = handler;
+    byte[] path = socketFile.toString().getBytes(StandardCharsets.UTF_8);
+    if (path.length >= PATH_BYTES) {
+      throw new IOException("the name of the temporary folder is too long for a socket");
+    }
+    Files.deleteIfExists(socketFile);
+    byte[] address =
+        ByteBuffer.allocate(2 + PATH_BYTES)
+            .order(ByteOrder.nativeOrder())
+            .putShort(AF_UNIX)
+            .put(path)
+            .array();
+    descriptor = Libc.socket(AF_UNIX, SOCK_DGRAM_CLOEXEC, 0);
+    if (descriptor < 0 || Libc.bind(descriptor, address, address.length) != 0) {
+      int error = Native.getLastError();
+      use(-1);
+      throw new IOException("cannot create " + socketFile + ": error " + error);
+    }
+    Thread.ofPlatform().daemon().name("system calls").start(this::listen);
+  }
+
+  /**
+   * The command that installs a filter for this listener, and then becomes the program.
+   *
+   * @param executable the file of the program
+   */
+  LocalProgram launching(LocalProgram program, Path executable, byte[] filter) {
+    return new LocalProgram(
+            List.of(LocalProgram.find("perl").orElseThrow().toString()),
+            program.folder(),
+            program.environment())
+        .with("PERL_BADLANG", "0")
+        .and("-e", LAUNCHER, "--", socketFile.toString(), SystemCall.OF_LAUNCHER)
+        .and(HexFormat.of().formatHex(filter), executable.toString())
+        .and(program.words());
+  }
+
+  private void listen() {
+    try {
+      if (isReadable()) {
+        use(receiveListener());
+        int ignored = Libc.ioctl(descriptor, SET_FLAGS, new Pointer(SYNC_WAKE_UP));
+      }
+      Memory notification = new Memory(80);
+      while (descriptor >= 0 && isReadable()) {
+        notification.clear();
+        // That fails if a signal has interrupted the caller, which then calls again.
+        if (Libc.ioctl(descriptor, RECEIVE, notification) == 0) {
+          handler.accept(new Call(notification));
+        }
+      }
+    } finally {
+      use(-1);
+      ended.countDown();
+    }
+  }
+
+  /** Waits; false once all programs with the filter have ended, or this is closed. */
+  private boolean isReadable() {
+    int hungUp = 0x30;
+    polled.setInt(0, descriptor);
+    polled.setShort(4, POLLIN);
+    while (!closed) {
+      // A signal to Minos makes the listener report an error, which passes.
+      if (Libc.poll(polled, 1, POLL_MILLIS) > 0 && (polled.getShort(6) & (POLLIN | hungUp)) != 0) {
+        return (polled.getShort(6) & POLLIN) != 0;
+      }
+    }
+    return false;
+  }
+
+  private int receiveListener() {
+    // A msghdr without data, and after it a cmsghdr with room for one descriptor.
+    Memory message = new Memory(80);
+    message.clear();
+    message.setPointer(32, message.share(56));
+    message.setLong(40, 24);
+    boolean isReceived =
+        Libc.recvmsg(descriptor, message, MSG_CMSG_CLOEXEC) >= 0 && message.getLong(40) > 0;
+    return isReceived ? message.getInt(72) : -1;
+  }
+
+  private synchronized void use(int next) {
+    if (descriptor >= 0) {
+      int ignored = Libc.close(descriptor);
+    }
+    descriptor = next;
+  }
+
+  private synchronized void answer(long id, int error, int flags) {
+    response.setLong(0, id);
+    response.setLong(8, 0);
+    response.setInt(16, error);
+    response.setInt(20, flags);
+    // Any other error means that the thread was killed.
+    while (descriptor >= 0
+        && Libc.ioctl(descriptor, SEND, response) != 0
+        && Native.getLastError() == EINTR) {
+      Thread.onSpinWait();
+    }
+  }
+
+  /** Waits briefly for the last processes of a killed program, which may still be writing. */
+  void awaitEnd() {
+    boolean unused = Polling.until(Duration.ofSeconds(1), () -> ended.getCount() == 0);
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+  }
+}

@@ -1,0 +1,64 @@
+package minos.process.syscall;
+
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import minos.cluster.CallPoint;
+import minos.cluster.SystemCalls;
+import minos.time.RealTime;
+
+/** A fault that waits for its system call. Used under the lock of its supervisor. */
+final class CallTrap {
+  /** Completes when a thread has arrived at the call. */
+  final CompletableFuture<SystemCalls.Hit> sprung = new CompletableFuture<>();
+
+  /** Completes when that thread is held: at the call, or at its next one after it. */
+  final CompletableFuture<Boolean> held = new CompletableFuture<>();
+
+  private final CallPoint wanted;
+  private final CallKinds kinds;
+  private final RealTime clock = new RealTime();
+  private final SplittableRandom chance;
+  private int thread;
+  private Runnable letGo = () -> {};
+
+  CallTrap(CallPoint wanted, CallKinds kinds) {
+    this.wanted = wanted;
+    this.kinds = kinds;
+    this.chance = new SplittableRandom(wanted.kind().hashCode());
+  }
+
+  /**
+   * Returns whether it holds a call.
+   *
+   * @param kind empty if the call is on no file of the data folder, such as a reply to a client
+   * @param proceed lets the call take place
+   */
+  boolean holds(int caller, Optional<String> kind, String file, Runnable proceed) {
+    if (!sprung.isDone() && kind.filter(this::takes).isPresent()) {
+      thread = caller;
+      CallPoint point = wanted.at(kind.get());
+      kinds.hit(point);
+      sprung.complete(new SystemCalls.Hit(point, file));
+      if (wanted.isAfter()) {
+        return false;
+      }
+    }
+    if (caller != thread) {
+      return false;
+    }
+    letGo = proceed;
+    held.complete(true);
+    return true;
+  }
+
+  private boolean takes(String kind) {
+    return wanted.kind().startsWith(CallPoint.ANY)
+        ? chance.nextDouble() < kinds.chance(kind, wanted, clock.nanos() / 1e9)
+        : wanted.kind().equals(kind);
+  }
+
+  void release() {
+    letGo.run();
+  }
+}

@@ -1,0 +1,76 @@
+package minos.process.syscall;
+
+import com.sun.jna.Native;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.Arrays;
+import java.util.OptionalInt;
+import java.util.function.Function;
+
+/** Connects the TCP socket of a server to another port than it has asked for. */
+final class ConnectRedirect {
+  private static final long PIDFD_OPEN = 434;
+  private static final long PIDFD_GETFD = 438;
+  private static final int AF_INET = 2;
+  private static final int AF_INET6 = 10;
+  private static final int SOL_SOCKET = 1;
+  private static final int SO_TYPE = 3;
+  private static final int SOCK_STREAM = 1;
+  private static final int ADDRESS_BYTES_MAX = 28;
+
+  private ConnectRedirect() {}
+
+  /**
+   * Ends a call of connect, if its target has another port.
+   *
+   * @return whether it has
+   */
+  static boolean answer(CallListener.Call call, Function<InetSocketAddress, OptionalInt> ports)
+      throws IOException {
+    int length = Math.clamp((int) call.argument(2), 0, ADDRESS_BYTES_MAX);
+    ByteBuffer address = ByteBuffer.wrap(Arrays.copyOf(call.memory(1, length), ADDRESS_BYTES_MAX));
+    int family = address.order(ByteOrder.nativeOrder()).getShort(0);
+    if (family != AF_INET && family != AF_INET6) {
+      return false;
+    }
+    // An IPv4 address in the form of IPv6, as Java uses it, becomes a plain one here.
+    byte[] host =
+        Arrays.copyOfRange(address.array(), family == AF_INET ? 4 : 8, family == AF_INET ? 8 : 24);
+    int asked = address.order(ByteOrder.BIG_ENDIAN).getChar(2);
+    OptionalInt port = ports.apply(new InetSocketAddress(InetAddress.getByAddress(host), asked));
+    if (port.isEmpty()) {
+      return false;
+    }
+    int socket = socketOf(call);
+    try {
+      int[] type = {0};
+      if (Libc.getsockopt(socket, SOL_SOCKET, SO_TYPE, type, new int[] {4}) != 0
+          || type[0] != SOCK_STREAM) {
+        return false;
+      }
+      address.putChar(2, (char) port.getAsInt());
+      call.endWith(Libc.connect(socket, address.array(), length) == 0 ? 0 : Native.getLastError());
+      return true;
+    } finally {
+      int ignored = Libc.close(socket);
+    }
+  }
+
+  /** A copy of the caller's descriptor. */
+  private static int socketOf(CallListener.Call call) throws IOException {
+    String status = Files.readString(call.proc("status"), StandardCharsets.ISO_8859_1);
+    long process = Long.parseLong(status.replaceFirst("(?s).*\\nTgid:\\s*(\\d+).*", "$1"));
+    int handle = (int) Libc.syscall(PIDFD_OPEN, process, 0, 0);
+    int socket = (int) Libc.syscall(PIDFD_GETFD, handle, (int) call.argument(0), 0);
+    int ignored = Libc.close(handle);
+    if (socket < 0) {
+      throw new IOException("pidfd_getfd is not allowed");
+    }
+    return socket;
+  }
+}

@@ -1,0 +1,106 @@
+package minos.process.syscall;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+import minos.process.syscall.SystemCall.Effect;
+
+/**
+ * A system call with its files.
+ *
+ * @param file its name; the root if the call has none
+ * @param other the new name, for a rename or a link; for a descriptor, a name that is valid even if
+ *     the file was renamed or removed; else the same
+ * @param amount the flags of an open, the new size of a truncation, or the bytes of a write
+ */
+record FileCall(Effect effect, Path file, Path other, long amount) {
+  static final int WRITE_MODES = 3;
+  static final int CREATE = 0x40;
+  static final int TRUNCATE = 0x200;
+
+  /** O_DSYNC, which is a part of O_SYNC. */
+  static final int SYNCHRONOUS = 0x1000;
+
+  private static final int AT_FDCWD = -100;
+  private static final int PATH_MAX = 4096;
+  private static final int RWF_DSYNC_OR_SYNC = 6;
+  private static final int MS_SYNC = 4;
+  private static final Path ROOT = Path.of("/");
+
+  /**
+   * Empty if the call touches nothing in the folder.
+   *
+   * @throws IOException if the caller is gone, or may not be looked at
+   */
+  static Optional<FileCall> of(CallListener.Call call, Path folder) throws IOException {
+    SystemCall which = call.which;
+    if (which.target == SystemCall.Target.NONE) {
+      boolean onlyBegins = which == SystemCall.MSYNC && (call.argument(2) & MS_SYNC) == 0;
+      return onlyBegins ? Optional.empty() : Optional.of(new FileCall(which.effect, ROOT, ROOT, 0));
+    }
+    try {
+      boolean isOpen = which.target == SystemCall.Target.DESCRIPTOR;
+      Path open = call.proc("fd/" + (int) call.argument(0));
+      Path file = isOpen ? Files.readSymbolicLink(open) : path(call, 0);
+      boolean hasTwo = which.effect == Effect.RENAME || which.effect == Effect.LINK;
+      Path other = hasTwo ? path(call, 1) : isOpen ? open : file;
+      if (!file.startsWith(folder) && !other.startsWith(folder)) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          which == SystemCall.PWRITEV2 && (call.argument(5) & RWF_DSYNC_OR_SYNC) != 0
+              ? new FileCall(Effect.OPEN, file, other, SYNCHRONOUS)
+              : new FileCall(which.effect, file, other, amount(call)));
+    } catch (NoSuchFileException e) {
+      return Optional.empty(); // the call will fail, too
+    }
+  }
+
+  /** The first or the second name in the arguments, without links in its folders. */
+  private static Path path(CallListener.Call call, int ordinal) throws IOException {
+    boolean hasFolder = call.which.target == SystemCall.Target.PATH_AT;
+    int position = hasFolder ? 2 * ordinal + 1 : ordinal;
+    String text = new String(call.memory(position, PATH_MAX), StandardCharsets.UTF_8);
+    int base = hasFolder ? (int) call.argument(position - 1) : AT_FDCWD;
+    Path named =
+        call.proc(base == AT_FDCWD ? "cwd" : "fd/" + base)
+            .resolve(text.substring(0, Math.max(0, text.indexOf(0))));
+    Path parent = named.getParent();
+    return parent == null ? named : parent.toRealPath().resolve(named.getFileName());
+  }
+
+  private static long amount(CallListener.Call call) throws IOException {
+    return switch (call.which) {
+      case OPEN, TRUNCATE, FTRUNCATE -> call.argument(1);
+      case OPENAT, WRITE, PWRITE -> call.argument(2);
+      case OPENAT2 -> number(call.memory(2, 8), 0);
+      case CREAT -> CREATE | TRUNCATE;
+      // Only its first buffer, which is enough for the evidence that the server writes.
+      case WRITEV, PWRITEV, PWRITEV2 -> call.argument(2) == 0 ? 0 : number(call.memory(1, 16), 8);
+      default -> 0;
+    };
+  }
+
+  private static long number(byte[] bytes, int at) {
+    return ByteBuffer.wrap(Arrays.copyOf(bytes, at + 8)).order(ByteOrder.nativeOrder()).getLong(at);
+  }
+
+  boolean isSync() {
+    return effect == Effect.FSYNC || effect == Effect.SYNC_ALL;
+  }
+
+  boolean has(int flag) {
+    return effect == Effect.OPEN && (amount & flag) != 0;
+  }
+
+  boolean creates() {
+    return has(CREATE) && !Files.exists(file, LinkOption.NOFOLLOW_LINKS);
+  }
+}

@@ -1,0 +1,31 @@
+package minos.process.syscall;
+
+import com.sun.jna.Native;
+import com.sun.jna.Pointer;
+
+/** The functions of the C library that Java does not have. Only for systems with 64 bits. */
+final class Libc {
+  static {
+    Native.register("c");
+  }
+
+  private Libc() {}
+
+  static native int socket(int domain, int type, int protocol);
+
+  static native int bind(int socket, byte[] address, int length);
+
+  static native int connect(int socket, byte[] address, int length);
+
+  static native int getsockopt(int socket, int level, int name, int[] value, int[] length);
+
+  static native long recvmsg(int socket, Pointer message, int flags);
+
+  static native int poll(Pointer descriptors, long count, int millis);
+
+  static native int ioctl(int descriptor, long request, Pointer argument);
+
+  static native long syscall(long number, long first, long second, long third);
+
+  static native int close(int descriptor);
+}

@@ -1,0 +1,89 @@
+package minos.process.syscall;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalInt;
+import minos.local.CommandResult;
+import minos.local.Folders;
+import minos.local.LocalProgram;
+
+/**
+ * What a supervisor can do on this machine, as tried once with a small program.
+ *
+ * @param filesObstacle why it cannot watch calls on files
+ * @param connectObstacle why it cannot redirect connections
+ */
+public record SupervisorProbe(Optional<String> filesObstacle, Optional<String> connectObstacle) {
+  /** Nothing can listen on port 0, so its connection succeeds only if it is redirected. */
+  private static final String PROGRAM =
+      "open(F, '>', 'file'); socket(S, 2, 1, 0); connect(S, pack('S n C4 x8', 2, 0, 127, 0, 0, 1))"
+          + " or exit 3";
+
+  private static final class Lazy {
+    static final SupervisorProbe HERE = probe();
+  }
+
+  public static SupervisorProbe here() {
+    return Lazy.HERE;
+  }
+
+  private static SupervisorProbe probe() {
+    if (!System.getProperty("os.name").equals("Linux")
+        || !(SystemCall.IS_X86 || SystemCall.IS_ARM)) {
+      return neither("Minos watches system calls only on Linux, on x86-64 or arm64");
+    }
+    if (LocalProgram.find("perl").isEmpty()) {
+      return neither("Minos needs perl to watch system calls");
+    }
+    try {
+      Path folder = Files.createTempDirectory("minos-calls");
+      try {
+        return probe(folder);
+      } finally {
+        Folders.deleteTemporary(folder);
+      }
+    } catch (IOException | LinkageError e) {
+      return neither("Minos cannot watch system calls here: " + e.getMessage());
+    }
+  }
+
+  private static SupervisorProbe probe(Path folder) throws IOException {
+    CallKinds kinds = new CallKinds("");
+    Path data = Files.createDirectory(folder.resolve("data"));
+    try (ServerSocket relay =
+            new ServerSocket(0, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
+        Supervisor supervisor =
+            new Supervisor(
+                data,
+                folder.resolve("own"),
+                new Supervisor.Watch(
+                    true,
+                    Optional.of(any -> OptionalInt.of(relay.getLocalPort())),
+                    any -> false,
+                    kinds))) {
+      CommandResult result =
+          supervisor
+              .around(LocalProgram.of("perl", "-e", PROGRAM).in(data))
+              .run(Duration.ofSeconds(20));
+      if (kinds.count().seen() == 0) {
+        return neither(
+            "this kernel or container does not let Minos watch system calls ("
+                + result.output().strip()
+                + ")");
+      }
+      return new SupervisorProbe(
+          Optional.empty(),
+          Optional.of("this kernel or container does not let Minos redirect connections")
+              .filter(any -> !result.succeeded()));
+    }
+  }
+
+  private static SupervisorProbe neither(String why) {
+    return new SupervisorProbe(Optional.of(why), Optional.of(why));
+  }
+}
