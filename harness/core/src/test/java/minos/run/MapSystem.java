@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -56,6 +57,10 @@ public final class MapSystem implements Cluster {
   public final List<Integer> opened = new ArrayList<>();
   public final List<Integer> closed = new ArrayList<>();
   public Vice vice = Vice.NONE;
+
+  /** Changes what a client hears of an operation that was carried out. */
+  public BiFunction<Op, Completion, Completion> distortion = (op, completion) -> completion;
+
   public Optional<String> overload = Optional.empty();
   public final Set<String> refusing = new HashSet<>();
   boolean servesWhileDown;
@@ -152,6 +157,9 @@ public final class MapSystem implements Cluster {
 
   private Completion serve(Op op) {
     Object key = String.valueOf(op.key());
+    if (op.f().equals("delete")) {
+      map.remove(key);
+    }
     if (op.f().equals("write")) {
       indicesOfWrites.add(op.index());
       if (vice == Vice.REFUSES_WRITES) {
@@ -224,7 +232,8 @@ public final class MapSystem implements Cluster {
 
     private void misbehave(Op op, Consumer<Completion> done) {
       switch (vice) {
-        case NONE, LOSES_WRITES, REFUSES_WRITES, REFUSES_READS -> done.accept(serve(op));
+        case NONE, LOSES_WRITES, REFUSES_WRITES, REFUSES_READS ->
+            done.accept(distortion.apply(op, serve(op)));
         case NEVER_ANSWERS, THROWS, KNOWS_NO_WRITES -> {}
         case ANSWERS_TWICE -> {
           done.accept(serve(op));

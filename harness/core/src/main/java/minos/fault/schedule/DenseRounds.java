@@ -156,8 +156,12 @@ record DenseRounds(
     boolean hasOthers =
         selected.stream().anyMatch(fault -> fault.type().denseUse() != DenseUse.AT_CALL);
     // A single server has few bugs but those of its files.
+    boolean lacksOthers =
+        missing(view).stream().anyMatch(type -> type.denseUse() != DenseUse.AT_CALL);
     boolean isDue =
-        roles.nodeCount() == 1 ? !oneIn(4, "others") : oneIn(hasBallast ? 2 : 8, "calls");
+        roles.nodeCount() == 1
+            ? oneIn(4, "calls") == lacksOthers
+            : oneIn(hasBallast ? 2 : 8, "calls");
     return round.canStrikeCalls() && (isDue || !hasOthers)
         ? Optional.of(new Drawn(round.strikesAtCalls(), after(steps, false, absence)))
         : Optional.empty();

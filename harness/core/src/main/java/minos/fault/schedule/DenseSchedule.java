@@ -23,6 +23,9 @@ record DenseSchedule(DenseRounds rounds, ElectionTime election, Position positio
   /** A new cluster may need much longer for its first change than for a takeover. */
   private static final long START_NANOS = 20_000_000_000L;
 
+  /** While a single server is away, no event comes. */
+  private static final long ALONE_NANOS = 200_000_000;
+
   /**
    * How far the current round has come.
    *
@@ -131,6 +134,9 @@ record DenseSchedule(DenseRounds rounds, ElectionTime election, Position positio
   }
 
   private long patienceNanos(DenseStep.Purpose purpose) {
+    if (purpose != DenseStep.Purpose.RECOVERY && rounds.roles().nodeCount() == 1) {
+      return ALONE_NANOS;
+    }
     return switch (purpose) {
       case TRIGGER, ELECTION ->
           Math.min(

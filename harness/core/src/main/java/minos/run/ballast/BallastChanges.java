@@ -1,6 +1,8 @@
 package minos.run.ballast;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import minos.generate.Seed;
 import minos.run.BallastLimits;
 
@@ -51,22 +53,30 @@ final class BallastChanges {
     totalBytes += OVERHEAD_BYTES;
     List<BallastLedger.Key> keys = ledger.keys();
     boolean isLarge = bytesMax > MEDIUM_BYTES && totalBytes < TOTAL_BYTES / 2 && oneIn(40);
-    int rewritable = keys.size() / 2;
-    boolean isNew = rewritable == 0 || oneIn(Math.max(4, keys.size() / KEYS_BEFORE_SLOWING));
-    BallastLedger.Key key =
-        isNew
-            ? ledger.addKey()
-            : keys.get(
-                1 + 2 * draw().below(isLarge ? Math.min(rewritable, LARGE_KEYS) : rewritable));
-    if (!key.mayChange()) {
-      return write(ledger.addKey(), 1, SMALL_BYTES);
+    Optional<BallastLedger.Key> old =
+        oneIn(Math.max(4, keys.size() / KEYS_BEFORE_SLOWING)) ? Optional.empty() : oldKey(isLarge);
+    if (old.isEmpty()) {
+      return write(ledger.addKey(), 1, oneIn(8) ? MEDIUM_BYTES : SMALL_BYTES);
     }
-    if (!isNew && isLarge) {
+    BallastLedger.Key key = old.get();
+    if (isLarge) {
       return write(key, oneIn(10) ? bytesMax : MEDIUM_BYTES, bytesMax);
     }
-    return !isNew && deletes && oneIn(6)
+    return deletes && oneIn(6)
         ? ledger.delete(key)
         : write(key, 1, oneIn(8) ? MEDIUM_BYTES : SMALL_BYTES);
+  }
+
+  /** Looks further if a key may not change, as after a change of unknown outcome. */
+  private Optional<BallastLedger.Key> oldKey(boolean isLarge) {
+    List<BallastLedger.Key> keys = ledger.keys();
+    int rewritable = keys.size() / 2;
+    int first =
+        rewritable == 0 ? 0 : draw().below(isLarge ? Math.min(rewritable, LARGE_KEYS) : rewritable);
+    return IntStream.range(first, rewritable)
+        .mapToObj(place -> keys.get(1 + 2 * place))
+        .filter(BallastLedger.Key::mayChange)
+        .findFirst();
   }
 
   /** Each order of magnitude of the size is as likely as the others. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,12 +48,18 @@ class DenseScheduleTest {
    * to wait for it.
    */
   private static List<Next> steps(String faults, int nodes, long electionNanos, long seed) {
+    return steps(faults, nodes, electionNanos, seed, Map.of());
+  }
+
+  private static List<Next> steps(
+      String faults, int nodes, long electionNanos, long seed, Map<Kind, StoreView.Seen> earlier) {
     List<NamedFaults> kinds = NamedFaults.parse(faults, new FaultSupport(nodes, Map.of()));
     List<NamedFaults> untested = new ArrayList<>(kinds);
     FaultSchedule schedule =
         DenseSchedule.of(
             kinds, Roles.alike(Deployment.nodeNames(nodes)), Optional.empty(), new Seed(seed));
     Map<Kind, StoreView.Seen> events = new EnumMap<>(Kind.class);
+    events.putAll(earlier);
     List<Next> steps = new ArrayList<>();
     for (long now = 0; now < MINUTE; ) {
       Next next =
@@ -216,5 +223,34 @@ class DenseScheduleTest {
     assertTrue(
         Collections.indexOfSubList(steps, List.of("pause-leader", "partition-leader")) >= 0,
         steps::toString);
+  }
+
+  @Test
+  void keeps_a_follower_away_under_ballast_for_ever_longer_and_then_leaves_only_it_to_lead() {
+    List<Next> steps =
+        steps("kill", 3, 250 * MILLISECOND, 1, Map.of(Kind.BALLAST, new StoreView.Seen("", 0)));
+    Set<Long> waits = new HashSet<>();
+    long before = 0;
+    for (Next step : steps) {
+      if (step instanceof Next.Wait wait) {
+        waits.add((wait.untilNanos() - before) / 1_000_000_000);
+        before = wait.untilNanos();
+      }
+    }
+    List<String> first =
+        injections(
+                steps.stream()
+                    .filter(Next.Begin.class::isInstance)
+                    .map(step -> ((Next.Begin) step).action())
+                    .toList())
+            .stream()
+            .map(it -> it.fault().label())
+            .limit(4)
+            .toList();
+    String other = first.getFirst().equals("kill-n1") ? "kill-n3" : "kill-n1";
+
+    assertTrue(waits.stream().anyMatch(seconds -> seconds >= 8), waits::toString);
+    assertTrue(
+        Collections.indexOfSubList(first, List.of(other, "kill-leader")) > 0, first::toString);
   }
 }

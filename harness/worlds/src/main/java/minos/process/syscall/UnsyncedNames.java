@@ -113,7 +113,9 @@ final class UnsyncedNames {
   }
 
   /**
-   * Undoes changes, the latest first. One that a later change builds on stays if that one does.
+   * Undoes changes, the latest first. One that a later change builds on stays if that one does. A
+   * rename builds on all before it in its folder, as in every journaling file system: Redis, for
+   * one, relies on that when it renames a manifest that lists a new file.
    *
    * @return the names that have changed back
    */
@@ -123,7 +125,8 @@ final class UnsyncedNames {
     while (!changes.isEmpty()) {
       Change change = changes.removeLast();
       Set<Path> names = change.before.keySet();
-      if (Collections.disjoint(fixed, names)
+      if (!fixed.contains(change.folder)
+          && Collections.disjoint(fixed, names)
           && Files.isDirectory(change.folder)
           && names.stream().allMatch(UnsyncedNames::isFileOrAbsent)
           && undoes.getAsBoolean()) {
@@ -135,7 +138,7 @@ final class UnsyncedNames {
         }
         undone.addAll(names);
       } else {
-        fixed.addAll(names);
+        fixed.addAll(names.size() > 1 ? Set.of(change.folder) : names);
       }
       forget(change);
     }

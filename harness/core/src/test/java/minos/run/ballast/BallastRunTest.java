@@ -1,0 +1,215 @@
+package minos.run.ballast;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import minos.check.Validity;
+import minos.check.Verdict;
+import minos.cluster.Client;
+import minos.cluster.Client.Completion;
+import minos.cluster.StateRequest;
+import minos.generate.Seed;
+import minos.history.Op;
+import minos.run.BallastLimits;
+import minos.run.Depth;
+import minos.run.RunPlan;
+import minos.run.RunResult;
+import minos.run.SimulatedMapRun;
+import minos.run.loop.Runner;
+import minos.run.trust.RunTrustCheck;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@DisplayName("A run with ballast")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class BallastRunTest {
+  private static final BallastLimits ALL =
+      new BallastLimits(OptionalInt.of(1 << 20), true, Optional.empty());
+
+  private final SimulatedMapRun run = new SimulatedMapRun();
+
+  BallastRunTest() {
+    run.length = Duration.ofSeconds(4);
+    run.routesClients = true;
+  }
+
+  private RunPlan plan(boolean readsAreCurrent, StateRequest state) {
+    RunPlan usual = run.plan();
+    return new RunPlan(
+        usual.operations(),
+        usual.clients(),
+        usual.faults(),
+        usual.time(),
+        usual.limits(),
+        new RunPlan.Deep(ALL, 4, readsAreCurrent, false, state, new Seed(1)));
+  }
+
+  private RunResult result(boolean readsAreCurrent, StateRequest state) {
+    return new Runner(plan(readsAreCurrent, state), run.system, run.time, run.sink, status -> {})
+        .run();
+  }
+
+  private Verdict verdict(boolean readsAreCurrent) {
+    return RunTrustCheck.of(result(readsAreCurrent, StateRequest.NONE));
+  }
+
+  private static boolean isBallast(Op op) {
+    return op.extra().containsKey(Client.BALLAST);
+  }
+
+  private static Completion ok(@Nullable Object value) {
+    return new Completion(Op.Type.OK, value, Map.of());
+  }
+
+  private static void assertInvalid(Verdict verdict, String reason) {
+    assertEquals(Validity.INVALID, verdict.validity(), verdict::toString);
+    assertTrue(verdict.reasons().getFirst().matches(reason), verdict::toString);
+  }
+
+  @Test
+  void reads_all_keys_back_at_each_node_and_keeps_them_out_of_the_history() {
+    RunResult result = result(true, StateRequest.NONE);
+    Depth.Ballast ballast = result.operations().coverage().depth().ballast();
+
+    assertEquals(Validity.VALID, RunTrustCheck.of(result).validity());
+    assertTrue(ballast.changes() > 1_000 && ballast.deletes() > 100, ballast::toString);
+    assertEquals(1 << 20, ballast.largestBytes());
+    assertEquals(ballast.keys(), ballast.readBack());
+    assertEquals(List.of("n1", "n2", "n3", "n4", "n5"), ballast.readBackAt());
+    assertFalse(run.history.stream().anyMatch(BallastRunTest::isBallast));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void is_valid_although_faults_leave_outcomes_unknown(long seed) {
+    run.seed = seed;
+    run.length = Duration.ofSeconds(12);
+    run.faults = "kill";
+    run.system.distortion =
+        (op, done) ->
+            isBallast(op) && op.index() % 50 == seed
+                ? new Completion(Op.Type.INFO, null, Map.of())
+                : done;
+
+    assertEquals(List.of(), verdict(true).reasons());
+  }
+
+  @Test
+  void finds_one_old_key_that_one_node_has_lost() {
+    run.system.distortion =
+        (op, done) ->
+            op.f().equals("read")
+                    && Objects.equals(op.key(), 4_000_010L)
+                    && "n4".equals(op.extra().get(Client.CONTINUE_AT))
+                ? ok(null)
+                : done;
+
+    assertInvalid(
+        verdict(true),
+        "Ballast key 4000010: at .* s, n4 returned nothing; n. had acknowledged 'k4000010v.*");
+  }
+
+  @Test
+  void finds_a_large_value_that_was_cut_even_if_reads_may_be_stale() {
+    run.system.distortion =
+        (op, done) ->
+            done.value() instanceof String text && text.length() > 5_000
+                ? ok(text.substring(0, 5_000))
+                : done;
+
+    assertInvalid(verdict(false), ".*\\(5,000 characters\\), which nobody wrote there.*");
+  }
+
+  @Test
+  void finds_a_write_that_was_refused_and_applied() {
+    run.system.distortion =
+        (op, done) ->
+            op.f().equals("write") && Objects.equals(op.key(), 4_000_020L)
+                ? new Completion(Op.Type.FAIL, null, Map.of())
+                : done;
+
+    assertInvalid(
+        verdict(true), "Ballast key 4000020: .* had refused; no write was acknowledged.*");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 10, INVALID", "false, 10, VALID", "false, 1000, INVALID"})
+  void accepts_old_values_only_if_reads_may_be_stale_and_the_node_catches_up(
+      boolean readsAreCurrent, long lagsUntilSeconds, Validity expected) {
+    run.system.distortion =
+        (op, done) ->
+            isBallast(op)
+                    && op.f().equals("read")
+                    && "n2".equals(op.extra().get(Client.CONTINUE_AT))
+                    && run.time.nanos() / 1e9 < lagsUntilSeconds
+                ? ok(null)
+                : done;
+
+    assertEquals(expected, verdict(readsAreCurrent).validity());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, VALID", "1000, INVALID"})
+  void waits_for_a_replica_that_lags_but_not_for_ever(long lagsUntilSeconds, Validity expected) {
+    run.system.distortion =
+        (op, done) ->
+            op.f().equals(Client.STATE)
+                ? ok(
+                    "n3".equals(op.extra().get(Client.CONTINUE_AT))
+                            && run.time.nanos() / 1e9 < lagsUntilSeconds
+                        ? 5L
+                        : 9L)
+                : done;
+    Verdict verdict = RunTrustCheck.of(result(true, StateRequest.WHOLE));
+
+    assertEquals(expected, verdict.validity());
+    assertEquals(
+        expected == Validity.INVALID,
+        verdict.reasons().toString().contains("9 at n1, n2, n4, n5; 5 at n3"));
+  }
+
+  @Test
+  void is_unknown_if_a_running_replica_does_not_show_its_state() {
+    run.system.distortion =
+        (op, done) ->
+            op.f().equals(Client.STATE) && "n3".equals(op.extra().get(Client.CONTINUE_AT))
+                ? new Completion(Op.Type.FAIL, null, Map.of("error", "HTTP 503"))
+                : done;
+    Verdict verdict = RunTrustCheck.of(result(true, StateRequest.WHOLE));
+
+    assertEquals(Validity.UNKNOWN, verdict.validity());
+    assertEquals(
+        List.of("n3 did not show its state within 30 s after the healing: HTTP 503."),
+        verdict.reasons());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, INFO, 0, true", "5000, FAIL, 1024, false", "2000000, FAIL, 1048576, false"})
+  void finds_out_how_large_values_may_be(
+      int lengthMax, Op.Type refusal, int taken, boolean mayHaveHarmed) {
+    run.system.distortion =
+        (op, done) ->
+            op.value() instanceof String text && text.length() > lengthMax
+                ? new Completion(refusal, null, Map.of("error", "too large"))
+                : done;
+    BallastProbe.Result found =
+        BallastProbe.run(run.system, run.time, plan(true, StateRequest.NONE), () -> false);
+
+    assertEquals(OptionalInt.of(taken), found.limits().valueBytes());
+    assertEquals(mayHaveHarmed, found.mayHaveHarmed());
+    assertEquals(taken < 1 << 20, found.limits().reason().orElse("").endsWith("(too large)"));
+  }
+}

@@ -1,0 +1,181 @@
+package minos.process.syscall;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import minos.cluster.CallPoint;
+import minos.local.CommandResult;
+import minos.local.LocalProgram;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@DisplayName("A supervisor")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class SupervisorTest {
+  private static final Duration LIMIT = Duration.ofSeconds(30);
+
+  @TempDir private Path root = Path.of(".");
+  private Path data = Path.of(".");
+
+  @BeforeEach
+  void needs_seccomp() throws IOException {
+    assumeTrue(SupervisorProbe.here().filesObstacle().isEmpty(), SupervisorProbe.here().toString());
+    data = Files.createDirectory(root.resolve("data"));
+  }
+
+  private Supervisor supervisor() throws IOException {
+    return new Supervisor(
+        data,
+        root.resolve("own"),
+        new Supervisor.Watch(true, Optional.empty(), any -> false, new CallKinds(root.toString())));
+  }
+
+  private LocalProgram script(Supervisor supervisor, String text) throws IOException {
+    return supervisor.around(LocalProgram.of("sh", "-ec", text).in(data));
+  }
+
+  private Map<String, String> files() throws IOException {
+    Map<String, String> files = new TreeMap<>();
+    try (Stream<Path> all = Files.list(data)) {
+      for (Path file : all.toList()) {
+        files.put(file.getFileName().toString(), Files.readString(file));
+      }
+    }
+    return files;
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          printf 1 >a | {}
+          printf 1 >a; sync . | {a=}
+          printf 1 >a; sync a .; printf 2 >>a | {a=1}
+          printf 1 >a; sync a .; printf 2 >new; sync new; mv new a | {a=1}
+          printf 1 >a; sync a .; printf 2 >new; mv new a; sync . | {a=}
+          printf 1 >a; sync a .; rm a | {a=1}
+          printf 1 >a; sync a .; printf 2 >a | {a=}
+          ln -s "$PWD" ../link; cd /; printf 1 >"$OLDPWD/../link/a"; cd "$OLDPWD"; sync . | {a=}
+          printf 1 >../x; dd if=../x of=a oflag=dsync; sync . | {a=1}
+          """)
+  void knows_what_unchanged_programs_have_synced(String script, String survives)
+      throws IOException {
+    try (Supervisor supervisor = supervisor()) {
+      CommandResult result = script(supervisor, script).run(LIMIT);
+      UnsyncedData.Loss unused = supervisor.lose(Optional.empty());
+
+      assertTrue(result.succeeded(), result.output());
+      assertEquals(survives, files().toString());
+    }
+  }
+
+  @Test
+  void passes_on_the_exit_code_and_the_environment() throws IOException {
+    try (Supervisor supervisor = supervisor()) {
+      assertEquals(
+          new CommandResult(7, "none\n"),
+          script(supervisor, "echo ${PERL_BADLANG:-none}; exit 7").run(LIMIT));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, {new=1}", "true, {a=1}"})
+  void holds_a_thread_before_or_after_a_call_until_it_is_let_go(boolean isAfter, String meanwhile)
+      throws Exception {
+    try (Supervisor supervisor = supervisor()) {
+      CallTrap trap =
+          supervisor.set(
+              new CallPoint("rename new after write", isAfter, 0, CallPoint.Then.KILL, false));
+      Process process =
+          supervisor
+              .around(
+                  LocalProgram.of(
+                          "perl",
+                          "-e",
+                          "open F, '>new'; syswrite F, 1; rename 'new', 'a'; syswrite F, 2")
+                      .in(data))
+              .start();
+      try {
+        assertTrue(trap.held.get(LIMIT.toSeconds(), TimeUnit.SECONDS));
+        assertEquals(meanwhile, files().toString());
+        supervisor.remove(trap, true);
+        assertEquals(0, process.waitFor());
+        assertEquals("{a=12}", files().toString());
+      } finally {
+        process.destroyForcibly();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, false, No space left", "false, true, Input/output error"})
+  void fails_calls_on_the_data_only(boolean isFull, boolean failsSync, String error)
+      throws IOException {
+    try (Supervisor supervisor = supervisor()) {
+      supervisor.use(new Supervisor.DiskRule(0, isFull, failsSync));
+      CommandResult result =
+          script(
+                  supervisor,
+                  "export LC_ALL=C; printf 1 >../x; sync ../x; echo outside; cp ../x a; sync a")
+              .run(LIMIT);
+
+      assertTrue(
+          result.output().startsWith("outside") && result.output().contains(error),
+          result.output());
+      assertEquals(1, supervisor.report().failed());
+    }
+  }
+
+  @Test
+  void takes_nothing_from_a_program_whose_syncs_it_cannot_see() throws IOException {
+    try (Supervisor supervisor = supervisor()) {
+      CommandResult unusedResult =
+          script(supervisor, "perl -e 'syscall 425, 0, 0'; printf 1 >a").run(LIMIT);
+      UnsyncedData.Loss unused = supervisor.lose(Optional.empty());
+
+      assertEquals("{a=1}", files().toString());
+      assertTrue(supervisor.blindness().orElseThrow().contains("io_uring"));
+    }
+  }
+
+  @Test
+  void takes_rare_kinds_of_calls_more_readily_and_those_that_were_hit_less() {
+    CallKinds kinds = new CallKinds(root.toString());
+    Map<String, String> latest = new HashMap<>();
+    CallPoint fault = new CallPoint(CallPoint.ANY + 1, false, 0, CallPoint.Then.KILL, false);
+    String frequent = "";
+    for (int write = 0; write < 10_000; write++) {
+      frequent = kinds.count("write", Path.of("wal/" + write + ".log"), latest);
+    }
+    String rare = kinds.count("rename", Path.of("wal/7.log"), latest);
+    double before = kinds.chance(frequent, fault, 0);
+    for (int hits = 0; hits < 100; hits++) {
+      kinds.hit(fault.at(frequent));
+    }
+
+    assertEquals(
+        List.of("write wal/*.log after write", "rename wal/*.log after write"),
+        List.of(frequent, rare));
+    assertTrue(kinds.chance(rare, fault, 0) > 100 * before);
+    assertTrue(kinds.chance(frequent, fault, 0) < before / 10);
+  }
+}
