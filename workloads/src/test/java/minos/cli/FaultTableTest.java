@@ -28,6 +28,7 @@ import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
 import minos.host.clock.VdsoClock;
 import minos.process.relay.RelayedServers;
+import minos.process.syscall.SupervisorProbe;
 import minos.sim.SimulatedStore;
 import minos.store.DescribedStoreSystem;
 import minos.systems.RaftKv;
@@ -68,7 +69,7 @@ class FaultTableTest {
       List.of(
           new Addition("yes", ""),
           new Addition(
-              "[links](reference/store-descriptions.md#faults-of-plain-processes)",
+              "[`member`](reference/system-calls.md#partitions)",
               "member: \"{address}:{client.link}\""),
           new Addition(
               "[`files`](reference/fault-details.md#damaged-files)",
@@ -142,7 +143,7 @@ class FaultTableTest {
 
   private static String name(BuiltInFaultType type) {
     return "`"
-        + type.label().replaceFirst("^(crash|disk-(flip|truncate|revert))-.*", "$1-...")
+        + type.label().replaceFirst("^(crash(?!-at-call)|disk-(flip|truncate|revert))-.*", "$1-...")
         + "`";
   }
 
@@ -186,6 +187,7 @@ class FaultTableTest {
             Containers.limitObstacle(),
             VolumeAccessCheck.obstacle(),
             VdsoClock.obstacle(),
+            SupervisorProbe.here().filesObstacle(),
             RelayedServers.whyUnsupported());
     return Stream.concat(
             obstacles.flatMap(Optional::stream), Stream.of("the kernel of the Docker host"))

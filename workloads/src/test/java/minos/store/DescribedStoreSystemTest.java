@@ -147,12 +147,12 @@ class DescribedStoreSystemTest {
   }
 
   @Test
-  void whose_servers_speak_past_Minos_is_not_to_be_partitioned() throws Exception {
+  void whose_servers_have_no_peers_is_not_to_be_partitioned() throws Exception {
     SystemUnderTest system = bringing(file("command: ./store\n" + READS_AND_WRITES));
 
     String why = system.lacks(World.PROCESS).getOrDefault(Capability.PARTITION, "");
 
-    assertTrue(why.endsWith("has no {PORT.link}, so Minos cannot relay messages between servers"));
+    assertTrue(why.endsWith("has no {PORT.link}, and its servers do not know one another"));
     assertEquals(Optional.of("kill,pause"), system.faults());
   }
 

@@ -30,7 +30,7 @@ public enum BugClass {
     static final String LINKS =
         "let servers reach their peers at {PORT.link}, or run in containers";
     static final String START = "let Minos start the servers";
-    static final String DISKS = "run in containers, as root: add 'image' or 'build'";
+    static final String DISKS = "run as plain processes on Linux, or in containers as root";
     static final String FILES = "name the store's files in 'files'";
     static final String MEMBERS = "describe the requests in 'members'";
 

@@ -84,10 +84,11 @@ public final class FaultDefinition {
   }
 
   static FaultDefinition atCall(CallPoint.Then then, String summary) {
-    return define(Family.CRASH, Capability.SYSTEM_CALLS, summary)
+    FaultDefinition atCall = define(Family.CRASH, Capability.SYSTEM_CALLS, summary);
+    atCall.operation = Optional.empty(); // the label tells the three apart
+    return atCall
         .changes(seed -> NodeChanges.atCall(then, seed))
         .survived()
-        .notWithFamily()
         .dense(DenseUse.AT_CALL)
         .provokes(BugClass.NARROW_WINDOWS);
   }
