@@ -11,7 +11,6 @@ import minos.check.Limits;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.linear.Linearizability;
-import minos.execution.TimedCheck;
 import minos.history.History;
 import minos.history.read.HistoryReader;
 import minos.model.Model;
@@ -19,6 +18,7 @@ import minos.model.Models;
 import minos.report.Paint;
 import minos.report.terminal.CheckReportText;
 import minos.report.terminal.VerdictLine;
+import minos.run.TimedCheck;
 
 /** Records concurrent calls on a Java object and checks whether they are linearizable. */
 public final class Minos {

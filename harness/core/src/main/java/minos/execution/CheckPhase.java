@@ -1,5 +1,6 @@
 package minos.execution;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import minos.check.Checker;
@@ -8,6 +9,8 @@ import minos.check.knossos.SecondOpinionChecker;
 import minos.cluster.ServerLogFormat;
 import minos.history.History;
 import minos.history.format.HistoryTooLongException;
+import minos.history.format.MalformedHistoryException;
+import minos.history.read.HistoryReader;
 import minos.log.MinosLog;
 import minos.results.FaultsJson;
 import minos.results.FileAccessException;
@@ -16,6 +19,7 @@ import minos.results.RunInfo;
 import minos.results.RunOutcome;
 import minos.results.RunVerdicts;
 import minos.results.VerdictJson;
+import minos.run.TimedCheck;
 
 /** Checks the recorded history of a run, and stores the verdict. */
 final class CheckPhase {
@@ -95,7 +99,7 @@ final class CheckPhase {
       throws FileAccessException {
     Checker checker = SecondOpinionChecker.of(request.run().checker(), request.knossos());
     try {
-      TimedCheck.CheckedHistory recorded = check.check(folder, checker);
+      TimedCheck.CheckedHistory recorded = check.check(read(folder), checker);
       return live.map(one -> recorded.withVerdict(one.combinedWith(recorded.verdict())))
           .orElse(recorded);
     } catch (HistoryTooLongException e) {
@@ -105,6 +109,20 @@ final class CheckPhase {
               .orElseGet(
                   () -> Verdict.unknown(checker.name(), "The history was not checked. " + why));
       return new TimedCheck.CheckedHistory(new History(List.of()), verdict, 0, List.of());
+    }
+  }
+
+  private static HistoryReader.Reading read(RunFolder folder)
+      throws FileAccessException, HistoryTooLongException {
+    try {
+      return HistoryReader.read(folder.history());
+    } catch (HistoryTooLongException e) {
+      throw e;
+    } catch (IOException e) {
+      throw FileAccessException.reading(folder.history(), e);
+    } catch (MalformedHistoryException e) {
+      throw new FileAccessException(
+          "Minos wrote an invalid history, which is a bug: " + e.getMessage());
     }
   }
 }

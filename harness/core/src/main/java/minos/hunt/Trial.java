@@ -10,9 +10,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import minos.check.Budget;
-import minos.check.Checker;
-import minos.check.ComposedChecker;
 import minos.check.Limits;
 import minos.check.Validity;
 import minos.check.Verdict;
@@ -25,13 +22,13 @@ import minos.history.History;
 import minos.history.Op;
 import minos.run.RunnableTest;
 import minos.run.Test;
+import minos.run.TimedCheck;
 import minos.run.Workload;
 import minos.run.loop.ClusterRun;
 import minos.run.loop.ClusterRun.FinalCheck;
 import minos.run.loop.RunAbortedException;
 import minos.run.trust.RunFindings;
 import minos.time.CpuTime;
-import minos.time.RealTime;
 import minos.time.Time;
 
 /** One simulated run of a hunt, which returns what the detectors found and stores nothing. */
@@ -130,7 +127,8 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
               run,
               detectors.contains(BugDetector.LIVENESS) ? FinalCheck.LIVENESS : FinalCheck.NONE);
 
-      Verdict ofHistory = check(run.checker(), history);
+      Verdict ofHistory =
+          new TimedCheck(Limits.DEFAULT).check(new History(history), run.checker()).verdict();
       requireTime(isOver);
       Map<BugDetector, Detection> seen = detections(ofHistory, findings, cluster);
       seen.keySet().retainAll(detectors);
@@ -183,13 +181,5 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
         ? Optional.of(
             unknown.reasons().stream().findFirst().orElse("The history could not be checked."))
         : Optional.empty();
-  }
-
-  private static Verdict check(Checker checker, List<Op> history) {
-    RealTime clock = new RealTime();
-
-    Budget budget = new Budget(Limits.DEFAULT, clock::nanos);
-    return ComposedChecker.guarded(
-        checker.name(), () -> checker.check(new History(history), budget));
   }
 }

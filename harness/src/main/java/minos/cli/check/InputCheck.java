@@ -24,7 +24,6 @@ import minos.cli.check.verdict.HistoryChecker.CheckersDisagree;
 import minos.cli.check.verdict.HistoryTrustCheck;
 import minos.cli.check.verdict.ViolationHints;
 import minos.cli.options.ResultsOption;
-import minos.execution.TimedCheck;
 import minos.history.Columns;
 import minos.history.read.LoadedHistory;
 import minos.report.statistics.OperationCounts;
@@ -34,6 +33,7 @@ import minos.results.RunInfo;
 import minos.results.RunVerdicts;
 import minos.results.VerdictJson;
 import minos.run.RunChecker;
+import minos.run.TimedCheck;
 import minos.run.Workload;
 import minos.run.trust.SuccessRate;
 

@@ -11,10 +11,10 @@ import minos.check.Verdict;
 import minos.check.linear.Linearizability;
 import minos.check.proof.Witness;
 import minos.cli.BadArguments;
-import minos.execution.TimedCheck;
 import minos.history.Columns;
 import minos.results.FileAccessException;
 import minos.results.WitnessWriter;
+import minos.run.TimedCheck;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

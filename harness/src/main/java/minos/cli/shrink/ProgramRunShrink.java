@@ -4,9 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import minos.check.Budget;
 import minos.check.Checker;
-import minos.check.ComposedChecker;
 import minos.check.Limits;
 import minos.check.Validity;
 import minos.check.Verdict;
@@ -24,12 +22,12 @@ import minos.results.RunVerdicts;
 import minos.results.VerdictJson;
 import minos.run.RunChecker;
 import minos.run.Test;
+import minos.run.TimedCheck;
 import minos.run.Workload;
 import minos.shrink.FailedRun;
 import minos.shrink.FlakyRunShrinker;
 import minos.shrink.RunSchedule;
 import minos.shrink.ShrinkDeadline;
-import minos.time.RealTime;
 
 /** Shrinks a run of the user's programs, in processes or containers. */
 record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption results) {
@@ -114,11 +112,9 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
 
   /** Finds the contradiction again, since the files of the run only name its operations. */
   private Verdict check(RecordedRun recorded, Checker checker) {
-    RealTime clock = new RealTime();
     Duration half = Duration.ofNanos(deadline.budgetNanos() / 2);
     Limits limits = new Limits(half, Limits.DEFAULT.memoryBytes());
-    return ComposedChecker.guarded(
-        checker.name(), () -> checker.check(recorded.history(), new Budget(limits, clock::nanos)));
+    return new TimedCheck(limits).check(recorded.history(), checker).verdict();
   }
 
   private static boolean hasDeadNodes(RecordedRun recorded) throws FileAccessException {

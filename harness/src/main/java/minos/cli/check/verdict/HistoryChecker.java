@@ -14,10 +14,10 @@ import minos.cli.JepsenRunFolder;
 import minos.cli.check.choice.CheckOptions;
 import minos.cli.check.choice.ChosenChecker;
 import minos.cli.options.KnossosOptions;
-import minos.execution.TimedCheck;
 import minos.history.Columns;
 import minos.history.read.jepsen.JepsenResults;
 import minos.report.terminal.VerdictLine;
+import minos.run.TimedCheck;
 
 /**
  * Checks histories with Minos, Knossos, or both.

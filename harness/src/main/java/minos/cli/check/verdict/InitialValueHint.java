@@ -19,13 +19,13 @@ import minos.check.linear.Linearizability;
 import minos.check.proof.Certificate;
 import minos.check.proof.ViolationExplainer;
 import minos.cli.check.choice.CheckOptions;
-import minos.execution.TimedCheck;
 import minos.history.Columns;
 import minos.model.Counter;
 import minos.model.Model;
 import minos.model.MultiRegister;
 import minos.model.OneValue;
 import minos.report.Contradiction;
+import minos.run.TimedCheck;
 
 /**
  * Suggests {@code --initial} if only a wrong initial value makes a history invalid: checks the

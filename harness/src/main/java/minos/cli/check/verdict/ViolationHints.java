@@ -19,11 +19,11 @@ import minos.cli.check.choice.AssumedModel;
 import minos.cli.check.choice.ChosenChecker;
 import minos.cli.check.infer.JepsenTest;
 import minos.cli.check.verdict.HistoryChecker.CheckResult;
-import minos.execution.TimedCheck;
 import minos.history.Columns;
 import minos.model.Models;
 import minos.model.NilReads;
 import minos.model.OneValue;
+import minos.run.TimedCheck;
 
 /**
  * Names the option that makes a violation disappear, if it rests on something that Minos assumed:

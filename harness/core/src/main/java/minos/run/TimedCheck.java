@@ -1,8 +1,8 @@
-package minos.execution;
+package minos.run;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import minos.check.Budget;
 import minos.check.Checker;
 import minos.check.ComposedChecker;
@@ -15,16 +15,12 @@ import minos.check.linear.Linearizability;
 import minos.check.proof.Witness;
 import minos.history.Columns;
 import minos.history.History;
-import minos.history.format.HistoryTooLongException;
-import minos.history.format.MalformedHistoryException;
 import minos.history.read.HistoryReader;
-import minos.results.FileAccessException;
-import minos.results.RunFolder;
 import minos.time.RealTime;
 
 /**
- * Runs a checker on a recorded history within limits, and measures its time. The check can be
- * cancelled.
+ * Runs a checker on a history within limits, and measures its time. Runs, hunts, shrinking and
+ * {@code minos check} all check through this class. The check can be cancelled.
  */
 public final class TimedCheck {
   private static final long GIVEN_UP_NANOS = Long.MAX_VALUE / 2;
@@ -44,52 +40,41 @@ public final class TimedCheck {
    */
   public record CheckedHistory(
       History history, Verdict verdict, long nanos, List<String> warnings) {
-    CheckedHistory withVerdict(Verdict other) {
+    public CheckedHistory withVerdict(Verdict other) {
       return new CheckedHistory(history, other, nanos, warnings);
     }
   }
 
   /** Ends the check as if its time limit had been reached. Thread-safe. */
-  void cancel() {
+  public void cancel() {
     givenUp = true;
   }
 
-  /**
-   * @throws HistoryTooLongException if it does not fit in memory
-   */
-  CheckedHistory check(RunFolder folder, Checker checker)
-      throws FileAccessException, HistoryTooLongException {
-    try {
-      return check(HistoryReader.read(folder.history()), checker);
-    } catch (HistoryTooLongException e) {
-      throw e;
-    } catch (IOException e) {
-      throw FileAccessException.reading(folder.history(), e);
-    } catch (MalformedHistoryException e) {
-      throw new FileAccessException(
-          "Minos wrote an invalid history, which is a bug: " + e.getMessage());
-    }
-  }
-
   public CheckedHistory check(HistoryReader.Reading reading, Checker checker) {
-    long begin = clock.nanos();
-    Verdict verdict =
-        ComposedChecker.guarded(checker.name(), () -> checker.check(reading.history(), budget()));
+    TimedVerdict timed = check(reading.history(), checker);
     return new CheckedHistory(
-        reading.history(), verdict, clock.nanos() - begin, reading.warnings());
+        reading.history(), timed.verdict(), timed.nanos(), reading.warnings());
   }
 
   /** A verdict and the duration of the check. */
   public record TimedVerdict(Verdict verdict, long nanos) {}
+
+  /** A checker that fails gives the verdict unknown. */
+  public TimedVerdict check(History history, Checker checker) {
+    return timed(checker, () -> checker.check(history, budget()));
+  }
 
   /**
    * Checks a history that is stored in columns, because a list of all its operations may not fit
    * into memory.
    */
   public TimedVerdict check(Columns columns, Checker checker) {
+    return timed(checker, () -> checker.check(columns, budget()));
+  }
+
+  private TimedVerdict timed(Checker checker, Supplier<Verdict> check) {
     long begin = clock.nanos();
-    Verdict verdict =
-        ComposedChecker.guarded(checker.name(), () -> checker.check(columns, budget()));
+    Verdict verdict = ComposedChecker.guarded(checker.name(), check);
     return new TimedVerdict(verdict, clock.nanos() - begin);
   }
 
