@@ -13,9 +13,18 @@ import minos.time.RealTime;
 /** Runs a test, and shows its progress and report on the console. */
 public final class ConsoleTestRun {
   private final Console console;
+  private final boolean isRepeatable;
 
   public ConsoleTestRun(Console console) {
+    this(console, true);
+  }
+
+  /**
+   * @param isRepeatable whether the command line can repeat the run
+   */
+  public ConsoleTestRun(Console console, boolean isRepeatable) {
     this.console = console;
+    this.isRepeatable = isRepeatable;
   }
 
   /** Runs the test, writes its files, and prints the report. */
@@ -42,7 +51,7 @@ public final class ConsoleTestRun {
   /** Writes the report of a run to its folder, and prints it. */
   public void report(RunOutcome outcome) throws FileAccessException {
     RunReport report = RunReportWriter.write(outcome);
-    console.print(TerminalReport.of(report, console.paint(), console.columns()));
+    console.print(TerminalReport.of(report, console.paint(), console.columns(), isRepeatable));
   }
 
   /**

@@ -81,20 +81,16 @@ record StoreRun(LinearizabilityTest asked, long seed) implements TestTemplateInv
     // An IDE shows the address of a report as a link.
     Consumer<Path> link =
         folder -> reports.append("  report  " + folder.resolve("report.html").toUri() + "\n");
+    // The command line does not know the methods of a test.
+    boolean isRepeatable = asked.store().isEmpty();
     EmbeddedCommandLine.Result result =
         EmbeddedCommandLine.executeAloud(
-            console -> new RunCommand(console, catalogue, description, link), options);
+            console -> new RunCommand(console, catalogue, description, isRepeatable, link),
+            options);
     if (result.exitCode() != ExitCode.VALID) {
-      throw new AssertionError(withRepetition(result.text()) + reports);
+      String repetition = "  junit   seed = %d, runs = 1 repeats this run\n".formatted(seed);
+      throw new AssertionError(result.text() + (isRepeatable ? "" : repetition) + reports);
     }
-  }
-
-  /** The command in the report does not know the methods of a test. */
-  private String withRepetition(String output) {
-    return asked.store().isEmpty()
-        ? output
-        : output.replaceAll("(?m)^  repeat .*\\n", "")
-            + "  junit   seed = %d, runs = 1 repeats this run\n".formatted(seed);
   }
 
   /** What the annotation says about this run, except its further options. */

@@ -11,6 +11,7 @@ import minos.check.Counterexample;
 import minos.check.Counterexamples;
 import minos.check.Verdict;
 import minos.check.proof.Step;
+import minos.check.proof.ViolationExplainer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param refused index of the operation that fits no order of the others, if there is a single one
  * @param rule name of the anomaly: {@code stale read}
  * @param sentence describes the anomaly in this history
+ * @param keyedSentence the same with the key, if there is one: {@code stale read on key 3: ...}
  */
 public record Contradiction(
     @Nullable Object key,
@@ -28,6 +30,7 @@ public record Contradiction(
     OptionalLong refused,
     String rule,
     String sentence,
+    String keyedSentence,
     Details details) {
 
   /**
@@ -49,19 +52,6 @@ public record Contradiction(
   /** All contradictions, one for each object that failed, in the order of the verdict. */
   static List<Contradiction> all(Verdict verdict) {
     return Counterexamples.in(verdict).map(Contradiction::of).toList();
-  }
-
-  /**
-   * The sentence that explains the contradiction, with the key of the object if it has one: {@code
-   * stale read on key 3: ...}.
-   */
-  public String keyedSentence() {
-    if (key == null) {
-      return sentence;
-    }
-    return sentence.startsWith(rule + ": ")
-        ? rule + " on key " + key + sentence.substring(rule.length())
-        : "key " + key + ": " + sentence;
   }
 
   /** The time at which the first operation began, in nanoseconds since the run began. */
@@ -99,6 +89,7 @@ public record Contradiction(
         OptionalLong.of(counterexample.refused().invocation().index()),
         counterexample.certificate().rule(),
         counterexample.sentence(),
+        ViolationExplainer.sentence(counterexample.certificate(), counterexample.refused().key()),
         new Details(counterexample.explanation(), () -> inOrder(counterexample.order().get())));
   }
 

@@ -39,6 +39,7 @@ public record RecordedTimes(long zero, long apart) {
         recorded.refused(),
         recorded.rule(),
         recorded.sentence(),
+        recorded.keyedSentence(),
         recorded.details());
   }
 

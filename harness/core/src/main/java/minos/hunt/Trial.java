@@ -33,8 +33,21 @@ import minos.time.Time;
 
 /** One simulated run of a hunt, which returns what the detectors found and stores nothing. */
 public record Trial(Test test, Workload workload, SystemUnderTest system) {
-  /** A bug that a detector found, and the simulated time at which it did. */
-  public record Detection(long nanos, String what) {}
+  /**
+   * A bug that a detector found, and the simulated time at which it did.
+   *
+   * @param title names the failure briefly, such as the invariant
+   * @param details empty if the title says all
+   */
+  public record Detection(long nanos, String title, String details) {
+    public Detection(long nanos, String title) {
+      this(nanos, title, "");
+    }
+
+    public String what() {
+      return details.isEmpty() ? title : title + ": " + details;
+    }
+  }
 
   /**
    * The result of a trial.
@@ -169,9 +182,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
     findings
         .brokenInvariant()
         .ifPresent(it ->
-            seen.put(
-                BugDetector.INVARIANT,
-                new Detection(it.nanos(), it.property() + ": " + it.what())));
+            seen.put(BugDetector.INVARIANT, new Detection(it.nanos(), it.property(), it.what())));
     return seen;
   }
 

@@ -36,9 +36,9 @@ public record FailureReproducer(
   /**
    * A schedule that fails, and how it fails.
    *
-   * @param what was detected in the recorded run; empty if unknown
+   * @param title names what was detected in the recorded run
    */
-  public record Reproduction(RunSchedule schedule, FailureReproducer failing, String what) {}
+  public record Reproduction(RunSchedule schedule, FailureReproducer failing, String title) {}
 
   /**
    * Repeats a recorded run by its schedule.
@@ -70,8 +70,8 @@ public record FailureReproducer(
           FailureReproducer failing =
               new FailureReproducer(test, workload, system, detector, isOver);
           RunSchedule plain = RunSchedule.of(test, history, faults, false);
-          String what = Objects.requireNonNull(seen.get(detector)).what();
-          return new Reproduction(failing.test(plain) ? plain : asking, failing, what);
+          String title = Objects.requireNonNull(seen.get(detector)).title();
+          return new Reproduction(failing.test(plain) ? plain : asking, failing, title);
         });
   }
 

@@ -33,7 +33,7 @@ final class RepeatedRunsPrinter {
     this.property = property;
   }
 
-  void print(RepeatedRuns.Result result) {
+  void print(RepeatedRuns.Result result, boolean isRepeatable) {
     counts.merge(result.validity(), 1, Integer::sum);
     result
         .info()
@@ -56,7 +56,8 @@ final class RepeatedRunsPrinter {
             Durations.readable(result.nanos())));
     result
         .report()
-        .ifPresent(report -> console.print(TerminalReport.brief(report, console.columns())));
+        .ifPresent(
+            report -> console.print(TerminalReport.brief(report, console.columns(), isRepeatable)));
   }
 
   /**

@@ -74,6 +74,7 @@ public final class RunCommand implements Callable<Integer> {
   private final Console console;
   private final InstalledExtensions catalogue;
   private final RunDescription preset;
+  private final boolean isRepeatable;
   private final Consumer<Path> onReport;
 
   @Spec private @Nullable CommandSpec command;
@@ -105,21 +106,24 @@ public final class RunCommand implements Callable<Integer> {
   private boolean began;
 
   public RunCommand(Console console, InstalledExtensions catalogue) {
-    this(console, catalogue, RunDescription.EMPTY, folder -> {});
+    this(console, catalogue, RunDescription.EMPTY, true, folder -> {});
   }
 
   /**
    * @param preset the options that hold unless the command line has others
+   * @param isRepeatable false if the command line does not know the store, such as one of a test
    * @param onReport gets the folder of each run that has a report
    */
   public RunCommand(
       Console console,
       InstalledExtensions catalogue,
       RunDescription preset,
+      boolean isRepeatable,
       Consumer<Path> onReport) {
     this.console = console;
     this.catalogue = catalogue;
     this.preset = preset;
+    this.isRepeatable = isRepeatable;
     this.onReport = onReport;
   }
 
@@ -204,7 +208,7 @@ public final class RunCommand implements Callable<Integer> {
     long begun = clock.nanos();
     RunOutcome outcome;
     try {
-      outcome = new ConsoleTestRun(console).execute(request);
+      outcome = new ConsoleTestRun(console, isRepeatable).execute(request);
     } catch (ClusterFailed e) {
       // A suite that has started this process may skip the case then.
       if (reports.isRequested() && FaultUnavailableException.caused(e)) {
@@ -276,7 +280,7 @@ public final class RunCommand implements Callable<Integer> {
     batch.run(result -> {
       status.clear();
       began = true;
-      text.print(result);
+      text.print(result, isRepeatable);
       result.report().ifPresent(report -> onReport.accept(Path.of(report.folder())));
       reported.add(result.info(), result.attempt());
     });

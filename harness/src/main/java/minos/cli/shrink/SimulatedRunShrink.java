@@ -102,8 +102,8 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
   }
 
   private static String unseenFailure(String wrong, FailureReproducer.Reproduction found) {
-    String what = found.what().split(": ", 2)[0];
-    return "clients saw no violation, but %s%s; looking for the smallest run in which that happens"
-        .formatted(wrong, what.isEmpty() ? "" : " (" + what + ")");
+
+    return "clients saw no violation, but %s (%s); looking for the smallest run in which that happens"
+        .formatted(wrong, found.title());
   }
 }

@@ -29,7 +29,6 @@ import minos.results.RunOutcome;
 /** Writes the reports of a run into its folder. */
 public final class RunReportWriter {
   private static final int LINKED_MAX = 200;
-  private static final String FIGURES = "figures.json";
 
   private RunReportWriter() {}
 
@@ -49,7 +48,7 @@ public final class RunReportWriter {
       folder.write("counterexample.jsonl", jsonLines(found, report.spans()));
       folder.write("counterexample.svg", ContradictionImage.of(report, found));
     }
-    folder.write(FIGURES, StatisticsJson.of(report));
+    folder.write(StatisticsJson.FILE, StatisticsJson.of(report));
     report = report.withFiles(linked(folder.path()));
     folder.write("report.html", HtmlReport.of(report));
     return report;
@@ -58,7 +57,7 @@ public final class RunReportWriter {
   /** Writes only {@code figures.json}, for runs that can be reproduced from their seed. */
   public static RunReport writeFigures(RunOutcome outcome) throws FileAccessException {
     RunReport report = report(outcome);
-    outcome.folder().write(FIGURES, StatisticsJson.of(report));
+    outcome.folder().write(StatisticsJson.FILE, StatisticsJson.of(report));
     return report;
   }
 

@@ -1,7 +1,10 @@
 package minos.report.file;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Files;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import minos.json.JsonTrees;
 import minos.report.Contradiction;
@@ -10,10 +13,18 @@ import minos.report.run.RunReport;
 import minos.report.statistics.FaultImpact;
 import minos.report.statistics.OperationStatistics;
 import minos.report.statistics.ReplicationStatistics;
+import minos.results.FileAccessException;
+import minos.results.RunFolder;
 import minos.schema.StoredJsonFormat;
+import minos.schema.UnreadableJsonException;
 
 /** Writes {@code figures.json}: the statistics of a run. */
 final class StatisticsJson {
+  static final String FILE = "figures.json";
+
+  private static final String CONTRADICTION = "contradiction";
+  private static final String SENTENCE = "sentence";
+
   private StatisticsJson() {}
 
   static String of(RunReport run) {
@@ -53,7 +64,8 @@ final class StatisticsJson {
     ArrayNode faults = root.putArray("faults");
     run.faultPeriods()
         .forEach(fault -> fault(faults.addObject(), fault, run.availability().impactOf(fault)));
-    run.contradiction().ifPresent(found -> contradiction(root.putObject("contradiction"), found));
+    run.contradiction()
+        .ifPresent(found -> contradiction(root.putObject(CONTRADICTION), found, run));
     return JsonTrees.text(root);
   }
 
@@ -70,10 +82,24 @@ final class StatisticsJson {
             nanos -> node.put("recoveryNanos", nanos), () -> node.putNull("recoveryNanos"));
   }
 
-  private static void contradiction(ObjectNode node, Contradiction found) {
+  private static void contradiction(ObjectNode node, Contradiction found, RunReport run) {
     node.put("rule", found.rule());
     node.set("key", JsonTrees.tree(found.key()));
     node.put("seenNanos", found.seenNanos());
+    node.put(SENTENCE, run.timed(found.keyedSentence()));
+  }
+
+  /** Reads the sentence about the contradiction; empty without one, and before version 0.4.0. */
+  static Optional<String> sentence(RunFolder folder) throws FileAccessException {
+    if (!Files.exists(folder.path().resolve(FILE))) {
+      return Optional.empty();
+    }
+    try {
+      JsonNode root = StoredJsonFormat.FIGURES.read(FILE, folder.read(FILE));
+      return Optional.ofNullable(root.path(CONTRADICTION).path(SENTENCE).textValue());
+    } catch (UnreadableJsonException e) {
+      throw new FileAccessException(String.valueOf(e.getMessage()));
+    }
   }
 
   private static void put(ObjectNode node, OptionalDouble availability) {

@@ -9,10 +9,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cluster.Traced;
 import minos.history.format.MalformedHistoryException;
@@ -20,7 +19,6 @@ import minos.history.read.HistoryReader;
 import minos.report.OperationSpan;
 import minos.report.html.trace.TraceFocus;
 import minos.report.html.trace.TracePage;
-import minos.report.run.IndexToTimeReplacer;
 import minos.report.run.NodeActivity;
 import minos.results.FaultsJson;
 import minos.results.FileAccessException;
@@ -42,10 +40,6 @@ public final class TraceWriter {
   public static final String LINES = "trace.ndjson";
 
   private static final int REASONS_MAX = 2;
-
-  /** Matches the beginning of a reason in a verdict: the checker, the object and the anomaly. */
-  private static final Pattern OBJECT =
-      Pattern.compile("^linearizable key (.{1,80}?): ([a-z ]+): ");
 
   private TraceWriter() {}
 
@@ -120,23 +114,17 @@ public final class TraceWriter {
     List<OperationSpan> core = core(folder);
     Set<Long> refused = new HashSet<>(VerdictJson.refused(folder));
     refused.retainAll(core.stream().map(OperationSpan::index).toList()); // not of other objects
-    TraceFocus focus = new TraceFocus(reasons(folder, core), core, refused, from, to);
+    TraceFocus focus = new TraceFocus(reasons(folder), core, refused, from, to);
     folder.write(
         PAGE, TracePage.of(run.info().test().name() + ": trace", trace, focus, log(run, focus)));
   }
 
   /** The sentence about the contradiction; without one, the first reasons for the verdict. */
-  private static List<String> reasons(RunFolder folder, List<OperationSpan> core)
-      throws FileAccessException {
-    Set<Long> known = core.stream().map(OperationSpan::index).collect(Collectors.toSet());
-    List<String> all = VerdictJson.reasons(folder);
-    return all.stream()
-        .filter(reason -> IndexToTimeReplacer.indices(reason).anyMatch(known::contains))
-        .findFirst()
-        .map(reason ->
-            IndexToTimeReplacer.of(OBJECT.matcher(reason).replaceFirst("$2 on key $1: "), core))
-        .map(List::of)
-        .orElseGet(() -> all.stream().limit(REASONS_MAX).toList());
+  private static List<String> reasons(RunFolder folder) throws FileAccessException {
+    Optional<String> sentence = StatisticsJson.sentence(folder);
+    return sentence.isPresent()
+        ? List.of(sentence.get())
+        : VerdictJson.reasons(folder).stream().limit(REASONS_MAX).toList();
   }
 
   private static List<NodeLogMerger.Line> log(RecordedRun run, TraceFocus focus)

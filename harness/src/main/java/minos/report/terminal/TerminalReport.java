@@ -25,6 +25,13 @@ public final class TerminalReport {
    * @param columns maximum line width; paths and commands are never wrapped
    */
   public static String of(RunReport run, Paint paint, int columns) {
+    return of(run, paint, columns, true);
+  }
+
+  /**
+   * @param isRepeatable whether the command line can repeat the run, so that the report shows how
+   */
+  public static String of(RunReport run, Paint paint, int columns, boolean isRepeatable) {
     List<String> lines = new ArrayList<>();
     String word = VerdictLine.verdict(run);
     lines.add(
@@ -57,16 +64,16 @@ public final class TerminalReport {
     lines.addAll(labelled("faults", StatisticsText.faults(run), columns));
     lines.addAll(labelled("tested", CoverageText.of(run), columns));
     lines.addAll(notTested("not tested", CoverageText.notTested(run), columns));
-    lines.addAll(folderAndCommands(run));
+    lines.addAll(folderAndCommands(run, isRepeatable));
     return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
   }
 
   /** Formats a short report, for one of many runs: reasons, folder and command. */
-  public static String brief(RunReport run, int columns) {
+  public static String brief(RunReport run, int columns, boolean isRepeatable) {
     List<String> lines = new ArrayList<>(labelled("why", run.proof(), columns));
     lines.addAll(knownBug(run));
     lines.addAll(labelled("also", run.doubts(), columns));
-    lines.addAll(folderAndCommands(run));
+    lines.addAll(folderAndCommands(run, isRepeatable));
     return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
   }
 
@@ -77,9 +84,11 @@ public final class TerminalReport {
         .toList();
   }
 
-  private static List<String> folderAndCommands(RunReport run) {
+  private static List<String> folderAndCommands(RunReport run, boolean isRepeatable) {
     List<String> lines = new ArrayList<>(labelled("folder", List.of(run.folder()), UNBROKEN));
-    lines.addAll(labelled("repeat", List.of(run.info().repeatCommand(run.folder())), UNBROKEN));
+    if (isRepeatable) {
+      lines.addAll(labelled("repeat", List.of(run.info().repeatCommand(run.folder())), UNBROKEN));
+    }
     lines.addAll(labelled("logs", StoreFailureTrace.command(run).stream().toList(), UNBROKEN));
     return lines;
   }

@@ -38,6 +38,7 @@ class ViolationCircumstancesTest {
         OptionalLong.of(2),
         "stale read",
         "",
+        "",
         new Contradiction.Details(List::of, LinkedHashMap::new));
   }
 

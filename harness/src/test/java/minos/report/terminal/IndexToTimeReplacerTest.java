@@ -100,7 +100,13 @@ class IndexToTimeReplacerTest {
 
   private static Contradiction withCore(Contradiction found, List<OperationSpan> core) {
     return new Contradiction(
-        found.key(), core, found.refused(), found.rule(), found.sentence(), found.details());
+        found.key(),
+        core,
+        found.refused(),
+        found.rule(),
+        found.sentence(),
+        found.keyedSentence(),
+        found.details());
   }
 
   private static String timed(Contradiction found, String words) {

@@ -65,7 +65,7 @@ class LongContradictionTest {
 
   @Test
   void is_a_sentence_where_the_run_is_one_of_many() {
-    String text = TerminalReport.brief(run, 100);
+    String text = TerminalReport.brief(run, 100, true);
 
     assertTrue(text.startsWith("  why     no order: process 0 read 7"), text);
     assertTrue(text.contains("\n  repeat  ./minos run"), text);

@@ -177,15 +177,16 @@ record ObjectCheck(
     ZoneRefutation.Refuted found =
         ZoneRefutation.refuted(judged, zones, zones.contradiction().orElseThrow(), budget);
     Operation refused = judged.calls().operation(found.refused().call());
-    String sentence =
-        "no order: the texts that were read show the order of the appends, and process %d's %s (ops %d-%d) does not fit it."
+    String evidence =
+        "the texts that were read show the order of the appends, and process %d's %s (ops %d-%d) does not fit it."
             .formatted(
                 refused.process(),
                 refused.f(),
                 refused.invocation().index(),
                 refused.completion().orElseThrow().index());
     List<Operation> core = judged.calls().operations(found.core());
-    return new Counterexample(refused, List.of(), new Certificate.Told("no order", core, sentence));
+    return new Counterexample(
+        refused, List.of(), new Certificate.Told("no order", core, evidence, true));
   }
 
   private Verdict byElements(String name, ElementwiseSetSearch parts) {

@@ -333,9 +333,16 @@ public sealed interface Certificate {
   /**
    * A contradiction that is described only in words, such as a cycle of transactions.
    *
-   * @param sentence a whole sentence
+   * @param evidence a whole sentence, or what follows the rule in one
+   * @param isTitled whether the sentence begins with the rule
    */
-  record Told(String rule, List<Operation> operations, String sentence) implements Certificate {}
+  record Told(String rule, List<Operation> operations, String evidence, boolean isTitled)
+      implements Certificate {
+    /** Creates one with a whole sentence. */
+    public Told(String rule, List<Operation> operations, String sentence) {
+      this(rule, operations, sentence, false);
+    }
+  }
 
   private static List<Operation> joined(List<Operation> some, Operation... more) {
     List<Operation> all = new ArrayList<>(some);

@@ -46,7 +46,7 @@ final class CertificateExplainer {
       case Certificate.Misordered it -> misordered(it);
       case Certificate.Miscounted it -> miscounted(it);
       case Certificate.NoOrder it -> noOrder(it);
-      case Certificate.Told it -> List.of(it.sentence());
+      case Certificate.Told it -> List.of(ViolationExplainer.sentence(it));
     };
   }
 

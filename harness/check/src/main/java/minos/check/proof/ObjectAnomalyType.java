@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import minos.check.proof.Certificate.Overwritten.Evidence;
 import minos.history.Operation;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Anomalies of single objects, such as a stale read, each with the sentence that explains it. The
@@ -325,7 +326,7 @@ enum ObjectAnomalyType {
                           .formatted(either(it.possible())))),
 
   /** An anomaly whose certificate contains the sentence, such as a cycle of transactions. */
-  TOLD("", Certificate.Told.class, it -> true, Certificate.Told::sentence);
+  TOLD("", Certificate.Told.class, it -> true, Certificate.Told::evidence);
 
   private final String title;
   private final Predicate<Certificate> applies;
@@ -355,9 +356,16 @@ enum ObjectAnomalyType {
     return title;
   }
 
-  /** Describes the anomaly and its evidence in one sentence. */
-  String sentence(Certificate certificate) {
-    String words = evidence.apply(certificate);
-    return this == TOLD ? words : title + ": " + words + ".";
+  /**
+   * Describes the anomaly and its evidence in one sentence.
+   *
+   * @param key of the object, if the sentence is to name it
+   */
+  String sentence(Certificate certificate, @Nullable Object key) {
+    String words = evidence.apply(certificate) + (this == TOLD ? "" : ".");
+    if (certificate instanceof Certificate.Told told && !told.isTitled()) {
+      return (key == null ? "" : "key " + key + ": ") + words;
+    }
+    return certificate.rule() + (key == null ? "" : " on key " + key) + ": " + words;
   }
 }

@@ -17,7 +17,12 @@ public final class ViolationExplainer {
   private ViolationExplainer() {}
 
   public static String sentence(Certificate certificate) {
-    return ObjectAnomalyType.of(certificate).sentence(certificate);
+    return sentence(certificate, null);
+  }
+
+  /** The sentence with the key of the object, if it has one: {@code stale read on key 3: ...}. */
+  public static String sentence(Certificate certificate, @Nullable Object key) {
+    return ObjectAnomalyType.of(certificate).sentence(certificate, key);
   }
 
   /** Formats a value briefly; the string {@code "1"} keeps its quotes, unlike the number 1. */

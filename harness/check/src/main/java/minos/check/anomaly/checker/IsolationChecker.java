@@ -118,8 +118,11 @@ public final class IsolationChecker implements Checker {
     }
 
     private static String sentence(FoundAnomaly found) {
-      return "%s: %s. This %s."
-          .formatted(found.anomaly().name(), found.words(), found.anomaly().verdict());
+      return found.anomaly().name() + ": " + evidence(found);
+    }
+
+    private static String evidence(FoundAnomaly found) {
+      return "%s. This %s.".formatted(found.words(), found.anomaly().verdict());
     }
 
     private String summary() {
@@ -147,7 +150,7 @@ public final class IsolationChecker implements Checker {
       return new Counterexample(
           operation(transactions.get(found.unexplained())),
           List.of(),
-          new Certificate.Told(found.anomaly().name(), core, sentence(found)));
+          new Certificate.Told(found.anomaly().name(), core, evidence(found), true));
     }
 
     private Operation operation(RecordedTransaction transaction) {
