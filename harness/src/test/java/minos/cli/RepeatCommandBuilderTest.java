@@ -95,6 +95,7 @@ class RepeatCommandBuilderTest {
           Map.entry("--flaw", List.of("--in", "sim", "--flaw", "RD01", "--flaw", "CL01")),
           Map.entry("--image", List.of("--in", "docker", "--image", "my image:1")),
           Map.entry("--swarm", List.of("--in", "sim", "--swarm")),
+          Map.entry("--check-nodes", List.of("--in", "sim", "--check-nodes")),
           Map.entry("--fail-fast", List.of("--in", "sim", "--fail-fast")),
           Map.entry("--check-budget", List.of("--in", "sim", "--check-budget", "5s")),
           Map.entry("--check-memory", List.of("--in", "sim", "--check-memory", "2g")));

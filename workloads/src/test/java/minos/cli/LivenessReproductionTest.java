@@ -41,6 +41,14 @@ class LivenessReproductionTest {
   }
 
   @Test
+  void shows_in_a_run_that_checks_the_nodes_and_in_the_command_that_repeats_it() {
+    EmbeddedCommandLine.Result run = stored("run --in sim --check-nodes" + TEST);
+
+    assertShowsFailure(run);
+    assertTrue(run.text().contains(" --check-nodes"), run::text);
+  }
+
+  @Test
   void shows_in_the_shrunk_run_and_its_replay() {
     assertEquals(ExitCode.UNKNOWN, stored("run --in sim" + TEST).exitCode());
 

@@ -218,8 +218,7 @@ final class LoadPhase {
    */
   private FinalCheck finalCheck() {
     boolean searchesBugs =
-        request.modes().contains(RunRequest.Mode.CHECK_INVARIANTS)
-            || request.test().deployment().swarm();
+        request.test().faults().checksNodes() || request.test().deployment().swarm();
     if (searchesBugs && request.test().isSimulated()) {
       return FinalCheck.LIVENESS;
     }

@@ -27,8 +27,7 @@ public record RunRequest(
     KEEP_CLUSTER,
     /** The first contradiction ends the load. */
     FAIL_FAST,
-    /** A broken invariant, or a node that ends by itself, makes the run invalid, too. */
-    CHECK_INVARIANTS,
+
     /** The seed is not run a second time, because another run of its series is. */
     ONLY_ONCE
   }
@@ -84,7 +83,7 @@ public record RunRequest(
    * those of a user's code.
    */
   boolean checksInvariants() {
-    return modes.contains(Mode.CHECK_INVARIANTS)
+    return test().faults().checksNodes()
         || test().deployment().swarm()
         || system().simulatesForeignCode();
   }

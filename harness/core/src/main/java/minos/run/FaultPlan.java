@@ -17,16 +17,18 @@ import minos.fault.schedule.FaultTiming;
  * @param timing of random faults
  * @param recovery the time in which the store has to serve clients again once all faults are
  *     healed; empty if that was not promised
+ * @param checksNodes whether failures of nodes that clients may not notice make the run invalid
  */
 public record FaultPlan(
     List<String> kinds,
     Optional<FaultScript> script,
     FaultTiming timing,
-    Optional<Duration> recovery) {
+    Optional<Duration> recovery,
+    boolean checksNodes) {
 
   /** Creates a plan without a promise that the store recovers. */
   public FaultPlan(List<String> kinds, Optional<FaultScript> script, FaultTiming timing) {
-    this(kinds, script, timing, Optional.empty());
+    this(kinds, script, timing, Optional.empty(), false);
   }
 
   /**
@@ -52,11 +54,17 @@ public record FaultPlan(
 
   /** A copy that injects exactly the faults of a script; no faults without one. */
   public FaultPlan scripted(Optional<FaultScript> other) {
-    return new FaultPlan(other.map(FaultScript::labels).orElse(List.of()), other, timing, recovery);
+    return new FaultPlan(
+        other.map(FaultScript::labels).orElse(List.of()), other, timing, recovery, checksNodes);
   }
 
   /** A copy with other faults and the same timing. */
   public FaultPlan of(List<String> others) {
-    return new FaultPlan(others, script, timing, recovery);
+    return new FaultPlan(others, script, timing, recovery, checksNodes);
+  }
+
+  /** A copy that also checks the nodes, if that is wanted. */
+  public FaultPlan checkingNodes(boolean wanted) {
+    return new FaultPlan(kinds, script, timing, recovery, checksNodes || wanted);
   }
 }

@@ -225,6 +225,14 @@ public final class RunOptions {
                   "Also draw the settings of network, disks and servers from the seed, with --in"
                       + " sim only."));
 
+  public static final RunOption<Boolean> CHECK_NODES =
+      add(
+          flag("check-nodes")
+              .optionalIn(test -> Optional.of(true).filter(on -> test.faults().checksNodes()))
+              .help(
+                  "Also fail if a node ends by itself; with --in sim also if the nodes violate an"
+                      + " invariant or do not recover, as in a hunt."));
+
   public static final RunOption<Boolean> KEEP =
       add(flag("keep").help("Leave the cluster running at the end, with --in docker only."));
 

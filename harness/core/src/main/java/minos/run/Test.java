@@ -67,7 +67,8 @@ public record Test(
             NamedFaults.names(options.get(RunOptions.FAULTS)),
             Optional.empty(),
             options.faultTiming(),
-            options.find(RunOptions.RECOVERY)),
+            options.find(RunOptions.RECOVERY),
+            options.get(RunOptions.CHECK_NODES)),
         options.get(RunOptions.TIME),
         options.get(RunOptions.SEED),
         options.get(RunOptions.PART_SEED));
@@ -83,6 +84,11 @@ public record Test(
 
   public Test with(FaultPlan other) {
     return new Test(deployment, clients, other, time, seed, partSeeds);
+  }
+
+  /** A copy that also checks the nodes, if that is wanted. */
+  public Test checkingNodes(boolean wanted) {
+    return with(faults.checkingNodes(wanted));
   }
 
   public Test withTime(Duration other) {

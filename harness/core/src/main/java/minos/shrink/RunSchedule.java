@@ -23,7 +23,6 @@ import minos.fault.schedule.FaultScript;
 import minos.history.History;
 import minos.history.Op;
 import minos.run.ClientPlan;
-import minos.run.FaultPlan;
 import minos.run.OpScript;
 import minos.run.PartSeeds;
 import minos.run.PartSeeds.Part;
@@ -152,11 +151,13 @@ public record RunSchedule(
                 .with(asked.settings())
                 .doing(new OpScript(ops, finalReads)))
         .with(
-            new FaultPlan(
-                faults.stream().map(entry -> entry.fault().label()).distinct().toList(),
-                faults.isEmpty() ? Optional.empty() : Optional.of(new FaultScript(SOURCE, faults)),
-                pattern.faults().timing(),
-                pattern.faults().recovery()))
+            pattern
+                .faults()
+                .scripted(
+                    faults.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new FaultScript(SOURCE, faults)))
+                .of(faults.stream().map(entry -> entry.fault().label()).distinct().toList()))
         .withTime(Duration.ofMillis((end() + REST_NANOS) / 1_000_000))
         .withSeed(seed)
         .with(PartSeeds.NONE);

@@ -1,5 +1,6 @@
 package minos.cli.options;
 
+import static minos.run.RunOptions.CHECK_NODES;
 import static minos.run.RunOptions.FAULTS;
 import static minos.run.RunOptions.FAULT_SCRIPT;
 import static minos.run.RunOptions.RECOVERY;
@@ -47,7 +48,8 @@ public final class FaultOptions {
             own.isEmpty() ? NamedFaults.names(asked) : own,
             Optional.empty(),
             timing,
-            options.find(RECOVERY));
+            options.find(RECOVERY),
+            options.get(CHECK_NODES));
     if (options.has(FAULT_SCRIPT)) {
       plan = plan.scripted(Optional.of(script(options.get(FAULT_SCRIPT), system, nodes)));
     }

@@ -291,9 +291,10 @@ final class HuntPrinter {
     console.say(
         "%s caught by %s: %s".formatted(subject, example.firstDetector().label(), example.what()));
     if (flaw.equals(Hunt.NONE) && !example.detectors().contains(BugDetector.HISTORY)) {
+      // A run with --swarm checks the nodes anyway.
+      Test test = example.test().checkingNodes(!example.test().deployment().swarm());
       console.say(
-          "its faults and history: "
-              + RepeatCommandBuilder.of(example.test(), false, Limits.DEFAULT));
+          "its faults and history: " + RepeatCommandBuilder.of(test, false, Limits.DEFAULT));
     }
     console.say(
         "reproduce it with: "

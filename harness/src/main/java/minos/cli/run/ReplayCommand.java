@@ -129,10 +129,9 @@ public final class ReplayCommand implements Callable<Integer> {
     int failed = 0;
     boolean same = true;
     for (int run = 0; run < times; run++) {
-      RunRequest request = request(test);
+
       RunOutcome outcome =
-          new ConsoleTestRun(console)
-              .execute(request.with(RunRequest.Mode.CHECK_INVARIANTS, watched));
+          new ConsoleTestRun(console).execute(request(test.checkingNodes(watched)));
       Validity validity = outcome.verdict().validity();
       worst = worst.and(validity);
       failed += validity == Validity.INVALID ? 1 : 0;

@@ -45,14 +45,12 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<RunOutcome>
     this.schedule = schedule;
     RunRequest request =
         RunRequest.of(
-                schedule.toTest(setting.pattern()),
+                schedule.toTest(setting.pattern()).checkingNodes(setting.byNodes()),
                 setting.workload(),
                 setting.system(),
                 setting.files().folder())
             .with(RunRequest.Mode.FAIL_FAST, true);
-    this.execution =
-        new RunExecution(
-            request.with(RunRequest.Mode.CHECK_INVARIANTS, setting.byNodes()), RunListener.NONE);
+    this.execution = new RunExecution(request, RunListener.NONE);
   }
 
   @Override

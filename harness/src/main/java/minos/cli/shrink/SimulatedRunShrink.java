@@ -48,13 +48,12 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
     }
     RunSchedule least = smallest(found.get());
     results.prepare(console);
-    RunRequest last = RunRequest.of(least.toTest(test), workload, system, results.folder());
     boolean seenByClients = found.get().failing().detector() == BugDetector.HISTORY;
+    Test last = least.toTest(test).checkingNodes(!seenByClients);
     ConsoleTestRun smallest = new ConsoleTestRun(console);
     RunOutcome outcome =
         smallest
-            .executeWithoutReport(
-                seenByClients ? last : last.with(RunRequest.Mode.CHECK_INVARIANTS, true))
+            .executeWithoutReport(RunRequest.of(last, workload, system, results.folder()))
             .shrunk(ScheduleSizeText.shrunkFrom(recorded.folder().path(), found.get().schedule()));
     smallest.report(outcome);
     return ExitCode.of(outcome.verdict().validity());
