@@ -14,6 +14,17 @@ public abstract class Flaw implements RaftRules {
     this.card = card;
   }
 
+  /** Creates a built-in flaw from the parts of its {@link Card}. */
+  Flaw(
+      String id,
+      String title,
+      String citation,
+      ViolatedProperty breaks,
+      String schedule,
+      FlawVisibility... shows) {
+    this(new Card(id, title, citation, breaks, schedule, Set.of(shows)));
+  }
+
   public final Card card() {
     return card;
   }
@@ -44,16 +55,5 @@ public abstract class Flaw implements RaftRules {
       String citation,
       ViolatedProperty breaks,
       String schedule,
-      Set<FlawVisibility> shows) {
-    /** Creates a description; {@code shows} lists who can observe the flaw. */
-    Card(
-        String id,
-        String title,
-        String citation,
-        ViolatedProperty breaks,
-        String schedule,
-        FlawVisibility... shows) {
-      this(id, title, citation, breaks, schedule, Set.of(shows));
-    }
-  }
+      Set<FlawVisibility> shows) {}
 }

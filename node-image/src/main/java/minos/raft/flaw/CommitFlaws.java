@@ -1,0 +1,123 @@
+package minos.raft.flaw;
+
+import java.util.List;
+
+/** Flaws in committing and applying entries. */
+final class CommitFlaws {
+  static final List<Flaw> ALL =
+      List.of(
+          // Breaks the rule that only entries of the current term are committed by counting
+          // replicas (§5.4.2), so a later leader can overwrite committed entries.
+          new Flaw(
+              "CM01",
+              "A leader commits entries of earlier terms by counting replicas.",
+              "figure 8 of the paper; logcabin#44, PySyncObj#169, async-raft#108",
+              ViolatedProperty.STATE_MACHINE_SAFETY,
+              "Five servers; leaders crash in turn before their own entries are replicated, as in"
+                  + " figure 8.",
+              FlawVisibility.STEPS) {
+            @Override
+            public boolean mayCommitByCounting(long entryTerm, long leaderTerm) {
+              return true;
+            }
+          },
+
+          // Breaks the rule that a leader counts itself only after its own write is durable
+          // (dissertation §10.2.1), so entries are committed with one copy too few.
+          new Flaw(
+              "CM03",
+              "A leader counts its own copy of an entry before it is on disk.",
+              "etcd#14370 and #14394, openraft a9f696a9",
+              ViolatedProperty.DURABILITY,
+              "Slow down one follower, and cut the leader's power right after it has answered.",
+              FlawVisibility.STEPS,
+              FlawVisibility.CLIENTS) {
+            @Override
+            public long ownMatch(long durableIndex, long lastIndex) {
+              return lastIndex;
+            }
+          },
+
+          // Breaks the rule that a leader counts as one server of the majority (§5.3), so entries
+          // are committed with one copy too few.
+          new Flaw(
+              "CM04",
+              "A leader counts itself twice in a majority.",
+              "openraft beb0302b",
+              ViolatedProperty.DURABILITY,
+              "Isolate the leader together with its clients, and heal.",
+              FlawVisibility.STEPS,
+              FlawVisibility.CLIENTS) {
+            @Override
+            public int timesLeaderCounts() {
+              return 2;
+            }
+          },
+
+          // Breaks the rule that learners "are not considered for majorities" (§6), so entries are
+          // committed without a majority of the voters.
+          new Flaw(
+              "CM05",
+              "Learners count in majorities.",
+              "MicroRaft c768342, openraft d882e743",
+              ViolatedProperty.DURABILITY,
+              "Three voters and two learners: isolate the leader and the learners from the other"
+                  + " voters.",
+              FlawVisibility.STEPS,
+              FlawVisibility.CLIENTS) {
+            @Override
+            public boolean countsLearners() {
+              return true;
+            }
+          },
+
+          // Breaks the rule that a command is answered after it was applied (§5.3): a deposed
+          // leader reports pending commands as done, although they may get lost.
+          new Flaw(
+              "CM07",
+              "A deposed leader reports its pending commands as successful.",
+              "often seen in courses; cf. CL07",
+              ViolatedProperty.DURABILITY,
+              "Isolate the leader with its clients, elect another, and heal.",
+              FlawVisibility.CLIENTS) {
+            @Override
+            public boolean reportsSuccessWhenDeposed() {
+              return true;
+            }
+          },
+
+          // Breaks the rule that a server applies only committed entries (figure 2), so clients see
+          // changes that are later undone.
+          new Flaw(
+              "CM08",
+              "A server applies log entries before they are committed.",
+              "NuRaft#57 (5214005)",
+              ViolatedProperty.STATE_MACHINE_SAFETY,
+              "Isolate the leader together with its clients.",
+              FlawVisibility.STEPS,
+              FlawVisibility.CLIENTS) {
+            @Override
+            public long appliesUpTo(long commitIndex, long lastIndex) {
+              return lastIndex;
+            }
+          },
+
+          // Breaks the rule that a leader commits any index that a majority holds (figure 2): it
+          // looks only at its last index, so commits wait as long as writes continue.
+          new Flaw(
+              "CM10",
+              "A leader commits only when a majority has its last entry, not when it has an"
+                  + " earlier one.",
+              "RaftOS PR#30 (SandTable)",
+              ViolatedProperty.LIVENESS,
+              "Write faster than the followers acknowledge, or let a majority lag behind the"
+                  + " leader.",
+              FlawVisibility.SERVICE) {
+            @Override
+            public boolean mayCommitUpTo(long majorityIndex, long lastIndex) {
+              return majorityIndex == lastIndex;
+            }
+          });
+
+  private CommitFlaws() {}
+}

@@ -1,0 +1,239 @@
+package minos.raft.flaw;
+
+import java.util.List;
+import minos.raft.EntryId;
+import minos.raft.Role;
+
+/** Flaws in the replication of the log. */
+final class ReplicationFlaws {
+  static final List<Flaw> ALL =
+      List.of(
+          // Breaks the rule that matchIndex counts only replicated entries (figure 2), so entries
+          // are committed that exist only on the leader.
+          new Flaw(
+              "RP01",
+              "A leader counts an entry as replicated as soon as it has sent it.",
+              "redisraft#14: total loss on failover",
+              ViolatedProperty.DURABILITY,
+              "Lose messages, then kill or isolate the leader.",
+              FlawVisibility.STEPS,
+              FlawVisibility.CLIENTS,
+              FlawVisibility.DISKS) {
+            @Override
+            public long replicatedUpTo(long acknowledged, long sent) {
+              return sent;
+            }
+          },
+
+          // Breaks the rule that a follower checks the entry before the new ones (§5.3), so logs
+          // can have gaps and differ.
+          new Flaw(
+              "RP02",
+              "A follower appends entries without checking the entry before them.",
+              "often seen in courses",
+              ViolatedProperty.LOG_MATCHING,
+              "Reorder appends while the leader changes.",
+              FlawVisibility.STEPS,
+              FlawVisibility.CLIENTS) {
+            @Override
+            public boolean isConsistent(EntryId previous, long ownTerm, long lastTerm) {
+              return true;
+            }
+          },
+
+          // Breaks the rule that a follower deletes only conflicting entries (figure 2): an old
+          // request removes later entries, even acknowledged ones.
+          new Flaw(
+              "RP03",
+              "A follower truncates its log after every append, even an old or repeated one.",
+              "openraft 9540c904, raftos#26, CCF#5991, willemt/raft#118",
+              ViolatedProperty.DURABILITY,
+              "Repeat an old append late, then kill the leader.",
+              FlawVisibility.STEPS,
+              FlawVisibility.CLIENTS) {
+            @Override
+            public boolean conflicts(EntryId existing, EntryId sent) {
+              return true;
+            }
+          },
+
+          // Breaks the rule that a follower compares prevLogTerm with its entry at prevLogIndex
+          // (§5.3): it compares with its last entry, so logs can differ.
+          new Flaw(
+              "RP04",
+              "A follower compares the term of the leader's previous entry with that of its own"
+                  + " last entry.",
+              "cs733 assignment 3, follower()",
+              ViolatedProperty.LOG_MATCHING,
+              "Repeat and reorder appends while the term changes.",
+              FlawVisibility.STEPS,
+              FlawVisibility.SERVICE) {
+            @Override
+            public boolean isConsistent(EntryId previous, long ownTerm, long lastTerm) {
+              return previous.term() == lastTerm;
+            }
+          },
+
+          // Breaks the rule that a follower commits no further than the last new entry (figure 2),
+          // so it commits entries that its leader does not have.
+          new Flaw(
+              "RP05",
+              "A follower commits the end of its own log, which its leader does not have.",
+              "figure 2, receiver rule 5",
+              ViolatedProperty.STATE_MACHINE_SAFETY,
+              "Let a follower with extra entries get a heartbeat of a leader with a higher commit"
+                  + " index.",
+              FlawVisibility.STEPS,
+              FlawVisibility.CLIENTS) {
+            @Override
+            public long followerCommit(
+                long commitIndex, long leaderCommit, long lastNewIndex, long lastIndex) {
+              return Math.max(commitIndex, Math.min(leaderCommit, lastIndex));
+            }
+          },
+
+          // Breaks the rule that the commit index never decreases (figure 2), so a follower forgets
+          // that entries are committed.
+          new Flaw(
+              "RP06",
+              "A follower's commit index decreases if a new leader's is lower.",
+              "PySyncObj#166; cs733",
+              ViolatedProperty.STATE_MACHINE_SAFETY,
+              "Elect a leader that does not know yet what is committed.",
+              FlawVisibility.STEPS) {
+            @Override
+            public long followerCommit(
+                long commitIndex, long leaderCommit, long lastNewIndex, long lastIndex) {
+              return Math.min(leaderCommit, lastNewIndex);
+            }
+          },
+
+          // Breaks the rule that matchIndex never decreases (figure 2), so a late acknowledgement
+          // delays commits.
+          new Flaw(
+              "RP08",
+              "A late acknowledgement makes matchIndex decrease.",
+              "PySyncObj#167, raftos#25",
+              ViolatedProperty.LIVENESS,
+              "Reorder acknowledgements, then stop all writes.",
+              FlawVisibility.STEPS,
+              FlawVisibility.SERVICE) {
+            @Override
+            public long matchAfter(long match, long acknowledged) {
+              return acknowledged;
+            }
+          },
+
+          // Breaks the rule that a leader does not resend entries that a follower has acknowledged
+          // (figure 2), so late rejections cause needless traffic.
+          new Flaw(
+              "RP09",
+              "A late rejection makes the leader resend entries that the follower has"
+                  + " acknowledged.",
+              "PySyncObj#167, etcd-io/raft#149, CCF#5341",
+              ViolatedProperty.LIVENESS,
+              "Lose and delay messages while entries are replicated.",
+              FlawVisibility.STEPS,
+              FlawVisibility.SERVICE) {
+            @Override
+            public long mayAgreeUpTo(long match, long hint) {
+              return hint;
+            }
+          },
+
+          // Breaks the rule that matchIndex increases only on success (figure 2), so entries are
+          // committed that followers have rejected.
+          new Flaw(
+              "RP11",
+              "A leader counts a rejection as an acknowledgement.",
+              "CCF (NSDI 2025), CCF#2803 and #2835",
+              ViolatedProperty.DURABILITY,
+              "Lose appends, so that followers have gaps and reject later ones.",
+              FlawVisibility.STEPS,
+              FlawVisibility.CLIENTS) {
+            @Override
+            public boolean isAcknowledged(boolean success) {
+              return true;
+            }
+          },
+
+          // Breaks the rule that a leader sends each follower the entry at its nextIndex (§5.3), so
+          // followers never get very large entries.
+          new Flaw(
+              "RP12",
+              "A leader skips an entry that alone is too large for a batch.",
+              "logcabin#160",
+              ViolatedProperty.LOG_MATCHING,
+              "Append a large command and others after it, while a follower lags behind.",
+              FlawVisibility.STEPS,
+              FlawVisibility.CLIENTS) {
+            @Override
+            public long sendsFrom(long nextIndex, boolean tooLarge) {
+              return tooLarge ? nextIndex + 1 : nextIndex;
+            }
+          },
+
+          // Breaks the rule that a leader retries AppendEntries until it succeeds (§5.3), so a
+          // follower never gets entries that the network lost.
+          new Flaw(
+              "RP13",
+              "A leader sends every entry only once; what the network loses stays lost.",
+              "openraft f449b64a",
+              ViolatedProperty.LIVENESS,
+              "Lose 5 to 30 % of the messages.",
+              FlawVisibility.SERVICE) {
+            @Override
+            public boolean retries() {
+              return false;
+            }
+          },
+
+          // Breaks the rule that a follower gets a snapshot whenever the log no longer has its next
+          // entry (§7), so it stays behind until the next write.
+          new Flaw(
+              "RP15",
+              "A leader sends a lagging follower no snapshot while its own log is empty.",
+              "openraft afd6508b, RATIS-2487, MicroRaft d300e13",
+              ViolatedProperty.LIVENESS,
+              "Isolate a follower until the log is compacted, heal, and send no more requests.",
+              FlawVisibility.SERVICE) {
+            @Override
+            public boolean needsSnapshot(long nextIndex, long base, long lastIndex) {
+              return nextIndex <= base && lastIndex > base;
+            }
+          },
+
+          // Breaks the rule that requests with a smaller term are rejected (§5.1), so a deposed
+          // leader overwrites entries of its successor.
+          new Flaw(
+              "RP16",
+              "A follower accepts appends of a deposed leader.",
+              "classic",
+              ViolatedProperty.LOG_MATCHING,
+              "Isolate an old leader with one follower, and delay the old leader's messages.",
+              FlawVisibility.STEPS,
+              FlawVisibility.CLIENTS) {
+            @Override
+            public boolean recognizesLeader(Role role, long leaderTerm, long currentTerm) {
+              return true;
+            }
+          },
+
+          // Breaks the rule that conflicting entries are deleted (figure 2), so they return from
+          // the disk at the next restart.
+          new Flaw(
+              "RP17",
+              "Conflicting entries are deleted in memory, but not on disk.",
+              "openraft 8cd24ba0",
+              ViolatedProperty.LOG_MATCHING,
+              "Let a follower replace entries, then cut its power.",
+              FlawVisibility.STEPS,
+              FlawVisibility.DISKS) {
+            @Override
+            public boolean deletesConflictsOnDisk() {
+              return false;
+            }
+          });
+
+  private ReplicationFlaws() {}
+}

@@ -1,0 +1,123 @@
+package minos.raft.flaw;
+
+import java.util.List;
+import minos.raft.EntryId;
+import minos.raft.Membership;
+
+/** Flaws in snapshots and compaction. */
+final class SnapshotFlaws {
+  static final List<Flaw> ALL =
+      List.of(
+          // Breaks the rule that a snapshot holds the whole state (§7): it lacks the client
+          // sessions, so retries are executed again after a restart.
+          new Flaw(
+              "SN01",
+              "A snapshot does not contain the client sessions, so retries are not recognized.",
+              "dissertation §6.3; d-engine#442",
+              ViolatedProperty.EXACTLY_ONCE,
+              "Install a snapshot, then retry an old command.",
+              FlawVisibility.CLIENTS,
+              FlawVisibility.STEPS) {
+            @Override
+            public boolean snapshotHoldsSessions() {
+              return false;
+            }
+          },
+
+          // Breaks the rule that a snapshot records the term of its last entry (§7): it records the
+          // current term, so the logs no longer match.
+          new Flaw(
+              "SN02",
+              "A snapshot records the current term as the term of its last entry.",
+              "RATIS-1902, redisraft#43, d-engine#442",
+              ViolatedProperty.LOG_MATCHING,
+              "Install a snapshot, then append right after it.",
+              FlawVisibility.STEPS,
+              FlawVisibility.SERVICE) {
+            @Override
+            public EntryId lastIncluded(EntryId lastApplied, long currentTerm) {
+              return new EntryId(currentTerm, lastApplied.index());
+            }
+          },
+
+          // Breaks the rule that the log after an installed snapshot is kept only if it matches the
+          // snapshot's last entry (figure 13), so conflicting entries survive.
+          new Flaw(
+              "SN05",
+              "After installing a snapshot, a server keeps the rest of its log even if it"
+                  + " conflicts.",
+              "openraft 674e78aa",
+              ViolatedProperty.LOG_MATCHING,
+              "Install a snapshot on a follower whose log has diverged, then crash it.",
+              FlawVisibility.STEPS) {
+            @Override
+            public boolean retainsRest(boolean holdsLastIncluded) {
+              return true;
+            }
+          },
+
+          // Breaks the rule that a server loads the configuration of an installed snapshot (figure
+          // 13), so it continues to use old members.
+          new Flaw(
+              "SN07",
+              "After installing a snapshot, a server continues to use its old membership.",
+              "openraft#1808, RATIS-2274",
+              ViolatedProperty.ELECTION_SAFETY,
+              "Change the members, compact the log, and install a snapshot on a server that was"
+                  + " down.",
+              FlawVisibility.STEPS) {
+            @Override
+            public Membership membershipInstalled(Membership ofSnapshot, Membership known) {
+              return known;
+            }
+          },
+
+          // Breaks the rule that the log is removed only once a snapshot is on stable storage (§7),
+          // so a crash in between loses committed entries.
+          new Flaw(
+              "SN09",
+              "A server removes its log as soon as it begins a snapshot.",
+              "sofa-jraft#227, redisraft#654",
+              ViolatedProperty.DURABILITY,
+              "Cut the power while a snapshot is being written.",
+              FlawVisibility.STEPS,
+              FlawVisibility.DISKS) {
+            @Override
+            public boolean mayCompact(boolean snapshotDurable) {
+              return true;
+            }
+          },
+
+          // Breaks the rule that lastApplied never decreases (figure 2): after a restart, entries
+          // that the snapshot contains are applied twice.
+          new Flaw(
+              "SN10",
+              "A restarted server applies its log to a snapshot that already contains it.",
+              "hashicorp/raft#142, #523, braft#121, #414",
+              ViolatedProperty.EXACTLY_ONCE,
+              "Restart a server that has a snapshot and a part of the log before it.",
+              FlawVisibility.CLIENTS,
+              FlawVisibility.DISKS) {
+            @Override
+            public long lastAppliedAtStart(long snapshotIndex, long base) {
+              return base;
+            }
+          },
+
+          // Breaks the rule that requests without an answer are sent again (§5.1), so one lost
+          // chunk keeps a follower from ever getting the snapshot.
+          new Flaw(
+              "SN11",
+              "A leader sends each chunk of a snapshot only once.",
+              "sofa-jraft#605, logcabin#174",
+              ViolatedProperty.LIVENESS,
+              "Lose messages while a snapshot is being sent.",
+              FlawVisibility.SERVICE) {
+            @Override
+            public boolean retriesChunks() {
+              return false;
+            }
+          });
+
+  private SnapshotFlaws() {}
+}

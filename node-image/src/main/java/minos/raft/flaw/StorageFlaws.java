@@ -1,0 +1,167 @@
+package minos.raft.flaw;
+
+import java.util.List;
+
+/** Flaws in writing to the disk and recovering from it. */
+final class StorageFlaws {
+  static final List<Flaw> ALL =
+      List.of(
+          // Breaks the rule that a follower writes entries to disk before it acknowledges them
+          // (figure 2), so a power failure can remove committed entries.
+          new Flaw(
+              "ST01",
+              "A follower acknowledges entries that are not on its disk yet.",
+              "Jepsen on NATS 2.12.1: two minutes between flushes",
+              ViolatedProperty.DURABILITY,
+              "Cut the power of a majority at once: writes without an fsync are lost.",
+              FlawVisibility.STEPS,
+              FlawVisibility.CLIENTS) {
+            @Override
+            public long acknowledgementLeavesAfter(long logWrite) {
+              return 0;
+            }
+          },
+
+          // Breaks the rule that state is on stable storage before a reply (figure 2): nothing is
+          // fsynced, so a power failure loses votes and committed entries.
+          new Flaw(
+              "ST02",
+              "Writes count as durable without an fsync.",
+              "Jepsen on NATS 2.12.1; etcd#14140",
+              ViolatedProperty.DURABILITY,
+              "Cut the power of a majority at once; a kill alone does not show it.",
+              FlawVisibility.STEPS,
+              FlawVisibility.CLIENTS) {
+            @Override
+            public boolean fsyncs() {
+              return false;
+            }
+          },
+
+          // Breaks the rule that a vote is on stable storage before it is sent (figure 2): a server
+          // sends a vote that it failed to write, and can vote again after a restart.
+          new Flaw(
+              "ST03",
+              "A server sends its vote although it could not write it to disk.",
+              "sofa-jraft#1243",
+              ViolatedProperty.ELECTION_SAFETY,
+              "Let the write of a vote fail, and restart the voter in the same term.",
+              FlawVisibility.STEPS) {
+            @Override
+            public boolean stopsWhenVoteIsLost() {
+              return false;
+            }
+          },
+
+          // Breaks the rule that data is on stable storage only after a successful fsync (figure
+          // 2), so acknowledged entries can be lost.
+          new Flaw(
+              "ST04",
+              "A failed fsync counts as successful.",
+              "Rebello et al., ATC 2020; JDRaftKeeper#287",
+              ViolatedProperty.DURABILITY,
+              "Let one fsync fail, and cut the power afterwards.",
+              FlawVisibility.STEPS,
+              FlawVisibility.DISKS) {
+            @Override
+            public boolean stopsWhenFsyncFails() {
+              return false;
+            }
+          },
+
+          // Breaks the rule that a record counts only with the right checksum, so half a write
+          // becomes an entry of the log.
+          new Flaw(
+              "ST05",
+              "A partly written record counts as an entry.",
+              "etcd#6378, #6379 and #14098",
+              ViolatedProperty.STATE_MACHINE_SAFETY,
+              "Cut the power during a write whose sectors are written out of order.",
+              FlawVisibility.STEPS,
+              FlawVisibility.DISKS) {
+            @Override
+            public boolean isRecord(boolean checksumIsRight) {
+              return true;
+            }
+          },
+
+          // Breaks the rule that a server may remove only unfinished writes from the end of its
+          // log, so a damaged record removes the acknowledged entries after it.
+          new Flaw(
+              "ST06",
+              "A damaged record in the middle of the log is taken for its end.",
+              "Pebble#453; camunda#6098; NATS 2.12.1",
+              ViolatedProperty.DURABILITY,
+              "Flip a bit in a committed entry on a minority, and let such a server lead.",
+              FlawVisibility.STEPS,
+              FlawVisibility.CLIENTS,
+              FlawVisibility.DISKS) {
+            @Override
+            public boolean endsBeforeBadRecord(boolean promised) {
+              return true;
+            }
+          },
+
+          // Breaks the rule that the rest of a torn write is removed before the next write, so the
+          // log cannot be read after another crash.
+          new Flaw(
+              "ST07",
+              "The rest of a torn write stays in the log after the next write.",
+              "amelie#17; acoustid#157",
+              ViolatedProperty.DURABILITY,
+              "Cut the power during a write, restart, write something shorter, and restart.",
+              FlawVisibility.DISKS) {
+            @Override
+            public boolean clearsTornWrites() {
+              return false;
+            }
+          },
+
+          // Breaks the rule that a new file needs an fsync of its directory to be on stable storage
+          // (figure 2), so a power failure can remove a whole file of the log.
+          new Flaw(
+              "ST09",
+              "A new log file is used before an fsync of its directory.",
+              "etcd#6368; sofa-jraft#480",
+              ViolatedProperty.DURABILITY,
+              "Cut the power right after the log has continued in a new file.",
+              FlawVisibility.DISKS) {
+            @Override
+            public boolean fsyncsDirectories() {
+              return false;
+            }
+          },
+
+          // Breaks the rule that a server accepts only what it can write to stable storage (figure
+          // 2), so a leader with a full disk blocks all clients.
+          new Flaw(
+              "ST10",
+              "A leader accepts writes although its disk is full, and blocks.",
+              "vault#14372; canonical/raft#314; arcadedb#5345 (Ratis)",
+              ViolatedProperty.LIVENESS,
+              "Fill the leader's disk, and free it later.",
+              FlawVisibility.SERVICE) {
+            @Override
+            public boolean stopsWritesWhenFull() {
+              return false;
+            }
+          },
+
+          // Breaks Raft's assumption that servers keep their persistent state: a server with a
+          // wiped disk still counts as the old one, so committed entries can be lost.
+          new Flaw(
+              "ST12",
+              "A server whose disk was wiped counts as the old one.",
+              "Vanlightly, raft README",
+              ViolatedProperty.DURABILITY,
+              "Delete a server's data, restart it under its name, and let it vote.",
+              FlawVisibility.STEPS,
+              FlawVisibility.CLIENTS) {
+            @Override
+            public boolean isSameServer(long named, long claimed) {
+              return true;
+            }
+          });
+
+  private StorageFlaws() {}
+}
