@@ -185,8 +185,6 @@ class ArchitectureTest {
         .should()
         .notDependOnEachOther()
         .ignoreDependency(resideInAPackage("minos.cli.."), resideInAnyPackage(shared))
-        // A benchmark times what the command does.
-        .ignoreDependency(resideInAPackage("minos.cli.bench"), resideInAPackage("minos.cli.run"))
         .check(code);
     noClasses()
         .that()

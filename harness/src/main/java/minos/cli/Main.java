@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,13 +14,6 @@ import java.util.ServiceConfigurationError;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import minos.cli.bench.BenchCommand;
-import minos.cli.bench.CheckBenchCommand;
-import minos.cli.bench.HarnessBenchCommand;
-import minos.cli.bench.HistoryReadBenchCommand;
-import minos.cli.bench.RouterBenchCommand;
-import minos.cli.bench.ShrinkBenchCommand;
-import minos.cli.bench.SimBenchCommand;
 import minos.cli.check.CheckCommand;
 import minos.cli.ci.CiErrorReport;
 import minos.cli.folder.CleanCommand;
@@ -150,11 +144,7 @@ public final class Main {
             .filter(it -> it.parent().isEmpty())
             .map(it -> it.command(console));
     return CommandOverview.of(
-        Stream.of(
-                commands(console, catalogue).values().stream().map(Supplier::get),
-                Stream.<Object>of(new BenchCommand()),
-                added)
-            .flatMap(some -> some));
+        Stream.concat(commands(console, catalogue).values().stream().map(Supplier::get), added));
   }
 
   /** Creates all commands: those of the harness, and the {@link Subcommand}s of other modules. */
@@ -166,16 +156,6 @@ public final class Main {
         .sectionMap(Map.of("all", help -> overview(console, catalogue)));
     commands(console, catalogue).values().forEach(command -> line.addSubcommand(command.get()));
     line.addSubcommand(new AutoComplete.GenerateCompletion());
-    CommandLine bench = new CommandLine(new BenchCommand());
-    Stream.of(
-            new CheckBenchCommand(console),
-            new HarnessBenchCommand(console),
-            new HistoryReadBenchCommand(console, Main.class),
-            new RouterBenchCommand(console),
-            new SimBenchCommand(console, catalogue),
-            new ShrinkBenchCommand(console, catalogue))
-        .forEach(bench::addSubcommand);
-    line.addSubcommand(bench);
     addSubcommands(line, console, catalogue);
     return configured(line, console);
   }
@@ -238,7 +218,10 @@ public final class Main {
 
   private static void addSubcommands(
       CommandLine line, Console console, InstalledExtensions catalogue) {
-    for (Subcommand contribution : catalogue.subcommands()) {
+    // A jar that adds a benchmark may come before the one that has its parent.
+    List<Subcommand> parentsFirst = new ArrayList<>(catalogue.subcommands());
+    parentsFirst.sort(Comparator.comparing(it -> !it.parent().isEmpty()));
+    for (Subcommand contribution : parentsFirst) {
       String name = contribution.parent();
       CommandLine parent = name.isEmpty() ? line : line.getSubcommands().get(name);
       if (parent == null) {

@@ -56,10 +56,6 @@ class BadInputTest {
           run --runs two | Invalid value for option '--runs'
           run --runs 2 --keep | --keep cannot be used with --runs
           run --time abc | 'abc' is not a duration
-          bench | missing benchmark; use one of check or harness or read or router or sim or shrink or echo
-          bench sim --runs 0 | --runs 0: must be at least 1
-          bench sim --in docker | --in docker: this benchmark runs in the simulation only
-          bench sim --flaw RD02 | unknown flaw of raft-kv 'RD02'
           run --seed 1.5 | Invalid value for option '--seed'
           run --sede 1 | did you mean --seed?
           run --check-budget long | 'long' is not a duration

@@ -72,7 +72,7 @@ public record TestCommandLine(Optional<String> obstacle) {
     return new Given(
         List.of(new Registers()),
         List.of(new Memory(obstacle)),
-        List.of(new Echo(""), new Echo("bench")));
+        List.of(new Echo(""), new Echo("doctor")));
   }
 
   private record Given(

@@ -1,6 +1,6 @@
 /**
- * {@code minos bench raft}: measures the reference store, and etcd for comparison. Read {@link
- * minos.app.bench.SystemComparisonBenchmark} first.
+ * {@code minos bench}: measures the speed of checkers, the harness, the simulation and the
+ * reference store. Read {@link minos.app.bench.BenchCommand} first.
  */
 @NullMarked
 package minos.app.bench;

@@ -1,4 +1,4 @@
-package minos.cli.bench;
+package minos.app.bench;
 
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
             + "program. Measures the time until the first message has passed all programs, "
             + "and how many messages per second Minos relays and logs.",
     mixinStandardHelpOptions = true)
-public final class RouterBenchCommand implements Callable<Integer> {
+final class RouterBenchCommand implements Callable<Integer> {
   /** Messages in flight. */
   private static final int MESSAGES = 2000;
 
@@ -44,7 +44,7 @@ public final class RouterBenchCommand implements Callable<Integer> {
               + " ${DEFAULT-VALUE}).")
   private Duration time = Duration.ZERO;
 
-  public RouterBenchCommand(Console console) {
+  RouterBenchCommand(Console console) {
     this.console = console;
   }
 

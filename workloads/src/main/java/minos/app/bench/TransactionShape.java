@@ -1,4 +1,4 @@
-package minos.cli.bench;
+package minos.app.bench;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package minos.cli.bench;
+package minos.app.bench;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
         "Checks hard histories, generated from one seed, with one thread: the first time in this"
             + " process, and the best of several. Then checks them online.",
     mixinStandardHelpOptions = true)
-public final class CheckBenchCommand implements Callable<Integer> {
+final class CheckBenchCommand implements Callable<Integer> {
   private static final int OPERATIONS_A_KEY = 300;
   private static final int ROUNDS = 5;
   private static final double NANOS_PER_MILLI = 1e6;
@@ -96,7 +96,7 @@ public final class CheckBenchCommand implements Callable<Integer> {
               + " same transactions, in elapsed time.")
   private String ellePath = "";
 
-  public CheckBenchCommand(Console console) {
+  CheckBenchCommand(Console console) {
     this.console = console;
   }
 

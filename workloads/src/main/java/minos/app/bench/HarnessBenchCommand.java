@@ -1,4 +1,4 @@
-package minos.cli.bench;
+package minos.app.bench;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
         "Records operations on a map in memory: the speed of the harness alone, with every line on"
             + " disk.",
     mixinStandardHelpOptions = true)
-public final class HarnessBenchCommand implements Callable<Integer> {
+final class HarnessBenchCommand implements Callable<Integer> {
   private static final int KEYS = 5;
   private static final int CONCURRENCY = 10;
   private static final long SEED = 1;
@@ -54,7 +54,7 @@ public final class HarnessBenchCommand implements Callable<Integer> {
       description = "Number of operations in each round (default: ${DEFAULT-VALUE}).")
   private List<Integer> rounds = List.of();
 
-  public HarnessBenchCommand(Console console) {
+  HarnessBenchCommand(Console console) {
     this.console = console;
   }
 

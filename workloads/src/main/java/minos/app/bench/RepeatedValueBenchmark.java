@@ -1,4 +1,4 @@
-package minos.cli.bench;
+package minos.app.bench;
 
 import java.time.Duration;
 import java.util.ArrayList;

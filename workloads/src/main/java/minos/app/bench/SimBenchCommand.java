@@ -1,4 +1,4 @@
-package minos.cli.bench;
+package minos.app.bench;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -60,7 +60,7 @@ import picocli.CommandLine.Option;
       "254:bad arguments",
       "255:the same seed gave different histories"
     })
-public final class SimBenchCommand implements Callable<Integer> {
+final class SimBenchCommand implements Callable<Integer> {
   private static final long FIRST_SEED = 1;
   private static final double NANOS_PER_MINUTE = 60e9;
 
@@ -92,7 +92,7 @@ public final class SimBenchCommand implements Callable<Integer> {
               + " ${DEFAULT-VALUE}).")
   private int twice;
 
-  public SimBenchCommand(Console console, InstalledExtensions catalogue) {
+  SimBenchCommand(Console console, InstalledExtensions catalogue) {
     this.console = console;
     this.catalogue = catalogue;
   }

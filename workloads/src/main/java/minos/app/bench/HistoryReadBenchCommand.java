@@ -1,4 +1,4 @@
-package minos.cli.bench;
+package minos.app.bench;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -15,6 +15,7 @@ import minos.check.hard.HistoryShape;
 import minos.check.hard.HistoryShape.Kind;
 import minos.cli.Console;
 import minos.cli.ExitCode;
+import minos.cli.Main;
 import minos.history.Columns;
 import minos.history.convert.HistoryConverter;
 import minos.history.convert.JepsenFolderWriter;
@@ -37,7 +38,7 @@ import picocli.CommandLine.Option;
             + " each file several times in turn, and compares the processor time with that of EDN."
             + " Then checks Jepsen's folder in a process of its own.",
     mixinStandardHelpOptions = true)
-public final class HistoryReadBenchCommand implements Callable<Integer> {
+final class HistoryReadBenchCommand implements Callable<Integer> {
   private static final List<String> FILES =
       List.of("history.edn", "history.txt", "jepsen.log", "events.jsonl", "events.csv");
   private static final int ROUNDS = 7;
@@ -46,7 +47,6 @@ public final class HistoryReadBenchCommand implements Callable<Integer> {
   private static final double NANOS_PER_MILLI = 1e6;
 
   private final Console console;
-  private final Class<?> entryPoint;
   private final RealTime clock = new RealTime();
 
   @Option(
@@ -55,11 +55,7 @@ public final class HistoryReadBenchCommand implements Callable<Integer> {
       description = "Number of operations (default: ${DEFAULT-VALUE}).")
   private int ops = 1_000_000;
 
-  /**
-   * @param entryPoint the main class of Minos, to start it in another process
-   */
-  public HistoryReadBenchCommand(Console console, Class<?> entryPoint) {
-    this.entryPoint = entryPoint;
+  HistoryReadBenchCommand(Console console) {
     this.console = console;
   }
 
@@ -146,7 +142,7 @@ public final class HistoryReadBenchCommand implements Callable<Integer> {
             .and(
                 "-cp",
                 System.getProperty("java.class.path"),
-                entryPoint.getName(),
+                Main.class.getName(),
                 "check",
                 folder.toString())
             .start();

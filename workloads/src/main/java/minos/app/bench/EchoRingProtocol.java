@@ -1,4 +1,4 @@
-package minos.cli.bench;
+package minos.app.bench;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;

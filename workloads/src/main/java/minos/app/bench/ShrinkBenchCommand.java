@@ -1,4 +1,4 @@
-package minos.cli.bench;
+package minos.app.bench;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
       "254:bad arguments",
       "255:Minos itself failed"
     })
-public final class ShrinkBenchCommand implements Callable<Integer> {
+final class ShrinkBenchCommand implements Callable<Integer> {
   private static final int OPERATIONS_MAX = 10;
   private static final int FAULTS_MAX = 5;
   private static final List<String> FAULTS =
@@ -90,7 +90,7 @@ public final class ShrinkBenchCommand implements Callable<Integer> {
       description = "Real time limit for shrinking one run (default: ${DEFAULT-VALUE}).")
   private Duration budget = Duration.ZERO;
 
-  public ShrinkBenchCommand(Console console, InstalledExtensions catalogue) {
+  ShrinkBenchCommand(Console console, InstalledExtensions catalogue) {
     this.console = console;
     this.catalogue = catalogue;
   }

@@ -1,0 +1,50 @@
+package minos.app.bench;
+
+import java.util.stream.Stream;
+import minos.cli.Console;
+import minos.cli.InstalledExtensions;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+
+/** {@code minos bench}: only has subcommands. */
+@Command(
+    name = "bench",
+    header = "Measure the speed of Minos on this machine.",
+    description = "",
+    synopsisSubcommandLabel = "WHAT",
+    mixinStandardHelpOptions = true)
+final class BenchCommand implements Runnable {
+  private final Console console;
+
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  private CommandSpec spec;
+
+  BenchCommand(Console console) {
+    this.console = console;
+  }
+
+  /** Not in the constructor, since {@code minos --help} creates this command without picocli. */
+  @CommandLine.Spec
+  void addBenchmarks(CommandSpec command) {
+    spec = command;
+    InstalledExtensions catalogue = InstalledExtensions.installed();
+    Stream.of(
+            new CheckBenchCommand(console),
+            new HarnessBenchCommand(console),
+            new HistoryReadBenchCommand(console),
+            new RouterBenchCommand(console),
+            new SimBenchCommand(console, catalogue),
+            new ShrinkBenchCommand(console, catalogue),
+            new RaftBenchCommand(console))
+        .forEach(benchmark -> command.addSubcommand(null, new CommandLine(benchmark)));
+  }
+
+  @Override
+  public void run() {
+    throw new ParameterException(
+        spec.commandLine(),
+        "missing benchmark; use one of " + String.join(" or ", spec.subcommands().keySet()));
+  }
+}
