@@ -59,13 +59,11 @@ class DescribedStoreSystemTest {
     assertEquals(List.of(), run.result().servers().deaths());
   }
 
-  /** A busy machine performs few operations in the two seconds of a run, so it may need another. */
+  /** Alone, since a busy machine may perform no write in the two seconds of a run. */
   @Test
+  @Tag("alone")
   void that_is_wrong_as_several_is_found_wrong_and_its_servers_are_cut_apart() throws Exception {
     ProgramRun run = run(STORE, 3, "partition-all");
-    for (int again = 0; again < 4 && run.verdict().validity() == Validity.VALID; again++) {
-      run = run(STORE, 3, "partition-all");
-    }
 
     assertEquals(Validity.INVALID, run.verdict().validity(), run.verdict().toString());
     assertTrue(run.result().faults().getFirst().proven(), run.result().toString());
