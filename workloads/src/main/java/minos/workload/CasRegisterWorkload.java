@@ -1,8 +1,6 @@
 package minos.workload;
 
 import java.util.List;
-import minos.check.Checker;
-import minos.check.linear.Linearizability;
 import minos.generate.Generator.Invocation;
 import minos.generate.Seed;
 import minos.model.CasRegister;
@@ -14,18 +12,15 @@ import minos.model.CasRegister;
  * is lost, applied twice, or applied after it was reported as failed. One change in eight is a
  * plain write: it starts a new chain after a compare-and-set of unknown outcome.
  */
-public final class CasRegisterWorkload implements ObjectWorkload {
+public final class CasRegisterWorkload extends ObjectWorkload {
   /** One in this many changes is a plain write. */
   private static final int WRITES_ONE_IN = 8;
 
-  @Override
-  public String name() {
-    return "cas-register";
-  }
-
-  @Override
-  public String summary() {
-    return "reads and compare-and-sets of a few registers, each based on the last value";
+  public CasRegisterWorkload() {
+    super(
+        "cas-register",
+        "reads and compare-and-sets of a few registers, each based on the last value",
+        new CasRegister());
   }
 
   @Override
@@ -38,10 +33,5 @@ public final class CasRegisterWorkload implements ObjectWorkload {
     return latest == 0 || seed.child("write").below(WRITES_ONE_IN) == 0
         ? new Invocation("write", key, fresh)
         : new Invocation("cas", key, List.of(latest, fresh));
-  }
-
-  @Override
-  public Checker checker(Options options) {
-    return new Linearizability(new CasRegister());
   }
 }

@@ -1,24 +1,16 @@
 package minos.workload;
 
 import java.util.Map;
-import minos.check.Checker;
-import minos.check.linear.Linearizability;
 import minos.generate.Generator.Invocation;
 import minos.generate.Seed;
 import minos.model.Counter;
 
 /** Clients increment and read a few counters; finds lost and duplicate increments. */
-public final class CounterWorkload implements ObjectWorkload {
+public final class CounterWorkload extends ObjectWorkload {
   private static final Map<String, Object> COUNTER = Map.of("object", "counter");
 
-  @Override
-  public String name() {
-    return "counter";
-  }
-
-  @Override
-  public String summary() {
-    return "increments and reads of a few counters";
+  public CounterWorkload() {
+    super("counter", "increments and reads of a few counters", new Counter());
   }
 
   @Override
@@ -29,10 +21,5 @@ public final class CounterWorkload implements ObjectWorkload {
   @Override
   public Invocation change(long key, long fresh, long latest, Seed seed) {
     return new Invocation("add", key, 1L, COUNTER);
-  }
-
-  @Override
-  public Checker checker(Options options) {
-    return new Linearizability(new Counter());
   }
 }

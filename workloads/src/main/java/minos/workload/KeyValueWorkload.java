@@ -1,22 +1,14 @@
 package minos.workload;
 
 import java.util.List;
-import minos.check.Checker;
-import minos.check.linear.Linearizability;
 import minos.generate.Generator.Invocation;
 import minos.generate.Seed;
 import minos.model.KeyValue;
 
 /** Clients get, put, delete and compare-and-set several keys; finds deleted keys that reappear. */
-public final class KeyValueWorkload implements ObjectWorkload {
-  @Override
-  public String name() {
-    return "key-value";
-  }
-
-  @Override
-  public String summary() {
-    return "gets, puts, deletes and compare-and-sets of several keys";
+public final class KeyValueWorkload extends ObjectWorkload {
+  public KeyValueWorkload() {
+    super("key-value", "gets, puts, deletes and compare-and-sets of several keys", new KeyValue());
   }
 
   @Override
@@ -34,10 +26,5 @@ public final class KeyValueWorkload implements ObjectWorkload {
     return seed.child("delete").flip()
         ? new Invocation("delete", key, null)
         : new Invocation("cas", key, List.of(latest, fresh));
-  }
-
-  @Override
-  public Checker checker(Options options) {
-    return new Linearizability(new KeyValue());
   }
 }

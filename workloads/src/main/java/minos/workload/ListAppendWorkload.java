@@ -1,8 +1,6 @@
 package minos.workload;
 
 import java.util.Map;
-import minos.check.Checker;
-import minos.check.linear.Linearizability;
 import minos.generate.Generator.Invocation;
 import minos.generate.Seed;
 import minos.model.ListAppend;
@@ -11,17 +9,11 @@ import minos.model.ListAppend;
  * Clients append unique values to a few lists, and read whole lists. Every later read shows a lost,
  * duplicate or reordered append.
  */
-public final class ListAppendWorkload implements ObjectWorkload {
+public final class ListAppendWorkload extends ObjectWorkload {
   private static final Map<String, Object> LIST = Map.of("object", "list");
 
-  @Override
-  public String name() {
-    return "list-append";
-  }
-
-  @Override
-  public String summary() {
-    return "appends to a few lists, and reads of whole lists";
+  public ListAppendWorkload() {
+    super("list-append", "appends to a few lists, and reads of whole lists", new ListAppend());
   }
 
   @Override
@@ -37,10 +29,5 @@ public final class ListAppendWorkload implements ObjectWorkload {
   @Override
   public boolean grows() {
     return true;
-  }
-
-  @Override
-  public Checker checker(Options options) {
-    return new Linearizability(new ListAppend());
   }
 }

@@ -6,23 +6,16 @@ import minos.check.linear.Linearizability;
 import minos.generate.Generator;
 import minos.generate.Generators;
 import minos.model.FencedLock;
-import minos.run.Workload;
 
 /**
  * Clients acquire, release and read a few locks; checks that a lock has at most one holder and that
  * its fencing tokens grow.
  */
-public final class LockWorkload implements Workload {
+public final class LockWorkload extends NamedWorkload {
   private static final double READS = 0.3;
 
-  @Override
-  public String name() {
-    return "lock";
-  }
-
-  @Override
-  public String summary() {
-    return "a few locks with fencing tokens: acquire, release, read";
+  public LockWorkload() {
+    super("lock", "a few locks with fencing tokens: acquire, release, read");
   }
 
   @Override

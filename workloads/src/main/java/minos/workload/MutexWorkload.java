@@ -7,24 +7,17 @@ import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.model.Mutex;
-import minos.run.Workload;
 
 /** Clients acquire and release a few locks; checks that a lock has at most one holder. */
-public final class MutexWorkload implements Workload {
+public final class MutexWorkload extends NamedWorkload {
   /**
    * Added to the number of a lock to get one that was never used; greater than the number of locks
    * in any run.
    */
   private static final long UNUSED = 1_000_000;
 
-  @Override
-  public String name() {
-    return "mutex";
-  }
-
-  @Override
-  public String summary() {
-    return "a few locks without tokens: acquire, release";
+  public MutexWorkload() {
+    super("mutex", "a few locks without tokens: acquire, release");
   }
 
   @Override

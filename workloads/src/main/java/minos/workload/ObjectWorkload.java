@@ -3,29 +3,41 @@ package minos.workload;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import minos.check.Checker;
+import minos.check.linear.Linearizability;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Seed;
-import minos.run.Workload;
+import minos.model.Model;
 import minos.run.WorkloadSettings;
 
 /** A workload on a few objects of one kind: see {@link ObjectOperationGenerator}. */
-public interface ObjectWorkload extends Workload {
-  Invocation read(long key);
+public abstract class ObjectWorkload extends NamedWorkload {
+  private final Model<?> model;
+
+  /**
+   * @param model by which each object must be linearizable
+   */
+  ObjectWorkload(String name, String summary, Model<?> model) {
+    super(name, summary);
+    this.model = model;
+  }
+
+  abstract Invocation read(long key);
 
   /**
    * @param fresh an unused value
    * @param latest value of the last requested change; 0 if there is none
    */
-  Invocation change(long key, long fresh, long latest, Seed seed);
+  abstract Invocation change(long key, long fresh, long latest, Seed seed);
 
   /** Whether the object keeps every value, so that reads take longer and longer. */
-  default boolean grows() {
+  boolean grows() {
     return false;
   }
 
   @Override
-  default Map<String, String> settings() {
+  public Map<String, String> settings() {
     Map<String, String> settings =
         new TreeMap<>(
             Map.of(
@@ -52,7 +64,7 @@ public interface ObjectWorkload extends Workload {
   }
 
   @Override
-  default Generator generator(Options options) {
+  public Generator generator(Options options) {
     Generator operations = ObjectOperationGenerator.of(options, this);
     boolean unusedChoice = options.settings().readsFromAll(); // rejects other values
     OptionalInt unusedReads = options.settings().readsPerNode();
@@ -61,7 +73,12 @@ public interface ObjectWorkload extends Workload {
   }
 
   @Override
-  default Generator finalGenerator(Options options) {
+  public Generator finalGenerator(Options options) {
     return ObjectOperationGenerator.finalReads(options, this);
+  }
+
+  @Override
+  public Checker checker(Options options) {
+    return new Linearizability(model);
   }
 }

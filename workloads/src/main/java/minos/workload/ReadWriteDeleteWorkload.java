@@ -1,24 +1,19 @@
 package minos.workload;
 
-import minos.check.Checker;
-import minos.check.linear.Linearizability;
 import minos.generate.Generator.Invocation;
 import minos.generate.Seed;
 import minos.model.KeyValue;
 
 /** Clients get, put and delete several keys; for stores without compare-and-set. */
-public final class ReadWriteDeleteWorkload implements ObjectWorkload {
+public final class ReadWriteDeleteWorkload extends ObjectWorkload {
   /** One in this many changes is a delete. */
   private static final int DELETES_ONE_IN = 4;
 
-  @Override
-  public String name() {
-    return "read-write-delete";
-  }
-
-  @Override
-  public String summary() {
-    return "gets, puts and deletes of several keys, without compare-and-set";
+  public ReadWriteDeleteWorkload() {
+    super(
+        "read-write-delete",
+        "gets, puts and deletes of several keys, without compare-and-set",
+        new KeyValue());
   }
 
   @Override
@@ -31,10 +26,5 @@ public final class ReadWriteDeleteWorkload implements ObjectWorkload {
     return latest != 0 && seed.child("delete").below(DELETES_ONE_IN) == 0
         ? new Invocation("delete", key, null)
         : new Invocation("put", key, fresh);
-  }
-
-  @Override
-  public Checker checker(Options options) {
-    return new Linearizability(new KeyValue());
   }
 }

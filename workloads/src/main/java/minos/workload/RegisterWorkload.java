@@ -1,8 +1,6 @@
 package minos.workload;
 
 import java.util.List;
-import minos.check.Checker;
-import minos.check.linear.Linearizability;
 import minos.generate.Generator.Invocation;
 import minos.generate.Seed;
 import minos.model.CasRegister;
@@ -11,15 +9,15 @@ import minos.model.CasRegister;
  * Clients read, write and compare-and-set a few registers; half of the updates are
  * compare-and-sets.
  */
-public class RegisterWorkload implements ObjectWorkload {
-  @Override
-  public String name() {
-    return "register";
+public class RegisterWorkload extends ObjectWorkload {
+  public RegisterWorkload() {
+    this("register", "");
   }
 
-  @Override
-  public String summary() {
-    return "reads, writes and compare-and-sets of a few registers";
+  /** The same workload under another name, with a remark after its summary. */
+  protected RegisterWorkload(String name, String remark) {
+    super(
+        name, "reads, writes and compare-and-sets of a few registers" + remark, new CasRegister());
   }
 
   @Override
@@ -32,10 +30,5 @@ public class RegisterWorkload implements ObjectWorkload {
     return seed.child("cas").flip() && latest != 0
         ? new Invocation("cas", key, List.of(latest, fresh))
         : new Invocation("write", key, fresh);
-  }
-
-  @Override
-  public Checker checker(Options options) {
-    return new Linearizability(new CasRegister());
   }
 }

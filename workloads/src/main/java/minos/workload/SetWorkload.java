@@ -1,8 +1,6 @@
 package minos.workload;
 
 import java.util.Map;
-import minos.check.Checker;
-import minos.check.linear.Linearizability;
 import minos.generate.Generator.Invocation;
 import minos.generate.Seed;
 import minos.model.GrowOnlySet;
@@ -11,17 +9,11 @@ import minos.model.GrowOnlySet;
  * Clients add unique elements to a few sets, and read whole sets. Every later read shows a lost
  * element.
  */
-public final class SetWorkload implements ObjectWorkload {
+public final class SetWorkload extends ObjectWorkload {
   private static final Map<String, Object> SET = Map.of("object", "set");
 
-  @Override
-  public String name() {
-    return "set";
-  }
-
-  @Override
-  public String summary() {
-    return "adds to a few sets, and reads of whole sets";
+  public SetWorkload() {
+    super("set", "adds to a few sets, and reads of whole sets", new GrowOnlySet());
   }
 
   @Override
@@ -37,10 +29,5 @@ public final class SetWorkload implements ObjectWorkload {
   @Override
   public boolean grows() {
     return true;
-  }
-
-  @Override
-  public Checker checker(Options options) {
-    return new Linearizability(new GrowOnlySet());
   }
 }

@@ -5,19 +5,25 @@ import minos.check.Checker;
 import minos.check.anomaly.Isolation;
 import minos.check.anomaly.checker.IsolationChecker;
 import minos.generate.Generator;
-import minos.run.Workload;
 import minos.run.WorkloadSettings;
 import minos.text.ClosestMatch;
 
 /** A workload of transactions, checked for an isolation level. */
-interface TransactionWorkload extends Workload {
-  String CONSISTENCY = "consistency";
+abstract class TransactionWorkload extends NamedWorkload {
+  private static final String CONSISTENCY = "consistency";
 
-  /** The name of the steps that write, such as {@code append}. */
-  String write();
+  private final String write;
+
+  /**
+   * @param write the name of the steps that write, such as {@code append}
+   */
+  TransactionWorkload(String name, String summary, String write) {
+    super(name, summary);
+    this.write = write;
+  }
 
   @Override
-  default Map<String, String> settings() {
+  public Map<String, String> settings() {
     return Map.of(
         CONSISTENCY,
         "consistency model of transactions, as in check --consistency (default:"
@@ -31,17 +37,17 @@ interface TransactionWorkload extends Workload {
   }
 
   @Override
-  default Generator generator(Options options) {
-    return TransactionGenerator.of(options, write());
+  public Generator generator(Options options) {
+    return TransactionGenerator.of(options, write);
   }
 
   @Override
-  default Generator finalGenerator(Options options) {
-    return TransactionGenerator.finalRead(options, write());
+  public Generator finalGenerator(Options options) {
+    return TransactionGenerator.finalRead(options, write);
   }
 
   @Override
-  default Checker checker(Options options) {
+  public Checker checker(Options options) {
     return new IsolationChecker(
         options
             .settings()

@@ -7,15 +7,9 @@ import minos.generate.Generator;
  * Maelstrom's workload broadcast: clients send messages to single nodes, and each message must
  * reach all nodes.
  */
-public final class BroadcastWorkload implements GossipWorkload {
-  @Override
-  public String name() {
-    return "broadcast";
-  }
-
-  @Override
-  public String summary() {
-    return "messages sent to one node must reach all nodes (Maelstrom)";
+public final class BroadcastWorkload extends GossipWorkload {
+  public BroadcastWorkload() {
+    super("broadcast", "messages sent to one node must reach all nodes (Maelstrom)", "broadcast");
   }
 
   @Override
@@ -30,11 +24,6 @@ public final class BroadcastWorkload implements GossipWorkload {
   public Generator generator(Options options) {
     BroadcastTopology unused =
         BroadcastTopology.named(options.settings().text(BroadcastTopology.SETTING));
-    return GossipWorkload.super.generator(options);
-  }
-
-  @Override
-  public String f() {
-    return "broadcast";
+    return super.generator(options);
   }
 }

@@ -6,20 +6,14 @@ import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.generate.Seed;
-import minos.run.Workload;
+import minos.workload.NamedWorkload;
 
 /** Maelstrom's workload echo: a node must return each payload unchanged. */
-public final class EchoWorkload implements Workload {
+public final class EchoWorkload extends NamedWorkload {
   private static final int PAYLOADS = 128;
 
-  @Override
-  public String name() {
-    return "echo";
-  }
-
-  @Override
-  public String summary() {
-    return "payloads that a node must return unchanged (Maelstrom)";
+  public EchoWorkload() {
+    super("echo", "payloads that a node must return unchanged (Maelstrom)");
   }
 
   @Override

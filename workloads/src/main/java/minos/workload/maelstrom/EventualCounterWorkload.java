@@ -7,15 +7,19 @@ import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.generate.Seed;
-import minos.run.Workload;
+import minos.workload.NamedWorkload;
 
 /** A workload on an eventually consistent counter. */
-interface EventualCounterWorkload extends Workload {
+abstract class EventualCounterWorkload extends NamedWorkload {
+  EventualCounterWorkload(String name, String summary) {
+    super(name, summary);
+  }
+
   /** Draws the next number to add. */
-  long change(Seed seed);
+  abstract long change(Seed seed);
 
   @Override
-  default Generator generator(Options options) {
+  public Generator generator(Options options) {
     return Generators.draw(
         new Seed(options.seed()),
         (number, seed) ->
@@ -25,17 +29,17 @@ interface EventualCounterWorkload extends Workload {
   }
 
   @Override
-  default Generator finalGenerator(Options options) {
+  public Generator finalGenerator(Options options) {
     return FinalOperations.readAll();
   }
 
   @Override
-  default Duration pauseBeforeFinalReads() {
+  public Duration pauseBeforeFinalReads() {
     return FinalOperations.PAUSE;
   }
 
   @Override
-  default Checker checker(Options options) {
+  public Checker checker(Options options) {
     return AggregateChecks.named("eventual-counter").orElseThrow();
   }
 }

@@ -3,17 +3,11 @@ package minos.workload.maelstrom;
 import minos.generate.Seed;
 
 /** Maelstrom's workload g-counter: an eventually consistent counter that only grows. */
-public final class GCounterWorkload implements EventualCounterWorkload {
+public final class GCounterWorkload extends EventualCounterWorkload {
   private static final int BELOW = 5;
 
-  @Override
-  public String name() {
-    return "g-counter";
-  }
-
-  @Override
-  public String summary() {
-    return "an eventually consistent counter that only grows (Maelstrom)";
+  public GCounterWorkload() {
+    super("g-counter", "an eventually consistent counter that only grows (Maelstrom)");
   }
 
   @Override

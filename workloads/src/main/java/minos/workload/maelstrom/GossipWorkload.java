@@ -7,41 +7,48 @@ import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.generate.Seed;
-import minos.run.Workload;
+import minos.workload.NamedWorkload;
 
 /** A workload that sends values to single nodes; the nodes must forward them to all others. */
-interface GossipWorkload extends Workload {
+abstract class GossipWorkload extends NamedWorkload {
   /**
    * Up to this number of operations, half of them are reads. Later fewer are, since each returns
    * all values.
    */
-  double FREQUENT_READS = 5000;
+  private static final double FREQUENT_READS = 5000;
 
-  /** The name of the operation that sends a value, such as {@code broadcast}. */
-  String f();
+  private final String f;
+
+  /**
+   * @param f the name of the operation that sends a value, such as {@code broadcast}
+   */
+  GossipWorkload(String name, String summary, String f) {
+    super(name, summary);
+    this.f = f;
+  }
 
   @Override
-  default Generator generator(Options options) {
+  public Generator generator(Options options) {
     return Generators.draw(
         new Seed(options.seed()),
         (number, seed) ->
             seed.uniform() < 0.5 / Math.max(1, number / FREQUENT_READS)
                 ? new Invocation("read", null, null)
-                : new Invocation(f(), null, number));
+                : new Invocation(f, null, number));
   }
 
   @Override
-  default Generator finalGenerator(Options options) {
+  public Generator finalGenerator(Options options) {
     return FinalOperations.readAll();
   }
 
   @Override
-  default Duration pauseBeforeFinalReads() {
+  public Duration pauseBeforeFinalReads() {
     return FinalOperations.PAUSE;
   }
 
   @Override
-  default Checker checker(Options options) {
+  public Checker checker(Options options) {
     return AggregateChecks.named("broadcast").orElseThrow();
   }
 }

@@ -8,21 +8,15 @@ import minos.check.Checker;
 import minos.check.aggregate.AggregateChecks;
 import minos.generate.Generator;
 import minos.generate.Seed;
-import minos.run.Workload;
+import minos.workload.NamedWorkload;
 import minos.workload.TransactionGenerator;
 
 /** Maelstrom's workload kafka: append-only logs that clients read from an offset. */
-public final class KafkaWorkload implements Workload {
+public final class KafkaWorkload extends NamedWorkload {
   private static final String APPEND = "append";
 
-  @Override
-  public String name() {
-    return "kafka";
-  }
-
-  @Override
-  public String summary() {
-    return "append-only logs that clients read from an offset (Maelstrom)";
+  public KafkaWorkload() {
+    super("kafka", "append-only logs that clients read from an offset (Maelstrom)");
   }
 
   @Override

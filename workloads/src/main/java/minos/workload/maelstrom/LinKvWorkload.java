@@ -4,13 +4,7 @@ import minos.workload.RegisterWorkload;
 
 /** Maelstrom's workload lin-kv, which is the same as {@link RegisterWorkload}. */
 public final class LinKvWorkload extends RegisterWorkload {
-  @Override
-  public String name() {
-    return "lin-kv";
-  }
-
-  @Override
-  public String summary() {
-    return super.summary() + " (Maelstrom)";
+  public LinKvWorkload() {
+    super("lin-kv", " (Maelstrom)");
   }
 }

@@ -5,20 +5,14 @@ import minos.check.aggregate.AggregateChecks;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
-import minos.run.Workload;
+import minos.workload.NamedWorkload;
 
 /** Maelstrom's workload unique-ids: nodes generate ids, which must all be different. */
-public final class UniqueIdsWorkload implements Workload {
+public final class UniqueIdsWorkload extends NamedWorkload {
   private static final Invocation GENERATE = new Invocation("generate", null, null);
 
-  @Override
-  public String name() {
-    return "unique-ids";
-  }
-
-  @Override
-  public String summary() {
-    return "ids that nodes generate must be unique (Maelstrom)";
+  public UniqueIdsWorkload() {
+    super("unique-ids", "ids that nodes generate must be unique (Maelstrom)");
   }
 
   @Override

@@ -9,20 +9,14 @@ import minos.generate.Generator.Context;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generator.Next;
 import minos.generate.Generators;
-import minos.run.Workload;
+import minos.workload.NamedWorkload;
 
 /** Two transactions at once each insert a row for a key if they find none. */
-public final class AdyaG2Workload implements Workload {
+public final class AdyaG2Workload extends NamedWorkload {
   private static final Map<String, Object> ROWS = Map.of("object", "rows");
 
-  @Override
-  public String name() {
-    return "adya-g2";
-  }
-
-  @Override
-  public String summary() {
-    return "of two inserts that each look for the other's row, at most one succeeds";
+  public AdyaG2Workload() {
+    super("adya-g2", "of two inserts that each look for the other's row, at most one succeeds");
   }
 
   @Override

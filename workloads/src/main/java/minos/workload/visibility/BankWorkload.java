@@ -8,10 +8,10 @@ import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.generate.Seed;
-import minos.run.Workload;
+import minos.workload.NamedWorkload;
 
 /** Transfers between accounts that begin at 0, and reads of all balances. */
-public final class BankWorkload implements Workload {
+public final class BankWorkload extends NamedWorkload {
   private static final Map<String, Object> BANK = Map.of("object", "bank");
   private static final Invocation READ = new Invocation("read", null, null, BANK);
 
@@ -20,14 +20,8 @@ public final class BankWorkload implements Workload {
 
   private static final int AMOUNT_MAX = 5;
 
-  @Override
-  public String name() {
-    return "bank";
-  }
-
-  @Override
-  public String summary() {
-    return "transfers between accounts keep the total, and none is lost";
+  public BankWorkload() {
+    super("bank", "transfers between accounts keep the total, and none is lost");
   }
 
   @Override

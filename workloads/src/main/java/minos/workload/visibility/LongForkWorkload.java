@@ -13,25 +13,19 @@ import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.generate.Seed;
-import minos.run.Workload;
+import minos.workload.NamedWorkload;
 
 /**
  * Each key of a small group is written once, by a transaction of its own, while others read the
  * whole group.
  */
-public final class LongForkWorkload implements Workload {
+public final class LongForkWorkload extends NamedWorkload {
   private static final Map<String, Object> REGISTER = Map.of("object", "register");
   private static final int KEYS_PER_GROUP = 3;
   private static final int OPERATIONS_PER_GROUP = 9;
 
-  @Override
-  public String name() {
-    return "long-fork";
-  }
-
-  @Override
-  public String summary() {
-    return "no two transactions see two writes in opposite orders";
+  public LongForkWorkload() {
+    super("long-fork", "no two transactions see two writes in opposite orders");
   }
 
   @Override

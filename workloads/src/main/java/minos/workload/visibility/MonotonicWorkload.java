@@ -9,20 +9,14 @@ import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.generate.Seed;
-import minos.run.Workload;
+import minos.workload.NamedWorkload;
 
 /** Increments of single counters, and reads of all of them. */
-public final class MonotonicWorkload implements Workload {
+public final class MonotonicWorkload extends NamedWorkload {
   private static final Map<String, Object> MONOTONIC = Map.of("object", "monotonic");
 
-  @Override
-  public String name() {
-    return "monotonic";
-  }
-
-  @Override
-  public String summary() {
-    return "counters that only rise are never seen to fall";
+  public MonotonicWorkload() {
+    super("monotonic", "counters that only rise are never seen to fall");
   }
 
   @Override

@@ -9,23 +9,18 @@ import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.generate.Seed;
-import minos.run.Workload;
+import minos.workload.NamedWorkload;
 
 /** Writes of values that never repeat, and clients that watch all keys. */
-public final class WatchWorkload implements Workload {
+public final class WatchWorkload extends NamedWorkload {
   private static final Map<String, Object> WATCHED = Map.of("object", "watched");
 
   /** Several clients ask for all changes in the end, since the server of one may lag behind. */
   private static final int FINAL_WATCHES = 3;
 
-  @Override
-  public String name() {
-    return "watch";
-  }
-
-  @Override
-  public String summary() {
-    return "every change arrives at each watch, once and in order, also after reconnecting";
+  public WatchWorkload() {
+    super(
+        "watch", "every change arrives at each watch, once and in order, also after reconnecting");
   }
 
   @Override
