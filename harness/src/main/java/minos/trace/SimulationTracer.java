@@ -8,7 +8,6 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.Traced;
 import minos.history.Op;
-import minos.run.RunResult;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.run.loop.RunAbortedException;
@@ -39,17 +38,16 @@ public final class SimulationTracer {
       throws ClusterFailed {
     List<Traced> events = new ArrayList<>();
     try {
-      RunResult unused =
-          SimulatedRun.perform(
-              test,
-              workload,
-              system,
-              this::compare,
-              event -> {
-                if (window.keeps(event)) {
-                  events.add(event);
-                }
-              });
+      SimulatedRun.perform(
+          test,
+          workload,
+          system,
+          this::compare,
+          event -> {
+            if (window.keeps(event)) {
+              events.add(event);
+            }
+          });
       differs = lines != recorded.size();
     } catch (RunAbortedException e) {
       // The rest of the run is of no use.

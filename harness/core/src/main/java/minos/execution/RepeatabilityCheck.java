@@ -8,7 +8,6 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.Traced;
 import minos.history.History;
 import minos.history.Op;
-import minos.run.RunResult;
 import minos.run.RunnableTest;
 import minos.run.loop.SimulatedRun;
 
@@ -100,8 +99,7 @@ record RepeatabilityCheck(RunnableTest run) {
 
   private void perform(Consumer<Op> history, Consumer<Traced> viewer) {
     try {
-      RunResult unused =
-          SimulatedRun.perform(run.test(), run.workload(), run.system(), history, viewer);
+      SimulatedRun.perform(run.test(), run.workload(), run.system(), history, viewer);
     } catch (ClusterFailed | RuntimeException e) {
       // The history ends here; if that of the other run does not, they differ.
     }

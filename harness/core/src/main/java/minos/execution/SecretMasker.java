@@ -105,7 +105,7 @@ record SecretMasker(Secrets secrets) {
   }
 
   private void maskLog(Path log) throws IOException {
-    boolean unused = log.toFile().setWritable(true);
+    log.toFile().setWritable(true);
     try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "rw")) {
       byte[] bytes = new byte[CHUNK];
       for (long from = 0; from < file.length(); from += CHUNK - OVERLAP) {

@@ -97,7 +97,7 @@ public final class FlakyRunShrinker<R> {
         failures.removeLast();
       }
     }
-    boolean unused = repeat(smallest, REPEATS - repeats);
+    repeat(smallest, REPEATS - repeats);
     return new Result<>(smallest, repeats, failedRepeats, runs.finished(), isComplete);
   }
 

@@ -57,7 +57,7 @@ final class StoreOverrideOptions {
     BadArguments.unless(
         isOtherSystem || !given.has(RunOptions.PROGRAM),
         "--program needs the system that runs it; add --system exec, maelstrom or cs3700");
-    List<String> unused = HostsOption.all(given);
+    HostsOption.all(given);
     given = given.world().isPresent() ? given.with(RunOptions.IN, given.world().get()) : given;
     if (!isOtherSystem) {
       return new StoreOverride(

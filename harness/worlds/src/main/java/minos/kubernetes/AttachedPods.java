@@ -120,14 +120,13 @@ final class AttachedPods implements PodSource {
           .withObject("spec")
           .withArray("ephemeralContainers")
           .add(PodManifests.tools(tools, Pods.toolsImage()));
-      String unused =
-          kubectl.run(
-              changed.toString(),
-              "replace",
-              "--raw",
-              "/api/v1/namespaces/%s/pods/%s/ephemeralcontainers"
-                  .formatted(kubectl.namespace(), pod.name()),
-              "--filename=-");
+      kubectl.run(
+          changed.toString(),
+          "replace",
+          "--raw",
+          "/api/v1/namespaces/%s/pods/%s/ephemeralcontainers"
+              .formatted(kubectl.namespace(), pod.name()),
+          "--filename=-");
       taken.add(pod.uid());
     }
     // A packet for a service leaves a pod with the address of that service.

@@ -27,7 +27,7 @@ public record Kubectl(String context, String namespace) {
       return Optional.of("there is no kubectl on the PATH; install it");
     }
     try {
-      String unused = new Kubectl("", "").run("", "get", "--raw", "/version");
+      new Kubectl("", "").run("", "get", "--raw", "/version");
       return Optional.empty();
     } catch (FaultNotInjected e) {
       return Optional.of(e.getMessage() + "; choose a cluster with kubectl config use-context");

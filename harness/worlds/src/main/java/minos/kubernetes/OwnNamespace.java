@@ -24,35 +24,30 @@ public record OwnNamespace(Kubectl kubectl) implements AutoCloseable {
   /** Network faults need the capability NET_ADMIN, which only the level "privileged" allows. */
   public static OwnNamespace create(Kubectl cluster) throws FaultNotInjected {
     String name = "minos-" + UniqueNumber.next();
-    String unused =
-        cluster.create(
-            List.of(
+    cluster.create(
+        List.of(
+            Map.of(
+                "apiVersion",
+                "v1",
+                "kind",
+                "Namespace",
+                "metadata",
                 Map.of(
-                    "apiVersion",
-                    "v1",
-                    "kind",
-                    "Namespace",
-                    "metadata",
-                    Map.of(
-                        "name",
-                        name,
-                        "labels",
-                        Map.of(
-                            MANAGED_BY,
-                            "minos",
-                            "pod-security.kubernetes.io/enforce",
-                            "privileged"),
-                        "annotations",
-                        Map.of(OWNER, OwnerProcess.self().label()),
-                        "ownerReferences",
-                        owners(System.getenv().getOrDefault(PARENT_VARIABLE, "")))),
-                Map.of(
-                    "apiVersion",
-                    "v1",
-                    "kind",
-                    "ServiceAccount",
-                    "metadata",
-                    Map.of("name", ACCOUNT, "namespace", name))));
+                    "name",
+                    name,
+                    "labels",
+                    Map.of(MANAGED_BY, "minos", "pod-security.kubernetes.io/enforce", "privileged"),
+                    "annotations",
+                    Map.of(OWNER, OwnerProcess.self().label()),
+                    "ownerReferences",
+                    owners(System.getenv().getOrDefault(PARENT_VARIABLE, "")))),
+            Map.of(
+                "apiVersion",
+                "v1",
+                "kind",
+                "ServiceAccount",
+                "metadata",
+                Map.of("name", ACCOUNT, "namespace", name))));
     return new OwnNamespace(cluster.in(name));
   }
 
@@ -100,9 +95,8 @@ public record OwnNamespace(Kubectl kubectl) implements AutoCloseable {
   @Override
   public void close() {
     try {
-      String unused =
-          kubectl.run(
-              "", "delete", "namespace", kubectl.namespace(), "--wait=false", "--ignore-not-found");
+      kubectl.run(
+          "", "delete", "namespace", kubectl.namespace(), "--wait=false", "--ignore-not-found");
     } catch (FaultNotInjected e) {
       LOG.warn("the namespace {} remains: {}", kubectl.namespace(), e.getMessage());
     }

@@ -36,7 +36,7 @@ record OwnPods(OwnNamespace namespace, Map<String, PodSpec> specs, Optional<Json
             storageClass);
     try {
       if (storageClass.isPresent()) {
-        String unused = pods.kubectl().create(specs.stream().map(PodManifests::claim).toList());
+        pods.kubectl().create(specs.stream().map(PodManifests::claim).toList());
       }
       return pods;
     } catch (FaultNotInjected e) {
@@ -52,16 +52,15 @@ record OwnPods(OwnNamespace namespace, Map<String, PodSpec> specs, Optional<Json
 
   @Override
   public List<ReadyPod> provide(List<String> nodes) throws FaultNotInjected {
-    String unused =
-        kubectl()
-            .create(
-                nodes.stream()
-                    .map(node ->
-                        PodManifests.pod(
-                            Objects.requireNonNull(specs.get(node)),
-                            Pods.toolsImage(),
-                            storageClass.isPresent()))
-                    .toList());
+    kubectl()
+        .create(
+            nodes.stream()
+                .map(node ->
+                    PodManifests.pod(
+                        Objects.requireNonNull(specs.get(node)),
+                        Pods.toolsImage(),
+                        storageClass.isPresent()))
+                .toList());
     return awaitRunning("", nodes, List.of(PodManifests.SERVER, PodManifests.TOOLS), any -> true)
         .stream()
         .map(pod -> new ReadyPod(pod, PodManifests.TOOLS, List.of()))

@@ -84,7 +84,7 @@ final class PodNode extends RemoteNode {
     } else {
       stop();
     }
-    String unused = source.kubectl().run("", "delete", "pod", access.pod(), "--wait=false");
+    source.kubectl().run("", "delete", "pod", access.pod(), "--wait=false");
     if (!Polling.untilAnswered(
         DELETION_LIMIT,
         () ->

@@ -97,7 +97,7 @@ public final class SubmittedJob {
       try (OwnNamespace namespace = OwnNamespace.create(cluster)) {
         Thread onExit = new Thread(namespace::close);
         Runtime.getRuntime().addShutdownHook(onExit);
-        String unused = namespace.kubectl().create(objects(request, namespace));
+        namespace.kubectl().create(objects(request, namespace));
         lines.accept("submitted to the namespace " + namespace.kubectl().namespace());
         List<Path> shards = new SubmittedJob(namespace.kubectl(), local, lines).follow();
         Runtime.getRuntime().removeShutdownHook(onExit);
@@ -236,8 +236,7 @@ public final class SubmittedJob {
     } catch (FaultNotInjected | IOException e) {
       lines.accept(title + "no results: " + e.getMessage());
     }
-    CommandResult unused =
-        kubectl.program("exec", pod.name(), "--", "touch", "/tmp/fetched").run(TRANSFER_LIMIT);
+    kubectl.program("exec", pod.name(), "--", "touch", "/tmp/fetched").run(TRANSFER_LIMIT);
   }
 
   /** Goes on where it was if the connection breaks, as long ones do. */

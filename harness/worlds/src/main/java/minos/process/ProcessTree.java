@@ -184,7 +184,7 @@ public final class ProcessTree {
   /** Like {@link #fate()}, for a program that has closed its output and is about to exit. */
   String awaitFate() {
     try {
-      boolean unused = process.waitFor(EXIT_CODE_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+      process.waitFor(EXIT_CODE_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -35,7 +35,7 @@ final class MachineClock implements NodeClock {
     requireJumpHeld();
     return switch (setting) {
       case ClockSetting.Right() -> {
-        String unused = host.control("restore_clock");
+        host.control("restore_clock");
         yield Evidence.of(verified(0));
       }
       case ClockSetting.Jump(long millis) -> {
@@ -65,7 +65,7 @@ final class MachineClock implements NodeClock {
     }
     long offset = offsetMillis();
     if (Math.abs(offset - wanted) > Math.max(TOLERANCE_MILLIS, Math.abs(wanted) / 2)) {
-      String unused = host.control("restore_clock");
+      host.control("restore_clock");
       throw new FaultDisproven(
           "%s: another program changed the clock offset from %+d ms to %+d ms during the fault; stop what sets the time there, such as the guest tools of a virtual machine"
               .formatted(host.name(), wanted, offset));
@@ -73,7 +73,7 @@ final class MachineClock implements NodeClock {
   }
 
   private void shift(long millis) throws FaultNotInjected {
-    String unused = host.control("clock " + millis);
+    host.control("clock " + millis);
   }
 
   private String verified(long millis) throws FaultNotInjected {

@@ -157,7 +157,7 @@ public record MachineInstallation(
             .formatted(remoteFolder(host), enter(host), target.user, FIND_PRIVATE, PRIVATE_LIST));
     if (!script.isEmpty()) {
       // It may replace what the script of another store or version has installed.
-      String unused = host.output("rm -f " + stores(host) + "/*/.minos-*");
+      host.output("rm -f " + stores(host) + "/*/.minos-*");
     }
     // Without the lease, which a daemon that the script starts would keep. Private files that the
     // script has changed must stay, since a later run could not send them again.

@@ -71,7 +71,7 @@ final class MachineNode extends RemoteNode {
 
   private boolean logsIn() {
     try {
-      MachineSurvey unused = machine.logIn();
+      machine.logIn();
       return true;
     } catch (FaultNotInjected e) {
       Polling.pause(LOGIN_PAUSE);

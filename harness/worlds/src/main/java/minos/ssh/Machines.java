@@ -190,8 +190,7 @@ public final class Machines extends RemoteServers {
   public void use(String node, ServerLaunch launch, boolean refusesRoot) throws FaultNotInjected {
     String user = user(node, refusesRoot);
     String[] ids = user.split(":", 2);
-    String unused =
-        node(node).host().output("mkdir -p %1$s && chown %2$s %1$s".formatted(DATA, user));
+    node(node).host().output("mkdir -p %1$s && chown %2$s %1$s".formatted(DATA, user));
     List<String> command =
         Stream.concat(
                 Stream.of("setpriv", "--reuid", ids[0], "--regid", ids[1], "--init-groups", "--"),

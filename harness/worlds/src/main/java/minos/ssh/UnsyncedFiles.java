@@ -16,9 +16,9 @@ record UnsyncedFiles(RemoteHost host) {
 
   /** They are written until the machine goes down, so that one is new however long that takes. */
   void startWriting() throws FaultNotInjected {
-    String unused = host.output("mkdir -p %1$s && sync %1$s/..".formatted(folder()));
+    host.output("mkdir -p %1$s && sync %1$s/..".formatted(folder()));
     host.launch(List.of("bash", host.folder() + "/node", "write_unsynced"));
-    unused = host.output("until [ -e %s/2 ]; do sleep 0.02; done".formatted(folder()));
+    host.output("until [ -e %s/2 ]; do sleep 0.02; done".formatted(folder()));
   }
 
   /** Requires that one of them has lost its content, and removes them. */
@@ -35,7 +35,6 @@ record UnsyncedFiles(RemoteHost host) {
 
   void remove() throws FaultNotInjected {
     // The writer may add a file to a folder that is being emptied, but not to one that has moved.
-    String unused =
-        host.output("! mv %1$s %1$s.old 2>/dev/null || rm -r %1$s.old".formatted(folder()));
+    host.output("! mv %1$s %1$s.old 2>/dev/null || rm -r %1$s.old".formatted(folder()));
   }
 }

@@ -67,7 +67,7 @@ final class RouterBenchCommand implements Callable<Integer> {
           "%d programs answer %s after they were started"
               .formatted(PROGRAMS, Durations.readable(clock.nanos())));
       ring.start(MESSAGES);
-      boolean unused = clock.await(time, () -> false);
+      clock.await(time, () -> false);
       measure(ring, clock);
     }
     return ExitCode.VALID;
@@ -77,7 +77,7 @@ final class RouterBenchCommand implements Callable<Integer> {
     long messages = ring.post().betweenNodes();
     long begun = clock.nanos();
     Duration busy = busy();
-    boolean unused = clock.await(time, () -> false);
+    clock.await(time, () -> false);
     long nanos = clock.nanos() - begun;
     long carried = ring.post().betweenNodes() - messages;
     say(

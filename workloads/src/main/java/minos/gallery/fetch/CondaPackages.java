@@ -53,7 +53,7 @@ final class CondaPackages {
                 "--prefix=" + root.resolve("usr")));
     // With a single =, 8.0 would also be 8.0.23.
     packages.forEach(each -> arguments.add(each.replace("=", "==")));
-    List<String> unused = clients.run(client(clients), folder, arguments);
+    clients.run(client(clients), folder, arguments);
     UnpackedPrograms.link(root, folder);
   }
 }

@@ -79,7 +79,7 @@ final class DebianPackages {
     Files.createDirectories(apt.resolve("cache/archives/partial"));
     Files.writeString(apt.resolve("status"), DebianBasePackages.status());
     Files.writeString(apt.resolve("sources.list"), source());
-    List<String> unused = apt(apt, "update");
+    apt(apt, "update");
     List<String> chosen = new ArrayList<>();
     List<String> arguments = new ArrayList<>(List.of("--simulate", "install"));
     arguments.addAll(packages);

@@ -22,18 +22,17 @@ final class MavenPackages {
   static void fetch(List<String> artifacts, Path folder, RegistryClientRunner clients)
       throws PackagesUnavailableException, IOException {
     Path pom = Files.writeString(folder.resolve("pom.xml"), pom(artifacts));
-    List<String> unused =
-        clients.run(
-            CLIENT,
-            folder,
-            List.of(
-                "-B",
-                "--strict-checksums",
-                "-f",
-                pom.toString(),
-                "dependency:copy-dependencies",
-                "-DincludeScope=runtime",
-                "-DoutputDirectory=" + folder.resolve("lib")));
+    clients.run(
+        CLIENT,
+        folder,
+        List.of(
+            "-B",
+            "--strict-checksums",
+            "-f",
+            pom.toString(),
+            "dependency:copy-dependencies",
+            "-DincludeScope=runtime",
+            "-DoutputDirectory=" + folder.resolve("lib")));
     Files.delete(pom);
   }
 

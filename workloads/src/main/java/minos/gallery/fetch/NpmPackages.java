@@ -18,6 +18,6 @@ final class NpmPackages {
     List<String> arguments =
         new ArrayList<>(List.of("install", "--no-audit", "--no-fund", "--prefix", "."));
     arguments.addAll(packages);
-    List<String> unused = clients.run(CLIENT, folder, arguments);
+    clients.run(CLIENT, folder, arguments);
   }
 }

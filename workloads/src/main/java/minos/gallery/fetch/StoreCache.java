@@ -208,7 +208,7 @@ public record StoreCache(Path root, String path) {
             "-d",
             LIBRARIES));
     words.addAll(sources);
-    List<String> unused = clients.run(COMPILER, folder, words);
+    clients.run(COMPILER, folder, words);
   }
 
   private static List<String> sources(Path folder) throws IOException {

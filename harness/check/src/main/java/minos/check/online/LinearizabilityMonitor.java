@@ -93,11 +93,10 @@ public final class LinearizabilityMonitor {
    *
    * @param events of clients
    * @param judged events that were explained and forgotten
-   * @param unjudged objects that are no longer checked
    * @param refuted whether there is a contradiction
    */
-  public record Progress(long events, long judged, int objects, int unjudged, boolean refuted) {
-    public static final Progress NONE = new Progress(0, 0, 0, 0, false);
+  public record Progress(long events, long judged, int objects, boolean refuted) {
+    public static final Progress NONE = new Progress(0, 0, 0, false);
   }
 
   /**
@@ -219,7 +218,7 @@ public final class LinearizabilityMonitor {
   }
 
   public Progress progress() {
-    return new Progress(taken, judged, objects.size(), givenUp.size(), violation.isPresent());
+    return new Progress(taken, judged, objects.size(), violation.isPresent());
   }
 
   /** Checks all remaining operations, and returns one result for each object. */

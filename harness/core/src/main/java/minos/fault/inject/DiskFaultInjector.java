@@ -50,7 +50,7 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
         };
     boolean bit = cluster.await(EFFECT_LIMIT, () -> hasEffect(node, before));
     if (!bit) {
-      Report unused = saboteur.desist();
+      saboteur.desist();
       throw new FaultNotApplicableException(
           "%s: '%s' affected no disk operation within %d s"
               .formatted(node.name(), how.label(), EFFECT_LIMIT.toSeconds()));

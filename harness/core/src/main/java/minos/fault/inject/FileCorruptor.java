@@ -73,7 +73,7 @@ final class FileCorruptor {
     OlderCopies copies = OlderCopies.of(node.files(), kind);
     for (Duration time = AGE; time.compareTo(FILE_LIMIT) < 0; time = time.multipliedBy(2)) {
       node.start();
-      boolean unused = cluster.await(time, () -> false);
+      cluster.await(time, () -> false);
       node.kill();
       Optional<DamagedFile> damaged =
           copies.revertOne(node, node.files(), kind, new Seed(how.seed()));

@@ -35,7 +35,7 @@ record WipeInjector(MembershipChangeRequester requests) implements SingleNodeFau
     requests.requestUntil(leave, voters -> !voters.contains(node.name()));
     node.kill();
     if (requests.members().mustJoinBeforeStart()) {
-      List<String> unused = requests.members().ask(List.of(new Wish.Add(node.name())));
+      requests.members().ask(List.of(new Wish.Add(node.name())));
     }
     node.start();
     String seen =

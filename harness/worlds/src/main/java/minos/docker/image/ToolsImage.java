@@ -45,16 +45,15 @@ public final class ToolsImage {
   public static void ensure(Engine engine, Consumer<String> log) throws ClusterFailed {
     String launcher = BundledText.of(ServerClocks.class, ServerClocks.LAUNCHER);
     String clocks = BundledText.of(ServerClocks.class, ServerClocks.CLOCKS);
-    String unused =
-        Images.ensure(
-            engine,
-            NAME,
-            DOCKERFILE + Integer.toHexString((launcher + clocks).hashCode()),
-            folder -> {
-              Files.writeString(folder.resolve("Dockerfile"), DOCKERFILE);
-              Files.writeString(folder.resolve(ServerClocks.LAUNCHER), launcher);
-              Files.writeString(folder.resolve(ServerClocks.CLOCKS), clocks);
-            },
-            log);
+    Images.ensure(
+        engine,
+        NAME,
+        DOCKERFILE + Integer.toHexString((launcher + clocks).hashCode()),
+        folder -> {
+          Files.writeString(folder.resolve("Dockerfile"), DOCKERFILE);
+          Files.writeString(folder.resolve(ServerClocks.LAUNCHER), launcher);
+          Files.writeString(folder.resolve(ServerClocks.CLOCKS), clocks);
+        },
+        log);
   }
 }

@@ -70,7 +70,7 @@ public final class AdoptedContainer implements ServerProcess {
     // A restarted container has a new network namespace, and the tools are still in the old one.
     if (!host.tools().hasEnded()) {
       host.tools().signal(Signal.KILL);
-      boolean unused = Polling.until(END_LIMIT, host.tools()::hasEnded);
+      Polling.until(END_LIMIT, host.tools()::hasEnded);
     }
     if (isAdopted) {
       addresses.restart(host.name(), host.server().id(), host.server()::start);

@@ -152,13 +152,12 @@ public record LoopDisk(Path folder) {
   private void unmount() throws ClusterFailed {
     LocalProgram umount = LocalProgram.of("umount", folder.toString()).with("LC_ALL", "C");
     CommandResult[] last = new CommandResult[1];
-    boolean unused =
-        Polling.until(
-            LIMIT,
-            () -> {
-              last[0] = umount.run(LIMIT);
-              return last[0].succeeded() || !last[0].output().contains("is busy");
-            });
+    Polling.until(
+        LIMIT,
+        () -> {
+          last[0] = umount.run(LIMIT);
+          return last[0].succeeded() || !last[0].output().contains("is busy");
+        });
     if (!last[0].succeeded()) {
       throw new ClusterFailed(
           "cannot unmount the disk of a node: %s; 'fuser -vm %s' shows the processes that use it"

@@ -73,10 +73,6 @@ final class HostLease {
     }
   }
 
-  boolean isHeld() {
-    return guard.isAlive();
-  }
-
   /** A script that does nothing once the guard has begun to heal, and that the guard waits for. */
   String guarded(String script) {
     return """

@@ -65,14 +65,13 @@ record RemoteFiles(RemoteHost host, ServerLaunch launch, Path scratch) implement
 
   @Override
   public void truncate(String name, long size) throws FaultNotInjected {
-    String unused = host.output("truncate -s %d %s && sync %2$s".formatted(size, path(name)));
+    host.output("truncate -s %d %s && sync %2$s".formatted(size, path(name)));
   }
 
   @Override
   public int wipe() throws FaultNotInjected {
     int files = below(launch.data()).size();
-    String unused =
-        host.output("find " + host.access().pathOf(launch.data()) + " -mindepth 1 -delete");
+    host.output("find " + host.access().pathOf(launch.data()) + " -mindepth 1 -delete");
     return files;
   }
 

@@ -76,11 +76,6 @@ public final class RemoteHost implements Host {
     return connection.isPresent();
   }
 
-  /** Whether it was connected, and the connection has broken. */
-  public boolean isCutOff() {
-    return connection.filter(it -> !it.lease.isHeld()).isPresent();
-  }
-
   /** Ends the lease, which heals the host; returns what may remain there. */
   public Optional<String> release() {
     Optional<String> left = connection.flatMap(it -> it.lease.end());
@@ -202,7 +197,7 @@ public final class RemoteHost implements Host {
 
   private void transfer(String script, Optional<Path> input, Optional<Path> output)
       throws FaultNotInjected {
-    String unused = require(access.asRoot(guarded(script)).transfer(TRANSFER_LIMIT, input, output));
+    require(access.asRoot(guarded(script)).transfer(TRANSFER_LIMIT, input, output));
   }
 
   /** The program that prints the output of the server until the lease ends. */
@@ -229,14 +224,12 @@ public final class RemoteHost implements Host {
 
   @Override
   public void launch(List<String> words) throws FaultNotInjected {
-    String unused = output("setsid " + ShellText.words(words) + " >/dev/null 2>&1 9>&- &");
+    output("setsid " + ShellText.words(words) + " >/dev/null 2>&1 9>&- &");
   }
 
   @Override
   public void put(String into, String file, String text) throws FaultNotInjected {
-    String unused =
-        output(
-            "printf %%s %s >%s".formatted(ShellText.word(text), ShellText.word(into + "/" + file)));
+    output("printf %%s %s >%s".formatted(ShellText.word(text), ShellText.word(into + "/" + file)));
   }
 
   /** Whether it can open a connection to a port. */

@@ -35,19 +35,18 @@ final class RemoteProcess implements ServerProcess {
         launch.orElseThrow(
             () -> new FaultNotInjected(host.name() + " is attached, so Minos cannot start it"));
     // It may have passwords. In a pod, the user of the server must read it.
-    String unused =
-        host.output(
-            """
-            [ -p %1$s/starts ] || umask 077
-            printf %%s %2$s >%1$s/launch && umask 022 && exec bash %1$s/node start
-            """
-                .formatted(host.folder(), ShellText.word(how.script(host.folder()))));
+    host.output(
+        """
+        [ -p %1$s/starts ] || umask 077
+        printf %%s %2$s >%1$s/launch && umask 022 && exec bash %1$s/node start
+        """
+            .formatted(host.folder(), ShellText.word(how.script(host.folder()))));
   }
 
   @Override
   public void signal(Signal signal) throws FaultNotInjected {
     if (host.isConnected()) {
-      String unused = host.control("signal " + signal);
+      host.control("signal " + signal);
     }
   }
 

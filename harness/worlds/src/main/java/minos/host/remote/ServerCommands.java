@@ -88,14 +88,13 @@ record ServerCommands(RemoteHost host) {
         "%s\n%s\n%s\ncommand eval %s 2>/dev/null; cd \"$PWD\" || exit\n%s\n"
             .formatted(container, lines[1], lines[2], ShellText.word(lines[3]), script);
     // The variables may have passwords.
-    String unused =
-        host.output(
-            "umask 077; mkdir -p %s/heals && printf %%s %s >%s && sync %3$s %1$s/heals"
-                .formatted(host.folder(), ShellText.word(text), file(script)));
+    host.output(
+        "umask 077; mkdir -p %s/heals && printf %%s %s >%s && sync %3$s %1$s/heals"
+            .formatted(host.folder(), ShellText.word(text), file(script)));
   }
 
   void removePendingHeal(String script) throws FaultNotInjected {
-    String unused = host.output("rm -f " + file(script));
+    host.output("rm -f " + file(script));
   }
 
   private String file(String script) {

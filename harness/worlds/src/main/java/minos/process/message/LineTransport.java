@@ -89,6 +89,6 @@ final class LineTransport implements MessageTransport {
   public void close() {
     closed = true;
     waiting.clear();
-    boolean unused = waiting.offer(Optional.empty());
+    waiting.offer(Optional.empty());
   }
 }

@@ -132,8 +132,7 @@ final class RelayedStream {
         }
         room.release(next.bytes.length);
       }
-      boolean unused =
-          relay.awaitPassage(from.node, to.node); // not even a reset passes a partition
+      relay.awaitPassage(from.node, to.node); // not even a reset passes a partition
     } catch (IOException e) {
       // The receiver has gone; the reset below notifies the sender.
     } catch (InterruptedException e) {

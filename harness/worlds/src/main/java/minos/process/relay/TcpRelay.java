@@ -192,7 +192,7 @@ final class TcpRelay implements Network, AutoCloseable {
         if (links.rejects()) {
           return false;
         }
-        boolean unused = changed.await(LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
+        changed.await(LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
       }
       return !closed && !isLost;
     } catch (InterruptedException e) {

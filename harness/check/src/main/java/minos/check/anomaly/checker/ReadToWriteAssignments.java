@@ -100,7 +100,7 @@ final class ReadToWriteAssignments {
     }
     if (!settle(0)) {
       isImpossible = true;
-      boolean unused = settle(0);
+      settle(0);
     }
   }
 

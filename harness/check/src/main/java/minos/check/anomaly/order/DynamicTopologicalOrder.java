@@ -110,7 +110,7 @@ final class DynamicTopologicalOrder {
    */
   void add(int source, int target, DependencyReason cause, IntConsumer moved) {
     if (places[target] < places[source]) {
-      boolean unused = reaches(target, source);
+      reaches(target, source);
       move(places[target], places[source], moved);
     }
     if (added == targets.length) {
