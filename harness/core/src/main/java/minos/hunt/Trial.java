@@ -10,9 +10,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import minos.check.Budget;
-import minos.check.Checker;
-import minos.check.ComposedChecker;
 import minos.check.Limits;
 import minos.check.Validity;
 import minos.check.Verdict;
@@ -25,19 +22,32 @@ import minos.history.History;
 import minos.history.Op;
 import minos.run.RunnableTest;
 import minos.run.Test;
+import minos.run.TimedCheck;
 import minos.run.Workload;
 import minos.run.loop.ClusterRun;
 import minos.run.loop.ClusterRun.FinalCheck;
 import minos.run.loop.RunAbortedException;
 import minos.run.trust.RunFindings;
 import minos.time.CpuTime;
-import minos.time.RealTime;
 import minos.time.Time;
 
 /** One simulated run of a hunt, which returns what the detectors found and stores nothing. */
 public record Trial(Test test, Workload workload, SystemUnderTest system) {
-  /** A bug that a detector found, and the simulated time at which it did. */
-  public record Detection(long nanos, String what) {}
+  /**
+   * A bug that a detector found, and the simulated time at which it did.
+   *
+   * @param title names the failure briefly, such as the invariant
+   * @param details empty if the title says all
+   */
+  public record Detection(long nanos, String title, String details) {
+    public Detection(long nanos, String title) {
+      this(nanos, title, "");
+    }
+
+    public String what() {
+      return details.isEmpty() ? title : title + ": " + details;
+    }
+  }
 
   /**
    * The result of a trial.
@@ -130,7 +140,8 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
               run,
               detectors.contains(BugDetector.LIVENESS) ? FinalCheck.LIVENESS : FinalCheck.NONE);
 
-      Verdict ofHistory = check(run.checker(), history);
+      Verdict ofHistory =
+          new TimedCheck(Limits.DEFAULT).check(new History(history), run.checker()).verdict();
       requireTime(isOver);
       Map<BugDetector, Detection> seen = detections(ofHistory, findings, cluster);
       seen.keySet().retainAll(detectors);
@@ -171,9 +182,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
     findings
         .brokenInvariant()
         .ifPresent(it ->
-            seen.put(
-                BugDetector.INVARIANT,
-                new Detection(it.nanos(), it.property() + ": " + it.what())));
+            seen.put(BugDetector.INVARIANT, new Detection(it.nanos(), it.property(), it.what())));
     return seen;
   }
 
@@ -183,13 +192,5 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
         ? Optional.of(
             unknown.reasons().stream().findFirst().orElse("The history could not be checked."))
         : Optional.empty();
-  }
-
-  private static Verdict check(Checker checker, List<Op> history) {
-    RealTime clock = new RealTime();
-
-    Budget budget = new Budget(Limits.DEFAULT, clock::nanos);
-    return ComposedChecker.guarded(
-        checker.name(), () -> checker.check(new History(history), budget));
   }
 }

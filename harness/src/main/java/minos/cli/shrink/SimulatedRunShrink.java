@@ -48,13 +48,12 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
     }
     RunSchedule least = smallest(found.get());
     results.prepare(console);
-    RunRequest last = RunRequest.of(least.toTest(test), workload, system, results.folder());
     boolean seenByClients = found.get().failing().detector() == BugDetector.HISTORY;
+    Test last = least.toTest(test).checkingNodes(!seenByClients);
     ConsoleTestRun smallest = new ConsoleTestRun(console);
     RunOutcome outcome =
         smallest
-            .executeWithoutReport(
-                seenByClients ? last : last.with(RunRequest.Mode.CHECK_INVARIANTS, true))
+            .executeWithoutReport(RunRequest.of(last, workload, system, results.folder()))
             .shrunk(ScheduleSizeText.shrunkFrom(recorded.folder().path(), found.get().schedule()));
     smallest.report(outcome);
     return ExitCode.of(outcome.verdict().validity());
@@ -102,8 +101,8 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
   }
 
   private static String unseenFailure(String wrong, FailureReproducer.Reproduction found) {
-    String what = found.what().split(": ", 2)[0];
-    return "clients saw no violation, but %s%s; looking for the smallest run in which that happens"
-        .formatted(wrong, what.isEmpty() ? "" : " (" + what + ")");
+
+    return "clients saw no violation, but %s (%s); looking for the smallest run in which that happens"
+        .formatted(wrong, found.title());
   }
 }

@@ -1,0 +1,269 @@
+package minos.app.bench;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import minos.check.Budget;
+import minos.check.Checker;
+import minos.check.Verdict;
+import minos.check.anomaly.Isolation;
+import minos.check.anomaly.checker.IsolationChecker;
+import minos.check.hard.CrashedWritesGenerator;
+import minos.check.hard.HardHistoryGenerator;
+import minos.check.hard.HardTransactionGenerator;
+import minos.check.hard.HistoryShape;
+import minos.check.hard.HistoryShape.Kind;
+import minos.check.linear.Linearizability;
+import minos.check.weaker.SequentialConsistency;
+import minos.cli.BadArguments;
+import minos.cli.Console;
+import minos.cli.ExitCode;
+import minos.history.Columns;
+import minos.history.format.MalformedHistoryException;
+import minos.history.read.HistoryReader;
+import minos.model.CasRegister;
+import minos.model.Register;
+import minos.time.CpuTime;
+import minos.time.RealTime;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code minos bench check}: measures how fast hard histories are checked with one thread. */
+@Command(
+    name = "check",
+    description =
+        "Checks hard histories, generated from one seed, with one thread: the first time in this"
+            + " process, and the best of several. Then checks them online.",
+    mixinStandardHelpOptions = true)
+final class CheckBenchCommand implements Callable<Integer> {
+  private static final int OPERATIONS_A_KEY = 300;
+  private static final int ROUNDS = 5;
+  private static final double NANOS_PER_MILLI = 1e6;
+  private static final Duration CAP = Duration.ofSeconds(20);
+
+  private final Console console;
+  private final RealTime clock = new RealTime();
+
+  @Option(
+      names = "--logs",
+      paramLabel = "DIR",
+      description = "Also check all of Jepsen's logs (.log) of cas-registers in this folder.")
+  private @Nullable Path logs;
+
+  @Option(
+      names = "--ops",
+      defaultValue = "1000000",
+      description = "Number of operations in the longest histories (default: ${DEFAULT-VALUE}).")
+  private int ops = 1_000_000;
+
+  @Option(
+      names = "--seeds",
+      defaultValue = "20",
+      description =
+          "Number of histories of registers whose values are written again and again; the slowest"
+              + " counts (default: ${DEFAULT-VALUE}).")
+  private int seeds = 20;
+
+  @Option(
+      names = "--peer",
+      paramLabel = "COMMAND",
+      description =
+          "Only check some of the histories, with Minos and with this shell command, and compare"
+              + " the times. In it, {} is a file of JSON lines and {model} the name of its model;"
+              + " it exits with 0 if the history is linearizable, and with 1 if not.")
+  private @Nullable String peer;
+
+  @Option(
+      names = "--porcupine",
+      paramLabel = "DIR",
+      hidden = true,
+      description = "Replaced by --peer: measures only Minos, on the histories of --peer.")
+  private @Nullable Path porcupine;
+
+  @Option(
+      names = "--elle-cp",
+      paramLabel = "PATH",
+      description =
+          "Class path with Elle and Clojure, which are not part of Minos: also measures Elle on the"
+              + " same transactions, in elapsed time.")
+  private String ellePath = "";
+
+  CheckBenchCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws IOException, BadArguments, InterruptedException {
+    if (porcupine != null) {
+      console.complain(
+          "--porcupine no longer builds porcupine; to compare, build a program with it and name"
+              + " that in --peer 'COMMAND {}'");
+    }
+    if (porcupine != null || peer != null) {
+      new PeerBenchmark(console, Optional.ofNullable(peer)).measure(ops);
+      return ExitCode.VALID;
+    }
+    Runtime runtime = Runtime.getRuntime();
+    console.say(
+        "heap limit %,d MB, %d processors; milliseconds of processor time for the first check in this process, and for the best of several"
+            .formatted(runtime.maxMemory() >> 20, runtime.availableProcessors()));
+    if (logs != null) {
+      measureLogs(logs);
+    }
+    for (CrashedWritesGenerator.Kind kind : CrashedWritesGenerator.Kind.values()) {
+      for (int crashed : new int[] {24, 1000}) {
+        Columns history = Columns.of(CrashedWritesGenerator.of(crashed, kind, false));
+        String name = "writes of crashed clients: " + crashed + " " + words(kind.name());
+        measure(name, Linearizability.ofRecorded(new Register()), history);
+      }
+    }
+    for (HistoryShape shape : shapes()) {
+      Linearizability checker = Linearizability.ofRecorded(shape.kind().model());
+      measure(name(shape), checker, HardHistoryGenerator.of(shape));
+    }
+    measureSequential();
+    measureTransactions();
+    new RepeatedValueBenchmark(console).measure(seeds);
+    new OnlineCheckBenchmark(console, clock).measure(ops);
+
+    return ExitCode.VALID;
+  }
+
+  private List<HistoryShape> shapes() {
+    int many = Math.min(ops, 100_000);
+    int some = Math.min(ops, 10_000);
+    int keys = Math.max(1, ops / OPERATIONS_A_KEY);
+    List<HistoryShape> shapes = new ArrayList<>();
+    shapes.add(HistoryShape.of(Kind.REGISTER, ops, 5).keys(keys));
+    shapes.add(HistoryShape.of(Kind.REGISTER, ops, 20).keys(keys));
+    shapes.add(HistoryShape.of(Kind.REGISTER, ops, 20).keys(keys).reusing(5));
+    shapes.add(HistoryShape.of(Kind.REGISTER, ops, 100).crashing(0.01));
+    shapes.add(HistoryShape.of(Kind.REGISTER, ops, 20).falsified());
+    for (int processes : new int[] {5, 20, 100}) {
+      HistoryShape few = HistoryShape.of(Kind.REGISTER, some, processes).reusing(5);
+      shapes.add(few);
+      shapes.add(few.crashing(0.01));
+      shapes.add(HistoryShape.of(Kind.REGISTER, many, processes).reusing(5));
+    }
+    shapes.add(HistoryShape.of(Kind.REGISTER, some, 20).reusing(5).falsified());
+    shapes.add(HistoryShape.of(Kind.REGISTER, some, 20).reusing(5).crashing(0.001).falsified());
+    shapes.add(HistoryShape.of(Kind.REGISTER, some, 20).reusing(5).crashing(0.01).falsified());
+    shapes.add(HistoryShape.of(Kind.LONG_QUEUE, ops, 20));
+    shapes.add(HistoryShape.of(Kind.QUEUE, ops, 20).crashing(0.01));
+    shapes.add(HistoryShape.of(Kind.SET, ops, 20));
+    shapes.add(HistoryShape.of(Kind.GROWING_SET, some, 20).crashing(0.01));
+    shapes.add(HistoryShape.of(Kind.GROWING_SET, some, 20).falsified());
+    for (Kind kind : List.of(Kind.STACK, Kind.PRIORITY_QUEUE, Kind.LOCK, Kind.SET, Kind.MAP)) {
+      HistoryShape plain = HistoryShape.of(kind, many, 10);
+      shapes.addAll(List.of(plain, plain.crashing(0.01), plain.falsified()));
+    }
+    int manyKeys = Math.max(1, many / OPERATIONS_A_KEY);
+    shapes.add(HistoryShape.of(Kind.GROWING_TEXT, many, 10).keys(manyKeys));
+    shapes.add(HistoryShape.of(Kind.GROWING_TEXT, some, 10));
+    shapes.add(HistoryShape.of(Kind.GROWING_TEXT, some / 10, 10).falsified());
+    shapes.add(HistoryShape.of(Kind.GROWING_TEXT, Math.min(ops, OPERATIONS_A_KEY), 50));
+    shapes.add(HistoryShape.of(Kind.GROWING_TEXT, some, 500));
+    shapes.add(HistoryShape.of(Kind.TEXT, some, 50));
+    return shapes;
+  }
+
+  private static String words(String constant) {
+    return constant.toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+
+  static String name(HistoryShape shape) {
+    return "%s%s, %,d ops, %d clients%s%s%s"
+        .formatted(
+            words(shape.kind().name()),
+            shape.keys() > 1 ? " x" + shape.keys() : "",
+            shape.operations(),
+            shape.processes(),
+            shape.values() > 0 ? ", " + shape.values() + " values" : "",
+            shape.crashRate() > 0 ? ", " + shape.crashRate() * 100 + " % crashed" : "",
+            shape.isFalsified() ? ", invalid" : "");
+  }
+
+  private void measureSequential() {
+    HistoryShape valid = HistoryShape.of(Kind.REGISTER, Math.min(ops, 10_000), 10);
+    for (HistoryShape shape : List.of(valid, valid.falsified())) {
+      measure(
+          "sequential: " + name(shape),
+          new SequentialConsistency(shape.kind().model()),
+          HardHistoryGenerator.of(shape));
+    }
+  }
+
+  private void measureTransactions() throws IOException {
+    IsolationChecker checker = new IsolationChecker(Isolation.STRICT_SERIALIZABLE);
+    for (TransactionShape shape : TransactionShape.upTo(ops)) {
+      Columns history = shape.history();
+      measure(shape.name(), checker, history);
+      if (!ellePath.isEmpty()) {
+        console.say(new ElleBenchmark(ellePath).measure(shape.kind(), history, ROUNDS));
+      }
+    }
+    for (HardTransactionGenerator.Kind kind : HardTransactionGenerator.Kind.values()) {
+      Columns history = HardTransactionGenerator.ofSnapshots(kind, ops, 20, 1);
+      for (String level : List.of("read-atomic", "causal")) {
+        measure(
+            "%s, %,d transactions that lose updates, %s".formatted(words(kind.name()), ops, level),
+            new IsolationChecker(Isolation.named(level).orElseThrow()),
+            history);
+      }
+    }
+  }
+
+  private void measure(String name, Checker checker, Columns history) {
+    double first = 0;
+    double best = Double.MAX_VALUE;
+    Verdict verdict = Verdict.unknown(name, "");
+    for (int round = 0; round < ROUNDS; round++) {
+      long begin = CpuTime.nanos();
+      verdict = checker.check(history, new Budget(CAP, CpuTime::nanos));
+      double millis = (CpuTime.nanos() - begin) / NANOS_PER_MILLI;
+      first = round == 0 ? millis : first;
+      best = Math.min(best, millis);
+      if (millis > CAP.toMillis() / 4.0) {
+        break;
+      }
+    }
+    console.say(
+        String.format(
+            Locale.ROOT, "%-60s %-8s %9.1f %9.1f", name, verdict.validity(), first, best));
+  }
+
+  /** Reads all logs first, so that only checking is measured. */
+  private void measureLogs(Path folder) throws IOException, BadArguments {
+    List<Columns> histories = new ArrayList<>();
+    try (Stream<Path> files = Files.list(folder)) {
+      for (Path file : files.filter(one -> one.toString().endsWith(".log")).sorted().toList()) {
+        histories.add(HistoryReader.load(file).columns());
+      }
+    } catch (MalformedHistoryException e) {
+      throw new BadArguments(String.valueOf(e.getMessage()));
+    }
+    Linearizability checker = Linearizability.ofRecorded(new CasRegister());
+    measureAll("the first time", histories, checker.brief());
+    measureAll("again", histories, checker.brief());
+    measureAll("with explanations, the first time", histories, checker);
+    measureAll("with explanations, again", histories, checker);
+  }
+
+  private void measureAll(String how, List<Columns> histories, Linearizability checker) {
+    long begin = clock.nanos();
+    for (Columns history : histories) {
+      Verdict unused = checker.check(history, new Budget(CAP, clock::nanos));
+    }
+    double millis = (clock.nanos() - begin) / NANOS_PER_MILLI;
+    console.say(
+        String.format(Locale.ROOT, "%d recorded logs, %s: %.1f ms", histories.size(), how, millis));
+  }
+}

@@ -1,0 +1,102 @@
+package minos.app.bench;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import minos.cluster.Client;
+import minos.process.message.MessageNetwork;
+import minos.process.message.MessageProtocol;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A protocol for programs that return each message, such as {@code cat}: Minos passes the answer of
+ * each program on to the next one, in a ring. Messages from outside the ring are returned to their
+ * sender.
+ */
+final class EchoRingProtocol implements MessageProtocol {
+  private static final String READY = "ready";
+  private static final String GUEST = "guest";
+
+  private final List<String> nodes;
+  private @Nullable MessageNetwork post;
+
+  EchoRingProtocol(List<String> nodes) {
+    this.nodes = nodes;
+  }
+
+  @Override
+  public void begin(MessageNetwork network) {
+    post = network;
+  }
+
+  MessageNetwork post() {
+    return Objects.requireNonNull(post, "the cluster has not started");
+  }
+
+  /** Sends one message to the first program and waits until it has passed all programs. */
+  void sendAndReturn(Runnable answered) {
+    post().join(GUEST, message -> answered.run());
+    post().send(GUEST, nodes.getFirst(), message().put(GUEST, true));
+  }
+
+  /**
+   * Sends this number of messages, each as long as those of a real store; they then circulate in
+   * the ring.
+   */
+  void start(int messages) {
+    for (int number = 0; number < messages; number++) {
+      String node = nodes.get(number % nodes.size());
+      ObjectNode message = message().put("type", "append").put("term", 7).put("index", number);
+      post().send(next(node), node, message.put("entry", "put register 3 to " + number));
+    }
+  }
+
+  private static ObjectNode message() {
+    return JsonNodeFactory.instance.objectNode();
+  }
+
+  private String next(String node) {
+    return nodes.get((nodes.indexOf(node) + 1) % nodes.size());
+  }
+
+  @Override
+  public TransportKind transport() {
+    return TransportKind.LINES;
+  }
+
+  @Override
+  public List<String> command(List<String> words, String node, OptionalInt port) {
+    return words;
+  }
+
+  @Override
+  public Optional<ObjectNode> firstMessage(String node) {
+    return Optional.of(message().put(READY, true));
+  }
+
+  @Override
+  public String notReadyReason() {
+    return "it does not echo its input";
+  }
+
+  @Override
+  public Interpretation interpret(String node, ObjectNode message) {
+    if (message.has(READY)) {
+      return new Interpretation.Ready();
+    }
+    return new Interpretation.Forward(List.of(message.has(GUEST) ? GUEST : next(node)));
+  }
+
+  @Override
+  public Client open(int process, MessageNetwork network) {
+    throw new UnsupportedOperationException("the ring of programs has no clients");
+  }
+
+  @Override
+  public List<String> primaries() {
+    return List.of();
+  }
+}

@@ -1,0 +1,137 @@
+package minos.app.bench;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import minos.cli.Console;
+import minos.cli.ExitCode;
+import minos.cluster.Cluster;
+import minos.cluster.Deployment;
+import minos.cluster.SystemUnderTest.Setup;
+import minos.cluster.World;
+import minos.fault.inject.ActiveFaultJournal;
+import minos.fault.schedule.FaultSchedule;
+import minos.generate.Generator;
+import minos.generate.Generator.Invocation;
+import minos.generate.Generators;
+import minos.generate.Seed;
+import minos.history.Op;
+import minos.history.write.HistoryWriter;
+import minos.run.RunPlan;
+import minos.run.RunTimeouts;
+import minos.run.loop.ClusterRun;
+import minos.sim.InMemoryRegisterSystem;
+import minos.time.RealTime;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * {@code minos bench harness}: measures the harness alone, in real time, with every line on disk.
+ */
+@Command(
+    name = "harness",
+    description =
+        "Records operations on a map in memory: the speed of the harness alone, with every line on"
+            + " disk.",
+    mixinStandardHelpOptions = true)
+final class HarnessBenchCommand implements Callable<Integer> {
+  private static final int KEYS = 5;
+  private static final int CONCURRENCY = 10;
+  private static final long SEED = 1;
+  private static final double NANOS_PER_SECOND = 1e9;
+
+  private final Console console;
+
+  @Option(
+      names = "--ops",
+      split = ",",
+      defaultValue = "1000000,5000000",
+      description = "Number of operations in each round (default: ${DEFAULT-VALUE}).")
+  private List<Integer> rounds = List.of();
+
+  HarnessBenchCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    Path file = Files.createTempFile("minos-bench-", ".jsonl");
+    try {
+      for (int ops : rounds) {
+        measure(ops, file);
+      }
+    } finally {
+      Files.deleteIfExists(file);
+    }
+    return ExitCode.VALID;
+  }
+
+  private void measure(int ops, Path file) throws IOException {
+    Files.writeString(file, "");
+    RealTime time = new RealTime();
+    long begin = time.nanos();
+    long heap;
+    try (HistoryWriter writer = new HistoryWriter(file);
+        Cluster cluster = cluster(time)) {
+      ClusterRun runner =
+          new ClusterRun(
+              plan(ops),
+              cluster,
+              time,
+              op -> append(writer, op),
+              ActiveFaultJournal.NONE,
+              status -> {});
+      runner.run();
+      heap = OnlineCheckBenchmark.bytesInUse();
+    }
+    double seconds = (time.nanos() - begin) / NANOS_PER_SECOND;
+    console.say(
+        String.format(
+            Locale.ROOT,
+            "harness alone: %,d ops recorded in %.1f s = %,.0f ops/s; heap then %d MB; file %d MB",
+            ops,
+            seconds,
+            ops / seconds,
+            heap >> 20,
+            Files.size(file) >> 20));
+  }
+
+  private static Cluster cluster(RealTime time) {
+    InMemoryRegisterSystem system = new InMemoryRegisterSystem();
+    Deployment one = new Deployment(system.name(), World.SIM, 1, List.of(), "");
+    return system.start(new Setup("bench", one, SEED), time);
+  }
+
+  private static RunPlan plan(int ops) {
+    Generator load =
+        Generators.limit(
+            ops,
+            Generators.draw(
+                new Seed(SEED),
+                (number, seed) -> {
+                  Long key = (long) seed.below(KEYS);
+                  return seed.next().flip()
+                      ? new Invocation("write", key, number)
+                      : new Invocation("read", key, null);
+                }));
+    return new RunPlan(
+        new RunPlan.Operations(load, Optional.empty(), Generators.nothing(), read -> read),
+        new RunPlan.Clients(CONCURRENCY, 1, 1, false),
+        new RunPlan.Faults(List.of(), FaultSchedule.NONE, Optional.empty(), new Seed(SEED), true),
+        Duration.ofDays(1),
+        RunTimeouts.DEFAULT);
+  }
+
+  private static void append(HistoryWriter writer, Op op) {
+    try {
+      writer.append(op);
+    } catch (IOException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package minos.app.bench;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import minos.cli.BadArguments;
+import minos.cli.Console;
+import minos.cli.ExitCode;
+import minos.cluster.ClusterFailed;
+import minos.cluster.Deployment;
+import minos.cluster.SystemUnderTest.Setup;
+import minos.cluster.World;
+import minos.process.message.MessagingProgramCluster;
+import minos.time.Durations;
+import minos.time.RealTime;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code minos bench router}: measures how many messages Minos relays between programs. */
+@Command(
+    name = "router",
+    description =
+        "Starts programs that return each message (cat), and passes each answer on to the next "
+            + "program. Measures the time until the first message has passed all programs, "
+            + "and how many messages per second Minos relays and logs.",
+    mixinStandardHelpOptions = true)
+final class RouterBenchCommand implements Callable<Integer> {
+  /** Messages in flight. */
+  private static final int MESSAGES = 2000;
+
+  private static final int PROGRAMS = 5;
+  private static final double NANOS_PER_SECOND = 1e9;
+  private static final double NANOS_PER_MICRO = 1e3;
+
+  private final Console console;
+
+  @Option(
+      names = "--time",
+      paramLabel = "5s",
+      defaultValue = "5s",
+      description =
+          "Duration of the measurement, after a warm-up of the same length (default:"
+              + " ${DEFAULT-VALUE}).")
+  private Duration time = Duration.ZERO;
+
+  RouterBenchCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws BadArguments, ClusterFailed {
+    if (time.isZero()) {
+      throw new BadArguments("--time 0s: must be longer than 0, such as 5s");
+    }
+    RealTime clock = new RealTime();
+    Deployment deployment =
+        new Deployment("cat", World.PROCESS, PROGRAMS, List.of(), "").running(List.of("cat"));
+    EchoRingProtocol ring = new EchoRingProtocol(deployment.nodeNames());
+    MessagingProgramCluster cluster =
+        MessagingProgramCluster.start(ring, new Setup("bench", deployment, 1), clock);
+    try (cluster) {
+      boolean[] answered = {false};
+      ring.sendAndReturn(() -> answered[0] = true);
+      clock.runUntil(() -> answered[0]);
+      say(
+          "%d programs answer %s after they were started"
+              .formatted(PROGRAMS, Durations.readable(clock.nanos())));
+      ring.start(MESSAGES);
+      clock.await(time, () -> false);
+      measure(ring, clock);
+    }
+    return ExitCode.VALID;
+  }
+
+  private void measure(EchoRingProtocol ring, RealTime clock) {
+    long messages = ring.post().betweenNodes();
+    long begun = clock.nanos();
+    Duration busy = busy();
+    clock.await(time, () -> false);
+    long nanos = clock.nanos() - begun;
+    long carried = ring.post().betweenNodes() - messages;
+    say(
+        String.format(
+            Locale.ROOT,
+            "%,.0f messages per second between programs, each logged; %.1f us of processor time per"
+                + " message in Minos",
+            carried * NANOS_PER_SECOND / nanos,
+            busy().minus(busy).toNanos() / NANOS_PER_MICRO / Math.max(1, carried)));
+  }
+
+  private static Duration busy() {
+    return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
+  }
+
+  private void say(String line) {
+    console.say("router: " + line);
+  }
+}

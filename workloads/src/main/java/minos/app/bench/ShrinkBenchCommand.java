@@ -1,0 +1,212 @@
+package minos.app.bench;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.ToLongFunction;
+import minos.cli.BadArguments;
+import minos.cli.Console;
+import minos.cli.ExitCode;
+import minos.cli.InstalledExtensions;
+import minos.cluster.ClusterFailed;
+import minos.cluster.SystemUnderTest;
+import minos.cluster.World;
+import minos.history.History;
+import minos.hunt.BugDetector;
+import minos.run.RunDescription;
+import minos.run.RunOptions;
+import minos.run.Test;
+import minos.run.Workload;
+import minos.run.loop.SimulatedRun;
+import minos.shrink.FailureReproducer;
+import minos.shrink.RunSchedule;
+import minos.shrink.Shrinker;
+import minos.text.TextTable;
+import minos.time.Durations;
+import minos.time.RealTime;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code minos bench shrink}: measures how small failing runs become, and how fast. */
+@Command(
+    name = "shrink",
+    description =
+        "Finds a failing run of the default size for each flaw and shrinks it. Prints how small"
+            + " each became, and the medians.",
+    mixinStandardHelpOptions = true,
+    exitCodeList = {
+      "0:the median run has at most 10 operations and 5 faults left",
+      "2:it has more, or no run failed",
+      "254:bad arguments",
+      "255:Minos itself failed"
+    })
+final class ShrinkBenchCommand implements Callable<Integer> {
+  private static final int OPERATIONS_MAX = 10;
+  private static final int FAULTS_MAX = 5;
+  private static final List<String> FAULTS =
+      List.of(
+          RunDescription.EMPTY.get(RunOptions.FAULTS), "kill-all", "kill-leader,partition-leader");
+
+  private static final TextTable TABLE = new TextTable(4, 46, 13, 8, 8, 9, 8, 0);
+
+  private final RealTime clock = new RealTime();
+  private final Console console;
+  private final InstalledExtensions catalogue;
+  private final List<RunSchedule> shrunk = new ArrayList<>();
+
+  @Option(
+      names = "--flaw",
+      paramLabel = "ID",
+      description =
+          "Shrink runs with this flaw only; may be repeated (default: all of them; with --judge"
+              + " history, those that clients can see).")
+  private List<String> flaws = new ArrayList<>();
+
+  @Option(
+      names = "--judge",
+      paramLabel = "NAME",
+      defaultValue = "history",
+      description =
+          "Detector that must find the failure: invariant, history, node or liveness (default:"
+              + " ${DEFAULT-VALUE}).")
+  private BugDetector judge = BugDetector.HISTORY;
+
+  @Option(
+      names = "--seeds",
+      paramLabel = "N",
+      defaultValue = "8",
+      description =
+          "Number of seeds to try with each workload and set of faults until a run fails (default:"
+              + " ${DEFAULT-VALUE}).")
+  private int seeds;
+
+  @Option(
+      names = "--budget",
+      paramLabel = "60s",
+      defaultValue = "60s",
+      description = "Real time limit for shrinking one run (default: ${DEFAULT-VALUE}).")
+  private Duration budget = Duration.ZERO;
+
+  ShrinkBenchCommand(Console console, InstalledExtensions catalogue) {
+    this.console = console;
+    this.catalogue = catalogue;
+  }
+
+  @Override
+  public Integer call() throws BadArguments, ClusterFailed {
+    SystemUnderTest system = catalogue.system(RunDescription.EMPTY.get(RunOptions.SYSTEM));
+    InstalledExtensions.requireFlaws(flaws, system);
+    List<String> all = flaws.isEmpty() ? visible(system) : flaws;
+    console.say(
+        TABLE.line("flaw", "on", "operations", "faults", "nodes", "clients", "ends at", "took"));
+    for (String flaw : all) {
+      shrink(flaw, system);
+    }
+    if (shrunk.isEmpty()) {
+      console.say("no run failed");
+      return ExitCode.UNKNOWN;
+    }
+    long operations = median(RunSchedule::operations);
+    long faults = median(schedule -> schedule.faults().size());
+    console.say(
+        "median of %d flaws: %d operations, %d faults, %d nodes, %d clients, %s"
+            .formatted(
+                shrunk.size(),
+                operations,
+                faults,
+                median(RunSchedule::nodes),
+                median(RunSchedule::clients),
+                Durations.readable(median(RunSchedule::end))));
+    return operations <= OPERATIONS_MAX && faults <= FAULTS_MAX ? ExitCode.VALID : ExitCode.UNKNOWN;
+  }
+
+  private List<String> visible(SystemUnderTest system) {
+    return system.flaws().keySet().stream()
+        .filter(flaw -> judge != BugDetector.HISTORY || isSeenByClients(flaw, system))
+        .sorted()
+        .toList();
+  }
+
+  private static boolean isSeenByClients(String flaw, SystemUnderTest system) {
+    return system.sights().getOrDefault(flaw, Set.of()).contains(SystemUnderTest.CLIENTS);
+  }
+
+  private void shrink(String flaw, SystemUnderTest system) throws ClusterFailed {
+    List<Workload> served =
+        catalogue.workloads().stream()
+            .filter(workload -> system.refuses(workload.name()).isEmpty())
+            .toList();
+    for (String faults : FAULTS) {
+      for (Workload workload : served) {
+        for (int seed = 1; seed <= seeds; seed++) {
+          Test test = test(flaw, workload, faults, seed, system);
+          SimulatedRun run = SimulatedRun.of(test, workload, system);
+          History history = new History(run.history());
+          Optional<FailureReproducer.Reproduction> found =
+              FailureReproducer.reproduce(
+                      test, history, run.faults(), workload, system, () -> false)
+                  .filter(it -> it.failing().detector() == judge);
+          if (found.isPresent()) {
+            shrink(flaw, workload.name() + ", " + faults + ", seed " + seed, found.get());
+            return;
+          }
+        }
+      }
+    }
+    console.say(
+        TABLE.line(
+            flaw,
+            "none of " + FAULTS.size() * served.size() * seeds + " runs failed",
+            "",
+            "",
+            "",
+            "",
+            "",
+            ""));
+  }
+
+  private void shrink(String flaw, String on, FailureReproducer.Reproduction found) {
+    long begun = clock.nanos();
+    RunSchedule whole = found.schedule();
+    RunSchedule least =
+        new Shrinker(
+                whole,
+                found.failing(),
+                () -> clock.nanos() - begun > budget.toNanos(),
+                found.failing().system().tellsWhoLeads(),
+                Runtime.getRuntime().availableProcessors(),
+                (what, before, after, trials) -> {})
+            .run();
+    shrunk.add(least);
+    console.say(
+        TABLE.line(
+            flaw,
+            on,
+            whole.operations() + " to " + least.operations(),
+            whole.faults().size() + " to " + least.faults().size(),
+            whole.nodes() + " to " + least.nodes(),
+            whole.clients() + " to " + least.clients(),
+            Durations.readable(least.end()),
+            Durations.readable(clock.nanos() - begun)));
+  }
+
+  private static Test test(
+      String flaw, Workload workload, String faults, long seed, SystemUnderTest system) {
+    return Test.of(
+        RunDescription.EMPTY
+            .with(RunOptions.SYSTEM, system.name())
+            .with(RunOptions.IN, World.SIM)
+            .with(RunOptions.FLAW, List.of(flaw))
+            .with(RunOptions.WORKLOAD, workload.name())
+            .with(RunOptions.FAULTS, faults)
+            .with(RunOptions.SEED, seed));
+  }
+
+  private long median(ToLongFunction<RunSchedule> figure) {
+    List<Long> sorted = shrunk.stream().map(figure::applyAsLong).sorted().toList();
+    return sorted.get(sorted.size() / 2);
+  }
+}

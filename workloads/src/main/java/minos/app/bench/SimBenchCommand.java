@@ -1,0 +1,221 @@
+package minos.app.bench;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import minos.check.Validity;
+import minos.cli.BadArguments;
+import minos.cli.Console;
+import minos.cli.ExitCode;
+import minos.cli.InstalledExtensions;
+import minos.cli.options.ResolvedRun;
+import minos.cli.options.RunOptionsMixin;
+import minos.cli.run.RepeatedRuns;
+import minos.cluster.ClusterFailed;
+import minos.cluster.SystemUnderTest;
+import minos.cluster.World;
+import minos.execution.RunListener;
+import minos.execution.RunRequest;
+import minos.history.write.JsonLines;
+import minos.local.Folders;
+import minos.results.FileAccessException;
+import minos.run.RunDescription;
+import minos.run.RunOptions;
+import minos.run.Test;
+import minos.run.Workload;
+import minos.run.loop.SimulatedRun;
+import minos.text.Sha256;
+import minos.time.Durations;
+import minos.time.RealTime;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * {@code minos bench sim}: measures the speed of simulated runs, and checks that a seed determines
+ * the run.
+ */
+@Command(
+    name = "sim",
+    description =
+        "Runs a simulated test many times. Measures real time per run, runs per minute and protocol"
+            + " steps per second, and checks that the same seed gives the same history, byte for"
+            + " byte. Takes the options of run; keeps no runs.",
+    mixinStandardHelpOptions = true,
+    exitCodeList = {
+      "0:all runs were valid, and equal seeds gave equal histories",
+      "1:a run was not linearizable",
+      "2:a run was unknown",
+      "254:bad arguments",
+      "255:the same seed gave different histories"
+    })
+final class SimBenchCommand implements Callable<Integer> {
+  private static final long FIRST_SEED = 1;
+  private static final double NANOS_PER_MINUTE = 60e9;
+
+  private final RealTime clock = new RealTime();
+  private final Console console;
+  private final InstalledExtensions catalogue;
+
+  @Mixin
+  private RunOptionsMixin typed =
+      new RunOptionsMixin(
+          RunOptions.allBut(
+              RunOptions.FAIL_FAST, RunOptions.CHECK_BUDGET, RunOptions.CHECK_MEMORY));
+
+  @Option(
+      names = "--runs",
+      paramLabel = "N",
+      defaultValue = "200",
+      description =
+          "Number of runs, first one after another, then again on all cores (default:"
+              + " ${DEFAULT-VALUE}).")
+  private int runs;
+
+  @Option(
+      names = "--twice",
+      paramLabel = "N",
+      defaultValue = "20",
+      description =
+          "Number of seeds to run twice, to compare their histories byte by byte (default:"
+              + " ${DEFAULT-VALUE}).")
+  private int twice;
+
+  SimBenchCommand(Console console, InstalledExtensions catalogue) {
+    this.console = console;
+    this.catalogue = catalogue;
+  }
+
+  @Override
+  public Integer call() throws BadArguments, IOException, FileAccessException, ClusterFailed {
+    RunDescription options = typed.values().withDefault(RunOptions.IN, World.SIM);
+    BadArguments.unless(
+        options.get(RunOptions.IN).hasVirtualTime(),
+        "--in %s: this benchmark runs in the simulation only; drop --in"
+            .formatted(options.get(RunOptions.IN).label()));
+    ResolvedRun run = ResolvedRun.of(options, catalogue);
+    BadArguments.unless(runs >= 1, "--runs " + runs + ": must be at least 1");
+    BadArguments.unless(twice >= 1, "--twice " + twice + ": must be at least 1");
+    Path folder = Files.createTempDirectory("minos-bench-");
+    try {
+      RunRequest first =
+          run.request(World.SIM, options.find(RunOptions.SEED).orElse(FIRST_SEED), folder);
+      Validity oneByOne = oneByOne(first);
+      Validity together = together(first);
+      return isRepeated(first.test()) ? ExitCode.of(oneByOne.and(together)) : ExitCode.FAILED;
+    } finally {
+      Folders.delete(folder);
+    }
+  }
+
+  private Validity oneByOne(RunRequest first) throws FileAccessException, ClusterFailed {
+    List<RepeatedRuns.Result> results = new ArrayList<>();
+    new RepeatedRuns(first, runs, 1, RunListener.NONE).run(results::add);
+    List<Long> nanos = results.stream().map(RepeatedRuns.Result::nanos).sorted().toList();
+    say(
+        "%s runs of %s one by one: first %s, median %s, longest %s"
+            .formatted(
+                runs,
+                Durations.label(first.test().time()),
+                Durations.readable(results.getFirst().nanos()),
+                Durations.readable(nanos.get(nanos.size() / 2)),
+                Durations.readable(nanos.getLast())));
+    return worst(results);
+  }
+
+  private Validity together(RunRequest first) throws FileAccessException, ClusterFailed {
+    int threads = Runtime.getRuntime().availableProcessors();
+    List<RepeatedRuns.Result> results = new ArrayList<>();
+    long begun = clock.nanos();
+    new RepeatedRuns(first, runs, threads, RunListener.NONE).run(results::add);
+    long nanos = Math.max(1, clock.nanos() - begun);
+    say(
+        threads
+            + " at a time: "
+            + Math.round(runs * NANOS_PER_MINUTE / nanos)
+            + " runs per minute");
+    return worst(results);
+  }
+
+  /**
+   * The result of running a seed twice.
+   *
+   * @param digest of the history, in hex; empty if the two histories differ
+   * @param steps protocol steps of the nodes in each run
+   * @param nanos real time of one run
+   */
+  private record Repeated(Optional<String> digest, long steps, long nanos) {}
+
+  /**
+   * Runs each seed twice, in memory. Prints a digest of all histories, to compare with other
+   * machines and JDKs.
+   */
+  private boolean isRepeated(Test test) throws BadArguments {
+    Workload workload = catalogue.workload(test.clients().workload());
+    SystemUnderTest system = catalogue.system(test.deployment().system());
+    List<Repeated> seeds =
+        IntStream.range(0, twice)
+            .parallel()
+            .mapToObj(number -> repeated(test.withSeed(test.seed() + number), workload, system))
+            .toList();
+    long steps = seeds.stream().mapToLong(Repeated::steps).sum();
+    long nanos = Math.max(1, seeds.stream().mapToLong(Repeated::nanos).sum());
+    say("%,d protocol steps per second and thread".formatted(Math.round(steps * 1e9 / nanos)));
+    long others = seeds.stream().filter(seed -> seed.digest().isEmpty()).count();
+    MessageDigest all = Sha256.newDigest();
+    seeds.forEach(seed -> all.update(seed.digest().orElse("").getBytes(StandardCharsets.US_ASCII)));
+    say(
+        "%,d seeds twice: ".formatted(twice)
+            + (others == 0
+                ? "equal histories each time; sha256 of all: "
+                    + HexFormat.of().formatHex(all.digest())
+                : others + " gave DIFFERENT histories"));
+    return others == 0;
+  }
+
+  /** Runs a seed once to count protocol steps, and once to measure the time. */
+  private Repeated repeated(Test test, Workload workload, SystemUnderTest system) {
+    try {
+      ReceivedMessageCounter handled = new ReceivedMessageCounter(test.nodeNames());
+      String counted = digest(SimulatedRun.of(test, workload, system, handled));
+      long begun = clock.nanos();
+      SimulatedRun run = SimulatedRun.of(test, workload, system);
+      long nanos = clock.nanos() - begun;
+      Optional<String> digest = Optional.of(digest(run)).filter(counted::equals);
+      return new Repeated(digest, handled.count(), nanos);
+    } catch (ClusterFailed e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static String digest(SimulatedRun run) {
+    MessageDigest digest = Sha256.newDigest();
+    try (OutputStream out = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
+      JsonLines.write(run.history(), out);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return HexFormat.of().formatHex(digest.digest());
+  }
+
+  private static Validity worst(List<RepeatedRuns.Result> results) {
+    return results.stream()
+        .map(RepeatedRuns.Result::validity)
+        .reduce(Validity.VALID, Validity::and);
+  }
+
+  private void say(String line) {
+    console.say("simulation, " + line);
+  }
+}
