@@ -249,7 +249,7 @@ public final class Columns {
    * @param moved whether an operation begins earlier
    * @param begin the new time of such an operation; not before that of one which began earlier
    */
-  public Columns withEarlierBegins(IntPredicate moved, IntToLongFunction begin) {
+  public Columns withBeginsAt(IntPredicate moved, IntToLongFunction begin) {
     boolean[] early = new boolean[events()];
     int[] earlier = new int[events()];
     int moving = 0;
@@ -274,6 +274,11 @@ public final class Columns {
       order[placed++] = earlier[next++];
     }
     return new Columns(from, order);
+  }
+
+  /** Like {@link #withBeginsAt}, with operations that all begin this much earlier. */
+  public Columns withEarlierBegins(IntPredicate moved, long nanos) {
+    return withBeginsAt(moved, operation -> time(invoked(operation)) - nanos);
   }
 
   /**

@@ -82,9 +82,7 @@ public final class BoundedStaleness implements Checker {
     try {
       IntPredicate isRead =
           op -> history.isOk(op) && model.onlyReads(CallsByObject.call(history, op));
-      Columns older =
-          history.withEarlierBegins(
-              isRead, op -> history.time(history.invoked(op)) - age.get().toNanos());
+      Columns older = history.withEarlierBegins(isRead, age.get().toNanos());
       return withAllowance(linear.check(older, budget));
     } catch (IllegalArgumentException e) {
       return Verdict.unknown(name, "Not checked: %s.".formatted(e.getMessage()));

@@ -60,11 +60,10 @@ public record StaleReads(Linearizability linear, boolean keepsSessions) implemen
     // A node that had no time to catch up may still be read after the first final read.
     Columns older =
         history
-            .withEarlierBegins(
+            .withBeginsAt(
                 op -> isRead.test(op) && isFinal(history, op),
                 op -> history.time(history.invoked(firstFinal)))
-            .withEarlierBegins(
-                op -> isRead.test(op) && !isFinal(history, op), op -> Long.MIN_VALUE);
+            .withBeginsAt(op -> isRead.test(op) && !isFinal(history, op), op -> Long.MIN_VALUE);
     Verdict verdict =
         BoundedStaleness.withAllowance(
             name(), "Even if reads may be stale: ", linear.named(name()).check(older, budget));

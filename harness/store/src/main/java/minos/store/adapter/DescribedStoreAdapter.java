@@ -24,7 +24,6 @@ import minos.cluster.NodeVersions;
 import minos.cluster.Roles;
 import minos.cluster.StoreEvent;
 import minos.cluster.SystemUnderTest.Setup;
-import minos.cluster.World;
 import minos.history.Op;
 import minos.host.cluster.ClusterReadiness;
 import minos.host.cluster.Servers;
@@ -312,9 +311,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
         watch::read);
     for (String node : hitNodes()) {
       ServerFiles files = store.roleOf(node).server().files();
-      if (!files.stored().isEmpty()
-          && setup.deployment().world() == World.PROCESS
-          && store.attached().isEmpty()) {
+      if (!files.stored().isEmpty() && servers.host(node).isEmpty() && store.attached().isEmpty()) {
         watch.follow(cluster.inside(node), files.layout(cluster.inside(node)));
       }
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("A store that promises stale reads")
 @DisplayNameGeneration(ReplaceUnderscores.class)
-class StaleReadsTest {
+class StaleReadsPromiseTest {
   private final List<Op> ops = new ArrayList<>();
 
   private void add(
