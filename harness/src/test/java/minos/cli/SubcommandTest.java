@@ -23,7 +23,7 @@ class SubcommandTest {
   void stands_under_the_command_that_it_names() {
     assertEquals(
         new TestCommandLine.Result(ExitCode.UNKNOWN, "hello\n", ""),
-        TestCommandLine.withoutDocker().run("doctor", "echo", "hello"));
+        TestCommandLine.withoutDocker().run("bench", "echo", "hello"));
   }
 
   @Test

@@ -72,8 +72,12 @@ public record TestCommandLine(Optional<String> obstacle) {
     return new Given(
         List.of(new Registers()),
         List.of(new Memory(obstacle)),
-        List.of(new Echo(""), new Echo("doctor")));
+        List.of(new Echo(""), new Echo("bench"), console -> new Bench()));
   }
+
+  /** A parent command that is found after its subcommand. */
+  @Command(name = "bench", header = "Has benchmarks.", mixinStandardHelpOptions = true)
+  private static final class Bench {}
 
   private record Given(
       List<Workload> workloads, List<SystemUnderTest> systems, List<Subcommand> subcommands)
