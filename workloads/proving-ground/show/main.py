@@ -4,13 +4,17 @@ import argparse
 import subprocess
 import sys
 import time
+from collections.abc import Callable
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 
 import go_bugs
 import python_bugs
+import storage_bugs
 from cluster import Cluster, Stuck
 from history import describe
+from machine import Machine
 
 ROOT = Path(__file__).resolve().parent.parent
 
@@ -49,13 +53,33 @@ def check(store, script):
     return True, seen
 
 
+def check_storage(script: Callable[[Machine], None]) -> tuple[bool, str | None]:
+    """Like `check`, for the store with a single server."""
+    seen = None
+    for bug in (script.__name__, ""):
+        run = "with the bug" if bug else "without the bug"
+        with Machine(bug) as machine:
+            try:
+                script(machine)
+            except Stuck as error:
+                return False, f"{run}: {error}\n{machine.outputs()}"
+            if machine.contradicted != bool(bug):
+                return False, f"{run}: {describe(machine.history)}\n{machine.outputs()}"
+            seen = seen or describe(machine.history)
+    return True, seen
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("store", choices=STORES)
+    parser.add_argument("store", choices=[*STORES, "storage"])
     parser.add_argument("bugs", nargs="*", metavar="BUG", help="default: all")
     options = parser.parse_args()
-    store = STORES[options.store]
-    scripts = {script.__name__: script for script in store.scripts}
+    if options.store == "storage":
+        known, run = storage_bugs.SCRIPTS, check_storage
+    else:
+        store = STORES[options.store]
+        known, run = store.scripts, partial(check, store)
+    scripts = {script.__name__: script for script in known}
     for name in options.bugs:
         if name not in scripts:
             parser.error(f"unknown bug {name}; known are {', '.join(scripts)}")
@@ -64,7 +88,7 @@ def main():
     failed = False
     for name in options.bugs or scripts:
         start = time.monotonic()
-        passed, report = check(store, scripts[name])
+        passed, report = run(scripts[name])
         seconds = time.monotonic() - start
         print(f"{'ok' if passed else 'FAILED':6} {name:27} {seconds:4.1f} s  {report}", flush=True)
         failed |= not passed
