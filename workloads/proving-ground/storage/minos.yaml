@@ -15,4 +15,4 @@ cas:
   fail: 409
 delete:
   http: DELETE http://{address}:{client}/keys/{key}
-files: {log: "{data}/wal/*.log", table: "{data}/tables/*.table", manifest: "{data}/MANIFEST"}
+files: {log: "{data}/wal/*.log", snapshot: ["{data}/tables/*.table", "{data}/MANIFEST"]}
