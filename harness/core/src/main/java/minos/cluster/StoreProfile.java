@@ -11,7 +11,7 @@ import java.util.Optional;
  *     commit index
  * @param logLines the lines that the logs of servers must have, and must not have
  * @param clientTimeout how long clients wait for an answer, if the user has chosen that
- * @param staleReads {@code stale} or {@code sequential}, if the store promises no more
+ * @param staleReads what the store promises of its reads; empty if they are linearizable
  */
 public record StoreProfile(
     Optional<ServerLogFormat> logFormat,

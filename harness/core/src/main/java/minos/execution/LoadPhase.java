@@ -27,6 +27,7 @@ import minos.results.RunVerdicts;
 import minos.results.logs.NodeEventReader;
 import minos.run.BallastLimits;
 import minos.run.Coverage;
+import minos.run.DescribedStore;
 import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.run.ballast.BallastProbe;
@@ -96,7 +97,13 @@ final class LoadPhase {
 
   /** Finds out which ballast the store takes. */
   BallastProbe.Result probe(Cluster cluster, Time time) {
-    return BallastProbe.run(cluster, time, request.run().plan(cluster), () -> stopAsked);
+    BallastLimits wanted =
+        request.system() instanceof DescribedStore store
+            ? store.ballast(request.test())
+            : BallastLimits.OFF;
+    return wanted.valueBytes().isEmpty()
+        ? new BallastProbe.Result(wanted, false)
+        : BallastProbe.run(cluster, time, request.run().plan(cluster), () -> stopAsked);
   }
 
   /** Runs the load on a cluster, and writes the history to the sink. */

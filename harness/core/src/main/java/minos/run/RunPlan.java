@@ -156,9 +156,12 @@ public record RunPlan(
   }
 
   private static Deep deep(Test test, Workload workload, ClientRouting system) {
+    if (!(system instanceof DescribedStore store)) {
+      return Deep.NONE;
+    }
     Checker checker = RunChecker.of(workload, test.workloadOptions());
     return new Deep(
-        system instanceof DescribedStore store ? store.ballast(test) : BallastLimits.OFF,
+        store.ballast(test),
         system.hasCostlyClients() ? 1 : BALLAST_CLIENTS,
         checker instanceof Linearizability,
         checker instanceof StaleReads,

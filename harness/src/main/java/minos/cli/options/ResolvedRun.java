@@ -127,9 +127,13 @@ public record ResolvedRun(
     BadArguments.unless(
         !system.needsProgram() || !options.get(PROGRAM).isBlank(),
         "--program is missing; system %s runs %s".formatted(system.name(), system.summary()));
-    BadArguments.unless(
-        !options.get(SET).containsKey(WorkloadSettings.BALLAST) || system instanceof DescribedStore,
-        "--set ballast: only a described store gets ballast; drop this setting");
+    for (String name : List.of(WorkloadSettings.BALLAST, WorkloadSettings.READS)) {
+      BadArguments.unless(
+          !options.get(SET).containsKey(name)
+              || system instanceof DescribedStore
+              || workload.settings().containsKey(name),
+          "--set %s: applies only to a described store; drop this setting".formatted(name));
+    }
     BadArguments.unless(
         !options.get(SET).containsKey(WorkloadSettings.PIPELINE) || system.pipelinesRequests(),
         "--set %s: clients of %s wait for each response; drop this setting"

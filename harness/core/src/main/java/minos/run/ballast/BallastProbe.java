@@ -63,14 +63,11 @@ public final class BallastProbe {
     this.isStopped = isStopped;
   }
 
-  /** Runs the event loop until it knows how much of the wanted ballast the store takes. */
+  /** Runs the event loop until it knows how much of the planned ballast the store takes. */
   public static Result run(Cluster cluster, Time time, RunPlan plan, BooleanSupplier isStopped) {
-    BallastLimits wanted = plan.deep().ballast();
-    if (wanted.valueBytes().isEmpty()) {
-      return new Result(wanted, false);
-    }
+
     try (SideClient client = new SideClient.Source(cluster, time, plan.limits().op()).open()) {
-      return new BallastProbe(cluster, time, client, isStopped).find(wanted);
+      return new BallastProbe(cluster, time, client, isStopped).find(plan.deep().ballast());
     }
   }
 

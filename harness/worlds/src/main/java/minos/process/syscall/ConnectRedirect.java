@@ -32,7 +32,7 @@ final class ConnectRedirect {
    */
   static boolean answer(CallListener.Call call, Function<InetSocketAddress, OptionalInt> ports)
       throws IOException {
-    int length = Math.clamp((int) call.argument(2), 0, ADDRESS_BYTES_MAX);
+    int length = Math.max(0, Math.min((int) call.argument(2), ADDRESS_BYTES_MAX));
     ByteBuffer address = ByteBuffer.wrap(Arrays.copyOf(call.memory(1, length), ADDRESS_BYTES_MAX));
     int family = address.order(ByteOrder.nativeOrder()).getShort(0);
     if (family != AF_INET && family != AF_INET6) {
@@ -66,7 +66,7 @@ final class ConnectRedirect {
     String status = Files.readString(call.proc("status"), StandardCharsets.ISO_8859_1);
     long process = Long.parseLong(status.replaceFirst("(?s).*\\nTgid:\\s*(\\d+).*", "$1"));
     int handle = (int) Libc.syscall(PIDFD_OPEN, process, 0, 0);
-    int socket = (int) Libc.syscall(PIDFD_GETFD, handle, (int) call.argument(0), 0);
+    int socket = (int) Libc.syscall(PIDFD_GETFD, handle, call.argument(0), 0);
     int ignored = Libc.close(handle);
     if (socket < 0) {
       throw new IOException("pidfd_getfd is not allowed");
