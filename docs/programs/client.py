@@ -16,7 +16,8 @@ def perform(request):
     key, value = request.get("key"), request.get("value")
     if request["f"] == "read":
         status, text = ask("GET", f"/{key}")
-        return {"type": "ok", "value": None if status == 404 else text}
+        found = int(text) if text.isdigit() else text  # ballast has texts
+        return {"type": "ok", "value": None if status == 404 else found}
     if request["f"] == "write":
         status, text = ask("PUT", f"/{key}", str(value))
     else:

@@ -12,7 +12,7 @@ public enum BugClass {
   PARTITIONS("partitions", Importance.HIGH, Remedy.LINKS),
   CRASHES("crashes", Importance.HIGH, Remedy.START),
   MISSING_FSYNC("power loss (shows a missing fsync)", Importance.HIGH, Remedy.DISKS),
-  NARROW_WINDOWS("crashes at system calls", Importance.HIGH, "run as plain processes on Linux"),
+  NARROW_WINDOWS("crashes at system calls", Importance.LOW, "run as plain processes on Linux"),
   PAUSES("pauses", Importance.HIGH, Remedy.START),
   DAMAGED_LOGS("damaged logs (show a missing checksum)", Importance.HIGH, Remedy.FILES),
   CLOCK_JUMPS(
