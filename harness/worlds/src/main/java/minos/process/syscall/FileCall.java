@@ -84,7 +84,23 @@ record FileCall(Effect effect, Path file, Path other, long amount) {
       case CREAT -> CREATE | TRUNCATE;
       // Only its first buffer, which is enough for the evidence that the server writes.
       case WRITEV, PWRITEV, PWRITEV2 -> call.argument(2) == 0 ? 0 : number(call.memory(1, 16), 8);
-      default -> 0;
+      case FALLOCATE,
+          FSYNC,
+          FDATASYNC,
+          MSYNC,
+          SYNC,
+          SYNCFS,
+          RENAME,
+          RENAMEAT,
+          RENAMEAT2,
+          LINK,
+          LINKAT,
+          UNLINK,
+          UNLINKAT,
+          IO_SETUP,
+          IO_URING_SETUP,
+          CONNECT ->
+          0;
     };
   }
 

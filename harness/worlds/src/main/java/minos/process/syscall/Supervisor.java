@@ -169,7 +169,8 @@ public final class Supervisor implements AutoCloseable {
         switch (call.effect()) {
           case OPEN -> call.creates() ? "create" : call.has(FileCall.TRUNCATE) ? "truncate" : "";
           case SYNC_ALL, ASYNCHRONOUS, CONNECT -> "";
-          default -> call.effect().name().toLowerCase(Locale.ROOT);
+          case WRITE, ALLOCATE, FSYNC, TRUNCATE, RENAME, LINK, UNLINK ->
+              call.effect().name().toLowerCase(Locale.ROOT);
         };
     return name.isEmpty() || watch.isSpared().test(call.file())
         ? Optional.empty()
