@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -29,6 +30,10 @@ public final class FileStore {
               Files.write(
                   draft, exchange.getRequestBody().readAllBytes(), CREATE, TRUNCATE_EXISTING, SYNC);
               Files.move(draft, file, ATOMIC_MOVE);
+              // Without this, a power loss may undo the rename.
+              try (FileChannel folder = FileChannel.open(file.getParent())) {
+                folder.force(true);
+              }
               exchange.sendResponseHeaders(200, -1);
             } else if (Files.exists(file)) {
               exchange.sendResponseHeaders(200, Files.size(file));
