@@ -1,5 +1,12 @@
 package minos.model;
 
+import static minos.model.EtcdCalls.list;
+import static minos.model.EtcdCalls.map;
+import static minos.model.EtcdCalls.number;
+import static minos.model.EtcdCalls.part;
+import static minos.model.EtcdCalls.result;
+import static minos.model.EtcdCalls.text;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +91,37 @@ public final class EtcdStore implements Model<EtcdStore.State> {
     return "revision " + state.revision() + " {" + String.join(", ", entries) + "}";
   }
 
+  /**
+   * Whether a call has this result in this state; that of a read is the one at its {@code "at"}.
+   */
+  public boolean fitsAt(State state, Call call) {
+    return call.f().equals("range")
+        ? found(state.entries(), map(call.argument()), result(call))
+        : step(state, call).isPresent();
+  }
+
+  /**
+   * The entries that a read of all keys, which is one of {@code {}}, has returned; empty for other
+   * calls.
+   */
+  public static Optional<Map<String, Entry>> allEntries(Call call) {
+    if (!call.f().equals("range") || !map(call.argument()).isEmpty()) {
+      return Optional.empty();
+    }
+    Map<String, Entry> entries = new TreeMap<>();
+    for (Object each : list(result(call).get("found"))) {
+      List<?> told = list(each);
+      entries.put(
+          text(part(told, 0)),
+          new Entry(
+              Objects.requireNonNullElse(part(told, 1), ""),
+              number(part(told, 2)),
+              number(part(told, 3)),
+              0));
+    }
+    return Optional.of(entries);
+  }
+
   private static Optional<State> changed(State after, Call call, @Nullable Object revision) {
     return !call.known() || isOrUnknown(revision, after.revision())
         ? Optional.of(after)
@@ -108,10 +146,7 @@ public final class EtcdStore implements Model<EtcdStore.State> {
     List<Map.Entry<String, Entry>> there = new ArrayList<>();
     for (Map.Entry<String, Entry> entry : entries.entrySet()) {
       boolean isInside =
-          key == null
-              ? entry.getKey().compareTo(text(range.get("from"))) >= 0
-                  && entry.getKey().compareTo(text(range.get("to"))) < 0
-              : entry.getKey().equals(key);
+          key == null ? isBetween(entry.getKey(), range) : entry.getKey().equals(key);
       if (isInside) {
         there.add(entry);
       }
@@ -129,6 +164,11 @@ public final class EtcdStore implements Model<EtcdStore.State> {
             .allMatch(i -> isEntry(list(found.get(i)), there.get(i)));
   }
 
+  private static boolean isBetween(String key, Map<?, ?> range) {
+    return (range.get("from") == null || key.compareTo(text(range.get("from"))) >= 0)
+        && (range.get("to") == null || key.compareTo(text(range.get("to"))) < 0);
+  }
+
   private static boolean isEntry(List<?> told, Map.Entry<String, Entry> actual) {
     Entry entry = actual.getValue();
     Object value = part(told, 1);
@@ -136,11 +176,6 @@ public final class EtcdStore implements Model<EtcdStore.State> {
         && (value == null || entry.value().equals(value))
         && isOrUnknown(part(told, 2), entry.revision())
         && isOrUnknown(part(told, 3), entry.version());
-  }
-
-  /** Returns the element at an index; null if the list is shorter. */
-  private static @Nullable Object part(List<?> list, int index) {
-    return index < list.size() ? list.get(index) : null;
   }
 
   private static Optional<State> transaction(State state, Call call) {
@@ -220,42 +255,5 @@ public final class EtcdStore implements Model<EtcdStore.State> {
 
   private static boolean isOrUnknown(@Nullable Object told, long actual) {
     return told == null || number(told) == actual;
-  }
-
-  /** Returns the result of a call; empty if it is unknown or nil. */
-  private static Map<?, ?> result(Call call) {
-    return call.known() && call.result() != null ? map(call.result()) : Map.of();
-  }
-
-  private static Map<?, ?> map(@Nullable Object value) {
-    if (value instanceof Map<?, ?> map) {
-      return map;
-    }
-    throw unexpected("an object", value);
-  }
-
-  private static List<?> list(@Nullable Object value) {
-    if (value == null || value instanceof List) {
-      return value == null ? List.of() : (List<?>) value;
-    }
-    throw unexpected("a list", value);
-  }
-
-  private static String text(@Nullable Object value) {
-    if (value instanceof String text) {
-      return text;
-    }
-    throw unexpected("a text", value);
-  }
-
-  private static long number(@Nullable Object value) {
-    if (value instanceof Long number) {
-      return number;
-    }
-    throw unexpected("a whole number", value);
-  }
-
-  private static IllegalArgumentException unexpected(String expected, @Nullable Object found) {
-    return new IllegalArgumentException("etcd expects " + expected + ", not " + found);
   }
 }

@@ -2,6 +2,7 @@ package minos.run;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import minos.history.Op;
 import org.jspecify.annotations.Nullable;
@@ -23,9 +24,11 @@ public record OperationEffect(boolean reads, boolean changes) {
 
   public static OperationEffect of(String f, @Nullable Object value) {
     return switch (f) {
-      case "read", "get", "read-all", "poll", "poll-all", "assign", "watch", "watch-all" -> READ;
+      case "read", "get", "read-all", "poll", "poll-all", "assign", "range", "watch", "watch-all" ->
+          READ;
+      case "compact" -> new OperationEffect(false, false);
       case "write", "put", "add", "append", "enqueue", "delete", "broadcast", "send" -> CHANGE;
-      case "txn" -> ofTransaction(steps(value));
+      case "txn" -> value instanceof Map ? BOTH : ofTransaction(steps(value));
       default -> BOTH;
     };
   }
@@ -40,7 +43,7 @@ public record OperationEffect(boolean reads, boolean changes) {
    * object.
    */
   public static List<Object> objects(Op op, boolean read) {
-    if (!op.f().equals("txn")) {
+    if (!op.f().equals("txn") || op.value() instanceof Map) {
       return List.of(Objects.requireNonNullElse(op.key(), ONLY_OBJECT));
     }
     return steps(op.value()).stream()

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import minos.check.Checker;
 import minos.check.aggregate.kafka.KafkaCheck;
+import minos.check.aggregate.revision.WatchCheck;
 import minos.check.aggregate.visibility.AdyaG2Check;
 import minos.check.aggregate.visibility.CausalRegisterCheck;
 import minos.check.aggregate.visibility.CausalReverseCheck;
@@ -107,7 +108,8 @@ public final class AggregateChecks {
               "watch",
               Scope.HISTORY,
               WatchCheck::of,
-              "every change arrives at each watch, once and in order"),
+              "every change arrives at each watch, once and in order, and results fit their"
+                  + " revisions"),
           strict(
               "long-fork",
               Scope.HISTORY,

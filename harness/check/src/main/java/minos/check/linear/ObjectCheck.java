@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import minos.check.Counterexample;
 import minos.check.Validity;
@@ -29,7 +30,10 @@ import minos.check.special.register.ZoneRefutation;
 import minos.history.Columns;
 import minos.history.Operation;
 import minos.model.Elements;
+import minos.model.EtcdStore;
 import minos.model.FencedLock;
+import minos.model.GuidedEtcdStore;
+import minos.model.Model;
 import minos.model.OneValue;
 
 /**
@@ -68,6 +72,9 @@ record ObjectCheck(
     if (layout.model() instanceof Elements) {
       return ElementwiseSetSearch.of(layout.callsWithoutUnknown(key, "contains"))
           .map(parts -> byElements(name, parts));
+    }
+    if (layout.model() instanceof EtcdStore) {
+      return Optional.of(byRevisions(name));
     }
     if (layout.model() instanceof FencedLock) {
       return FencedLockAlgorithm.of(layout.callsWithoutUnknown(key, "read"))
@@ -163,28 +170,68 @@ record ObjectCheck(
     if (zones.isEmpty()) {
       return bySearch(name);
     }
-    if (options.brief()) {
-      return invalid(name);
-    }
-    SearchBudget attempt = budget.attempt(STEPS_TO_EXPLAIN + 2L * judged.calls().size());
-    Verdict searched = new ObjectCheck(layout, key, attempt, options).bySearch(name);
-    return searched.validity() == Validity.INVALID
-        ? searched
-        : Verdict.invalid(name, ofTexts(judged, zones.get()));
+    return explainedOr(name, judged.calls().size(), () -> ofTexts(judged, zones.get()));
   }
 
   private Counterexample ofTexts(CallsByObject.SearchInput judged, ZoneCheck zones) {
     ZoneRefutation.Refuted found =
         ZoneRefutation.refuted(judged, zones, zones.contradiction().orElseThrow(), budget);
-    Operation refused = judged.calls().operation(found.refused().call());
+    return noOrder(
+        judged.calls().operation(found.refused().call()),
+        "the texts that were read show the order of the appends",
+        judged.calls().operations(found.core()));
+  }
+
+  /** Searches with what the revisions tell. That decides, but only the plain search explains. */
+  private Verdict byRevisions(String name) {
+    Calls all = layout.searchInput(key).calls();
+    Model<?> guided =
+        new GuidedEtcdStore(
+            Arrays.stream(all.op())
+                .mapToObj(op -> CallsByObject.call(layout.columns(), op))
+                .toList());
+    CallsByObject.SearchInput judged = new CallsByObject(guided, layout.columns()).searchInput(key);
+    return switch (LinearizationSearch.search(judged.calls(), judged.steps(), budget)) {
+      case SearchResult.Explained() ->
+          mustObserve() && !observes(judged) ? nothing(name) : Verdict.valid(name);
+      case SearchResult.Exhausted exhausted ->
+          Verdict.unknown(name, exhausted.reason(judged.calls(), budget));
+      case SearchResult.Refused refused ->
+          explainedOr(
+              name,
+              all.size(),
+              () ->
+                  noOrder(
+                      judged.calls().operation(refused.call()),
+                      "the revisions show the order of the changes",
+                      List.of(judged.calls().operation(refused.call()))));
+    };
+  }
+
+  /** The verdict on an object that is not linearizable: that of the search, if it ends soon. */
+  private Verdict explainedOr(String name, int calls, Supplier<Counterexample> otherwise) {
+    if (options.brief()) {
+      return invalid(name);
+    }
+    SearchBudget attempt = budget.attempt(STEPS_TO_EXPLAIN + 2L * calls);
+    Verdict searched = new ObjectCheck(layout, key, attempt, options).bySearch(name);
+    return searched.validity() == Validity.INVALID
+        ? searched
+        : Verdict.invalid(name, otherwise.get());
+  }
+
+  /**
+   * @param order how the order is known, as the beginning of a sentence
+   */
+  private static Counterexample noOrder(Operation refused, String order, List<Operation> core) {
     String evidence =
-        "the texts that were read show the order of the appends, and process %d's %s (ops %d-%d) does not fit it."
+        "%s, and process %d's %s (ops %d-%d) does not fit it."
             .formatted(
+                order,
                 refused.process(),
                 refused.f(),
                 refused.invocation().index(),
                 refused.completion().orElseThrow().index());
-    List<Operation> core = judged.calls().operations(found.core());
     return new Counterexample(
         refused, List.of(), new Certificate.Told("no order", core, evidence, true));
   }

@@ -79,7 +79,10 @@ public record StoreDescription(
   /** Why an operation could touch data that is not the run's; empty if it cannot. */
   public Optional<String> whyUnconfined(Op op) {
     return attached()
-        .flatMap(any -> clients.whyWithoutKey(op))
+        .flatMap(any ->
+            op.f().equals("compact")
+                ? Optional.of("it compacts the whole store")
+                : clients.whyWithoutKey(op))
         .map(why -> why + ", so it could touch the data of others in the attached store");
   }
 

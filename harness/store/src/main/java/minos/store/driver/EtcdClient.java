@@ -3,11 +3,13 @@ package minos.store.driver;
 import java.net.ConnectException;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import minos.cluster.Client;
 import minos.cluster.OperationArguments;
 import minos.cluster.UnreadableAnswerException;
 import minos.history.Op;
+import minos.store.request.StoreOperations;
 import minos.time.Attempt;
 import minos.time.Time;
 
@@ -22,28 +24,41 @@ final class EtcdClient implements Client {
   private final List<String> nodes;
   private final int first;
   private final Time time;
-  private final EtcdWatch watch;
+  private final EtcdClientWatch watch;
+  private final EtcdRevisions revisions;
 
   /**
    * @param first index of the server for operations that name none
    */
-  EtcdClient(EtcdGateway gateway, List<DriverSettings.Server> servers, int first, Time time) {
+  EtcdClient(
+      EtcdGateway gateway,
+      EtcdRevisions revisions,
+      List<DriverSettings.Server> servers,
+      int first,
+      Time time) {
     this.gateway = gateway;
     this.servers = servers;
     this.nodes = servers.stream().map(DriverSettings.Server::node).toList();
     this.first = first % servers.size();
     this.time = time;
-    this.watch = new EtcdWatch(gateway);
+    this.watch = new EtcdClientWatch(gateway);
+    this.revisions = revisions;
   }
 
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
     DriverSettings.Server server = servers.get(Client.position(invocation, nodes, first));
+    if (StoreOperations.object(invocation).equals(EtcdRevisions.OBJECT)) {
+      time.offload(
+          () -> revisions.result(invocation, server),
+          result -> done.accept(completion(invocation, server.node(), result)));
+      return;
+    }
     if (invocation.f().equals("watch")) {
       long after = OperationArguments.number(invocation, invocation.value());
       time.offload(
           () -> watch.changes(server, after),
-          changes -> done.accept(watched(changes, server.node())));
+          changes -> done.accept(completion(invocation, server.node(), changes)));
       return;
     }
     EtcdOperationTranslator call = EtcdOperationTranslator.of(invocation, gateway.prefix());
@@ -66,13 +81,17 @@ final class EtcdClient implements Client {
     };
   }
 
-  private static Completion watched(Attempt<List<List<Long>>> attempt, String node) {
+  private static <T> Completion completion(Op op, String node, Attempt<T> attempt) {
     return switch (attempt) {
-      case Attempt.Succeeded<List<List<Long>>>(List<List<Long>> changes) ->
-          new Completion(Op.Type.OK, changes, Map.of("node", node));
-      case Attempt.Failed<List<List<Long>>>(Exception e) ->
+      case Attempt.Succeeded<T>(T result) ->
+          new Completion(Op.Type.OK, result, Map.of("node", node));
+      case Attempt.Failed<T>(Exception e) ->
           new Completion(
-              Op.Type.FAIL, null, Map.of("node", node, "error", String.valueOf(e.getMessage())));
+              op.f().equals("txn") && !(e instanceof ConnectException)
+                  ? Op.Type.INFO
+                  : Op.Type.FAIL,
+              null,
+              new TreeMap<>(Map.of("node", node, "error", String.valueOf(e.getMessage()))));
     };
   }
 

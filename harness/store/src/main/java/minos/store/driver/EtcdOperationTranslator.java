@@ -45,7 +45,8 @@ record EtcdOperationTranslator(
     Object object = op.extra().getOrDefault("object", "register");
     return switch (object.toString()) {
       case "register" -> ofRegister(op, prefix + "register/" + OperationArguments.key(op));
-      case "watched" -> ofRegister(op, prefix + EtcdWatch.PREFIX + OperationArguments.key(op));
+      case "watched" ->
+          ofRegister(op, prefix + EtcdClientWatch.PREFIX + OperationArguments.key(op));
       case "set" -> ofSet(op, prefix + "set/" + OperationArguments.key(op) + "/");
       default ->
           throw new IllegalArgumentException("etcd supports registers and sets, not " + object);
@@ -124,7 +125,7 @@ record EtcdOperationTranslator(
             Base64Text.encode(prefix.substring(0, last) + (char) (prefix.charAt(last) + 1)));
   }
 
-  private static ObjectNode keyed(String key) {
+  static ObjectNode keyed(String key) {
     return JSON.createObjectNode().put("key", Base64Text.encode(key));
   }
 

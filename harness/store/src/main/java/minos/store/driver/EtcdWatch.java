@@ -9,107 +9,86 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import minos.json.JsonTrees;
-import minos.text.Base64Text;
 import org.apache.hc.core5.io.Closer;
 
 /**
- * The watch of one client. It stays open while the client stays at its server, since most bugs of
- * watches need one that has lived through a fault.
+ * An open watch of all keys with a prefix, at one server. Its responses wait until they are taken.
  */
 final class EtcdWatch implements AutoCloseable {
-  static final String PREFIX = "watched/";
-
-  private static final Duration MOMENT = Duration.ofMillis(20);
-
-  private final EtcdGateway gateway;
-  private volatile Optional<OpenWatch> current = Optional.empty();
-  private volatile boolean closed;
-
-  /** The last revision that the open watch has returned. */
+  private final String prefix;
+  private final InputStream body;
+  private final BlockingQueue<List<List<?>>> responses = new LinkedBlockingQueue<>();
+  private final Thread reader;
+  private final long start;
   private long position;
 
   /**
-   * @param responses the changes in each, as pairs of revision and value
+   * @param after the revision of the last change that is not wanted
+   * @param progress whether to ask for notices of progress: one at once, and the regular ones
    */
-  private record OpenWatch(
-      String node, InputStream body, BlockingQueue<List<List<Long>>> responses, Thread reader) {}
-
-  EtcdWatch(EtcdGateway gateway) {
-    this.gateway = gateway;
-  }
-
-  /**
-   * The changes after a revision that have arrived; blocks. None means that the server has none.
-   */
-  synchronized List<List<Long>> changes(DriverSettings.Server server, long after)
-      throws IOException, InterruptedException {
-    Optional<OpenWatch> usable =
-        current.filter(
-            it -> it.node.equals(server.node()) && position == after && it.reader.isAlive());
-    // A watch at a paused server is as silent as one without changes.
-    boolean expectsSome =
-        usable.filter(it -> !it.responses.isEmpty()).isPresent() || hasChanges(server, after);
-    OpenWatch watch = usable.isPresent() ? usable.get() : open(server, after);
-    List<List<Long>> changes = new ArrayList<>();
-    for (List<List<Long>> more =
-            watch.responses.poll(
-                (expectsSome ? gateway.timeout() : MOMENT).toMillis(), TimeUnit.MILLISECONDS);
-        more != null;
-        more = watch.responses.poll()) {
-      changes.addAll(more);
-    }
-    if (changes.isEmpty() && expectsSome) {
-      throw new IOException(
-          "the server has changes after revision " + after + ", but its watch has sent none");
-    }
-    position = changes.isEmpty() ? after : changes.getLast().getFirst();
-    return changes;
-  }
-
-  private boolean hasChanges(DriverSettings.Server server, long after) throws IOException {
-    EtcdGateway.Answer answer =
-        gateway.send(
-            server,
-            "/v3/kv/range",
-            allKeys().put("serializable", true).put("keys_only", true).toString());
-    if (!answer.body().has("header")) {
-      throw new IOException(EtcdOperationTranslator.error(answer.status(), answer.body()));
-    }
-    return answer
-        .body()
-        .path("kvs")
-        .valueStream()
-        .anyMatch(key -> key.path("mod_revision").asLong() > after);
-  }
-
-  private OpenWatch open(DriverSettings.Server server, long after) throws IOException {
-    end();
-    InputStream body =
+  EtcdWatch(
+      EtcdGateway gateway,
+      DriverSettings.Server server,
+      String prefix,
+      long after,
+      boolean progress)
+      throws IOException {
+    ObjectNode create =
+        EtcdOperationTranslator.range(prefix)
+            .put("start_revision", after + 1)
+            .put("progress_notify", progress);
+    this.prefix = prefix;
+    this.start = after;
+    this.position = after;
+    this.body =
         gateway.stream(
             server,
             "/v3/watch",
-            JsonTrees.object()
-                .set("create_request", allKeys().put("start_revision", after + 1))
-                .toString());
-    BlockingQueue<List<List<Long>>> responses = new LinkedBlockingQueue<>();
-    OpenWatch watch =
-        new OpenWatch(
-            server.node(), body, responses, Thread.startVirtualThread(() -> read(body, responses)));
-    current = Optional.of(watch);
-    position = after;
-    if (closed) {
-      end();
-    }
-    return watch;
+            JsonTrees.object().set("create_request", create)
+                + (progress ? "{\"progress_request\": {}}" : ""));
+    this.reader = Thread.startVirtualThread(this::read);
   }
 
-  private static void read(InputStream body, BlockingQueue<List<List<Long>>> responses) {
+  long start() {
+    return start;
+  }
+
+  /** The revision of the last change that was taken, or else the start. */
+  long position() {
+    return position;
+  }
+
+  /** Whether all was taken and nothing more will come, as after a compaction or a crash. */
+  boolean hasEnded() {
+    return !reader.isAlive() && responses.isEmpty();
+  }
+
+  boolean hasResponses() {
+    return !responses.isEmpty();
+  }
+
+  /**
+   * Returns what has arrived, after waiting for the first response: changes as {@code [revision,
+   * value, key]}, with null for a deletion, and notices of progress as {@code [revision]}.
+   */
+  List<List<?>> take(Duration patience) throws InterruptedException {
+    List<List<?>> all = new ArrayList<>();
+    for (List<List<?>> more = responses.poll(patience.toMillis(), TimeUnit.MILLISECONDS);
+        more != null;
+        more = responses.poll()) {
+      all.addAll(more);
+    }
+    all.stream().filter(it -> it.size() > 1).forEach(change -> position = (Long) change.getFirst());
+    return all;
+  }
+
+  private void read() {
     try (BufferedReader lines =
         new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8))) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -118,34 +97,26 @@ final class EtcdWatch implements AutoCloseable {
           return;
         }
         if (result.has("events")) {
-          responses.add(
-              result
-                  .get("events")
-                  .valueStream()
-                  .map(event -> event.path("kv"))
-                  .map(key ->
-                      List.of(
-                          key.path("mod_revision").asLong(),
-                          Long.valueOf(Base64Text.decode(key.path("value").asText()))))
-                  .toList());
+          responses.add(result.get("events").valueStream().<List<?>>map(this::change).toList());
+        } else if (!result.path("created").asBoolean()) {
+          responses.add(List.of(List.of(result.path("header").path("revision").asLong())));
         }
       }
-    } catch (IOException e) { // The next operation opens another watch.
+    } catch (IOException e) {
+      // The next operation opens another watch.
     }
   }
 
-  private ObjectNode allKeys() {
-    return EtcdOperationTranslator.range(gateway.prefix() + PREFIX);
-  }
-
-  private void end() {
-    current.ifPresent(watch -> Closer.closeQuietly(watch.body));
-    current = Optional.empty();
+  private List<?> change(JsonNode event) {
+    JsonNode entry = event.path("kv");
+    return Arrays.asList(
+        entry.path("mod_revision").asLong(),
+        event.path("type").asText().equals("DELETE") ? null : EtcdRevisionRequests.value(entry),
+        EtcdRevisionRequests.key(entry, prefix));
   }
 
   @Override
   public void close() {
-    closed = true;
-    end();
+    Closer.closeQuietly(body);
   }
 }

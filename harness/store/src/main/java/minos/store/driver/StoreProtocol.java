@@ -15,7 +15,11 @@ public enum StoreProtocol {
   JDBC(
       "jdbc:postgresql://{address}:{client}/postgres",
       Operations.OF_DATABASES + ", rows read, rows insert"),
-  ETCD("http://{address}:{client}", Operations.OF_ALL + ", watched write, watched watch");
+  ETCD(
+      "http://{address}:{client}",
+      Operations.OF_ALL
+          + ", watched write, watched watch, revisions txn, revisions range, revisions compact,"
+          + " revisions watch, revisions watch-all");
 
   /** Each is the kind of object and the name. */
   private static final class Operations {
@@ -128,11 +132,15 @@ public enum StoreProtocol {
       }
       case ETCD -> {
         EtcdGateway gateway = new EtcdGateway(settings);
+        EtcdRevisions revisions = new EtcdRevisions(gateway);
         yield new StoreDriver(
             settings.servers(),
-            process -> new EtcdClient(gateway, settings.servers(), process, time),
+            process -> new EtcdClient(gateway, revisions, settings.servers(), process, time),
             gateway::removeAll,
-            gateway::close);
+            () -> {
+              revisions.close();
+              gateway.close();
+            });
       }
     };
   }

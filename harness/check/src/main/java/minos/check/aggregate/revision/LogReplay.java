@@ -1,0 +1,112 @@
+package minos.check.aggregate.revision;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import minos.check.aggregate.ObjectHistory;
+import minos.history.read.text.TextExcerpt;
+import minos.model.Call;
+import minos.model.EtcdStore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replays the log of changes on the model {@link EtcdStore}, and checks each result at its
+ * revision. No search is needed, since the revisions give the order.
+ *
+ * <p>Revisions that nobody has shown may hide changes of unknown outcome, unless a watch has passed
+ * them. After such a gap the state is unknown until a read returns all keys.
+ */
+final class LogReplay {
+  private static final EtcdStore MODEL = new EtcdStore();
+
+  private final ObjectHistory part;
+  private final ChangeLog log;
+  private final Violations violations;
+
+  /** For the first revision of each stretch that watches have passed, its last one. */
+  private final NavigableMap<Long, Long> watched = new TreeMap<>();
+
+  private final NavigableMap<Long, List<Integer>> reads = new TreeMap<>();
+  private @Nullable Map<String, EtcdStore.Entry> entries;
+  private int unchecked;
+
+  LogReplay(ObjectHistory part, ChangeLog log, Violations violations, List<WatchResult> watches) {
+    this.part = part;
+    this.log = log;
+    this.violations = violations;
+    for (WatchResult watch :
+        watches.stream().sorted(Comparator.comparingLong(WatchResult::after)).toList()) {
+      Map.Entry<Long, Long> last = watched.lastEntry();
+      boolean continues = last != null && watch.after() <= last.getValue();
+      watched.merge(
+          continues ? watched.lastKey() : watch.after() + 1,
+          watch.reached(watch.changes().size()),
+          Math::max);
+    }
+  }
+
+  /** Adds an operation that has changed nothing, and has seen the store at this revision. */
+  void read(int operation, long revision) {
+    reads.computeIfAbsent(revision, any -> new ArrayList<>()).add(operation);
+  }
+
+  /** Returns how many results could not be checked. */
+  int run() {
+    NavigableSet<Long> revisions = new TreeSet<>(log.revisions());
+    revisions.addAll(reads.keySet());
+    long previous = 0;
+    for (long revision : revisions) {
+      long lastHidden =
+          log.at(revision).isEmpty() || log.owner(revision).isEmpty() ? revision : revision - 1;
+      Map.Entry<Long, Long> stretch = watched.floorEntry(previous + 1);
+      if (lastHidden > previous && (stretch == null || stretch.getValue() < lastHidden)) {
+        entries = null;
+      }
+      log.owner(revision).ifPresent(owner -> check(owner, revision - 1));
+      log.at(revision).forEach(this::apply);
+      reads.getOrDefault(revision, List.of()).forEach(read -> check(read, revision));
+      previous = revision;
+    }
+    return unchecked;
+  }
+
+  private void apply(Change change) {
+    Object value = change.value();
+    if (entries != null) {
+      entries.compute(
+          change.key(),
+          (key, old) ->
+              value == null
+                  ? null
+                  : new EtcdStore.Entry(
+                      value, change.revision(), old == null ? 1 : old.version() + 1, 0));
+    }
+  }
+
+  private void check(int operation, long revision) {
+    Call call = Call.of(part.operation(operation));
+    if (entries == null) {
+      unchecked++;
+      entries = EtcdStore.allEntries(call).orElse(null);
+      return;
+    }
+    EtcdStore.State state = new EtcdStore.State(revision, entries, Set.of());
+    if (!MODEL.fitsAt(state, call)) {
+      violations.add(
+          Violations.Rule.RESULTS,
+          "%s of %s returned %s, but the changes until then leave %s."
+              .formatted(
+                  part.describe(operation),
+                  TextExcerpt.ofJson(call.argument()),
+                  TextExcerpt.ofJson(call.result()),
+                  MODEL.describe(state)),
+          operation);
+    }
+  }
+}

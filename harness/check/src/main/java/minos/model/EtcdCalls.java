@@ -1,0 +1,143 @@
+package minos.model;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What a single call of {@link EtcdStore} tells about the store, whatever the other calls are. */
+public final class EtcdCalls {
+  private EtcdCalls() {}
+
+  /**
+   * A key that a call has read.
+   *
+   * @param value null if it is not told
+   * @param revision of its last change
+   * @param until a revision up to which it has not changed again
+   */
+  public record Found(String key, @Nullable Object value, long revision, long until) {}
+
+  /** The revision of the store after the call. */
+  public static Optional<Long> revision(Call call) {
+    Object told = call.result() instanceof Map<?, ?> result ? result.get("revision") : null;
+    return Optional.ofNullable(told).map(EtcdCalls::number);
+  }
+
+  /**
+   * The revision whose keys a call without changes has read; {@code "at"} may stand in its result.
+   */
+  public static Optional<Long> readAt(Call call) {
+    return Optional.<Object>ofNullable(map(call.argument()).get("at"))
+        .or(() -> Optional.ofNullable(result(call).get("at")))
+        .map(EtcdCalls::number)
+        .or(() -> revision(call));
+  }
+
+  /** The keys and values that a transaction may put, in either branch. */
+  public static List<Map.Entry<String, Object>> puts(Call call) {
+    return Stream.of("then", "else")
+        .flatMap(branch -> list(map(call.argument()).get(branch)).stream())
+        .map(EtcdCalls::list)
+        .filter(step -> "put".equals(part(step, 0)))
+        .map(step ->
+            Map.<String, Object>entry(
+                text(part(step, 1)), Objects.requireNonNullElse(part(step, 2), "")))
+        .toList();
+  }
+
+  /** The values that a call has certainly left, by key; null for a key that it has deleted. */
+  public static Map<String, @Nullable Object> changes(Call call) {
+    Map<String, @Nullable Object> changes = new TreeMap<>();
+    List<?> steps = steps(call);
+    for (int i = 0; i < steps.size(); i++) {
+      List<?> step = list(steps.get(i));
+      // A put with a lease, its fourth part, does nothing if the lease has ended.
+      if ("put".equals(part(step, 0)) && step.size() == 3) {
+        changes.put(text(step.get(1)), step.get(2));
+      } else if ("delete".equals(part(step, 0))
+          && Objects.equals(part(list(result(call).get("results")), i), 1L)) {
+        changes.put(text(part(step, 1)), null);
+      }
+    }
+    return changes;
+  }
+
+  /**
+   * The keys that a call has read with their revisions, except those that it may have changed
+   * itself.
+   */
+  public static List<Found> found(Call call) {
+    Long revision = revision(call).orElse(null);
+    if (revision == null) {
+      return List.of();
+    }
+    if (call.f().equals("range")) {
+      return found(result(call), readAt(call).orElseThrow()).toList();
+    }
+    return list(result(call).get("results")).stream()
+        .flatMap(
+            told -> told instanceof Map<?, ?> range ? found(range, revision - 1) : Stream.empty())
+        .filter(found -> found.revision() < revision)
+        .toList();
+  }
+
+  private static Stream<Found> found(Map<?, ?> range, long until) {
+    return list(range.get("found")).stream()
+        .map(EtcdCalls::list)
+        .filter(entry -> part(entry, 2) != null)
+        .map(entry -> new Found(text(entry.getFirst()), entry.get(1), number(entry.get(2)), until));
+  }
+
+  /** The steps that a transaction has taken; none if its result does not tell. */
+  private static List<?> steps(Call call) {
+    return call.f().equals("txn") && result(call).get("succeeded") instanceof Boolean succeeded
+        ? list(map(call.argument()).get(succeeded ? "then" : "else"))
+        : List.of();
+  }
+
+  /** Returns the result of a call; empty if it is unknown or nil. */
+  static Map<?, ?> result(Call call) {
+    return call.known() && call.result() != null ? map(call.result()) : Map.of();
+  }
+
+  static Map<?, ?> map(@Nullable Object value) {
+    if (value instanceof Map<?, ?> map) {
+      return map;
+    }
+    throw unexpected("an object", value);
+  }
+
+  static List<?> list(@Nullable Object value) {
+    if (value == null || value instanceof List) {
+      return value == null ? List.of() : (List<?>) value;
+    }
+    throw unexpected("a list", value);
+  }
+
+  static String text(@Nullable Object value) {
+    if (value instanceof String text) {
+      return text;
+    }
+    throw unexpected("a text", value);
+  }
+
+  static long number(@Nullable Object value) {
+    if (value instanceof Long number) {
+      return number;
+    }
+    throw unexpected("a whole number", value);
+  }
+
+  private static IllegalArgumentException unexpected(String expected, @Nullable Object found) {
+    return new IllegalArgumentException("etcd expects " + expected + ", not " + found);
+  }
+
+  /** Returns the element at an index; null if the list is shorter. */
+  static @Nullable Object part(List<?> list, int index) {
+    return index < list.size() ? list.get(index) : null;
+  }
+}

@@ -1,0 +1,111 @@
+package minos.store.driver;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import minos.json.JsonTrees;
+import minos.text.Base64Text;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates the ranges and transactions of the model {@code etcd} into requests, and the answers
+ * into results. Pure.
+ *
+ * @param prefix of all keys
+ */
+record EtcdRevisionRequests(String prefix) {
+  /**
+   * @param range one key, or all from {@code "from"} to before {@code "to"}, at most {@code
+   *     "limit"}
+   */
+  ObjectNode range(JsonNode range) {
+    if (range.has("key")) {
+      return keyed(range.get("key"));
+    }
+    ObjectNode request =
+        EtcdOperationTranslator.range(prefix).put("limit", range.path("limit").asLong());
+    request.setAll(keyed(range.path("from")));
+    return range.has("to") ? request.set("range_end", keyed(range.get("to")).get("key")) : request;
+  }
+
+  ObjectNode transaction(JsonNode transaction) {
+    ObjectNode request = JsonTrees.object();
+    for (JsonNode condition : transaction.path("if")) {
+      boolean isVersion = condition.path(1).asText().equals("version");
+      request
+          .withArray("compare")
+          .add(
+              keyed(condition.path(0))
+                  .put("target", isVersion ? "VERSION" : "MOD")
+                  .put(isVersion ? "version" : "mod_revision", condition.path(2).asLong()));
+    }
+    transaction.path("then").forEach(step -> request.withArray("success").add(step(step)));
+    transaction.path("else").forEach(step -> request.withArray("failure").add(step(step)));
+    return request;
+  }
+
+  private JsonNode step(JsonNode step) {
+    ObjectNode request = JsonTrees.object();
+    return switch (step.path(0).asText()) {
+      case "put" ->
+          request.set(
+              "request_put",
+              keyed(step.path(1)).put("value", Base64Text.encode(step.path(2).asText())));
+      case "delete" -> request.set("request_delete_range", keyed(step.path(1)));
+      case "range" -> request.set("request_range", range(step.path(1)));
+      default -> throw new IllegalArgumentException("unknown step of a txn: " + step);
+    };
+  }
+
+  private ObjectNode keyed(JsonNode key) {
+    return EtcdOperationTranslator.keyed(prefix + key.asText());
+  }
+
+  Map<String, Object> found(JsonNode answer) {
+    List<?> found =
+        answer
+            .path("kvs")
+            .valueStream()
+            .map(entry ->
+                List.of(
+                    key(entry, prefix),
+                    value(entry),
+                    entry.path("mod_revision").asLong(),
+                    entry.path("version").asLong()))
+            .toList();
+    return new TreeMap<>(Map.of("count", answer.path("count").asLong(), "found", found));
+  }
+
+  Map<String, Object> results(JsonNode answer) {
+    List<@Nullable Object> results = new ArrayList<>();
+    for (JsonNode step : answer.path("responses")) {
+      if (step.has("response_range")) {
+        results.add(found(step.get("response_range")));
+      } else {
+        results.add(
+            step.has("response_put")
+                ? null
+                : step.path("response_delete_range").path("deleted").asLong());
+      }
+    }
+    return new TreeMap<>(
+        Map.of("succeeded", answer.path("succeeded").asBoolean(), "results", results));
+  }
+
+  static String key(JsonNode entry, String prefix) {
+    String key = Base64Text.decode(entry.path("key").asText());
+    return key.startsWith(prefix) ? key.substring(prefix.length()) : key;
+  }
+
+  /**
+   * A number, as clients write; anything else stays a text, so that the check finds that nobody
+   * wrote it.
+   */
+  static Object value(JsonNode entry) {
+    String text = Base64Text.decode(entry.path("value").asText());
+    return text.matches("-?[0-9]{1,18}") ? (Object) Long.valueOf(text) : text;
+  }
+}

@@ -1,0 +1,171 @@
+package minos.store.driver;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import minos.history.Op;
+import minos.json.JsonTrees;
+import minos.model.Call;
+import minos.model.EtcdCalls;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries out the workload {@code revisions} for all clients of a run. Its methods block;
+ * thread-safe.
+ *
+ * <p>An operation names a revision by {@code "back"}: so many before the latest one that any client
+ * has seen, or with a negative number a future one. The watches belong to a server and not to a
+ * client, since clients leave a server that is cut off, and its watch must live through that.
+ */
+final class EtcdRevisions implements AutoCloseable {
+  static final String OBJECT = "revisions";
+  private static final Duration MOMENT = Duration.ofMillis(2);
+
+  private final EtcdGateway gateway;
+  private final EtcdRevisionRequests requests;
+  private final Map<String, Slot> slots = new ConcurrentHashMap<>();
+  private final AtomicLong latest = new AtomicLong(1);
+  private final AtomicLong lastChange = new AtomicLong();
+
+  /** The highest revision up to which a compaction was asked for, whatever its outcome. */
+  private final AtomicLong compacted = new AtomicLong(1);
+
+  /** The place of one watch at one server. */
+  private static final class Slot {
+    private final Lock lock = new ReentrantLock();
+    private volatile @Nullable EtcdWatch watch;
+  }
+
+  EtcdRevisions(EtcdGateway gateway) {
+    this.gateway = gateway;
+    this.requests = new EtcdRevisionRequests(gateway.prefix() + OBJECT + "/");
+  }
+
+  /**
+   * @throws IOException if there is no result; a {@link ConnectException} if nothing was sent
+   */
+  Object result(Op op, DriverSettings.Server server) throws IOException, InterruptedException {
+    JsonNode argument = JsonTrees.tree(op.value());
+    return switch (op.f()) {
+      case "txn" -> transaction(op, server, argument);
+      case "range" -> range(server, argument);
+      case "compact" -> compact(server, revision(argument));
+      case "watch" -> watch(server, argument);
+      case "watch-all" -> watchAll(server);
+      default ->
+          throw new IllegalArgumentException(
+              "revisions support txn, range, compact and watch, not " + op.f());
+    };
+  }
+
+  /** Never one before the last compaction: the first that is left is where stores make mistakes. */
+  private long revision(JsonNode argument) {
+    return Math.max(compacted.get(), latest.get() - argument.path("back").asLong());
+  }
+
+  private Object transaction(Op op, DriverSettings.Server server, JsonNode transaction)
+      throws IOException {
+    JsonNode answer = send(server, "/v3/kv/txn", requests.transaction(transaction));
+    Map<String, Object> result = requests.results(answer);
+    result.put("revision", revisionOf(answer));
+    if (!EtcdCalls.changes(new Call("txn", op.value(), true, result)).isEmpty()) {
+      lastChange.accumulateAndGet(revisionOf(answer), Math::max);
+    }
+    return result;
+  }
+
+  private Object range(DriverSettings.Server server, JsonNode range) throws IOException {
+    long at = range.has("back") ? revision(range) : 0;
+    JsonNode answer = send(server, "/v3/kv/range", requests.range(range).put("revision", at));
+    Map<String, Object> result = requests.found(answer);
+    result.put("revision", revisionOf(answer));
+    if (at > 0) {
+      result.put("at", at);
+    }
+    return result;
+  }
+
+  private Object compact(DriverSettings.Server server, long upTo) throws IOException {
+    compacted.accumulateAndGet(upTo, Math::max);
+    send(server, "/v3/kv/compaction", JsonTrees.object().put("revision", upTo));
+    return Map.of("at", upTo);
+  }
+
+  /**
+   * With {@code "back"} the watch begins anew; otherwise it goes on, on a new stream if the old one
+   * has ended.
+   */
+  private Object watch(DriverSettings.Server server, JsonNode argument)
+      throws IOException, InterruptedException {
+    Slot slot = slots.computeIfAbsent(server.node() + " " + argument.path("id"), any -> new Slot());
+    if (!slot.lock.tryLock()) {
+      throw new IOException("another client waits for this watch");
+    }
+    try {
+      EtcdWatch watch = slot.watch;
+      if (watch == null || watch.hasEnded() || argument.has("back")) {
+        long after =
+            watch == null || argument.has("back")
+                ? revision(argument) - 1
+                : Math.max(watch.position(), compacted.get() - 1);
+        Optional.ofNullable(watch).ifPresent(EtcdWatch::close);
+        watch = new EtcdWatch(gateway, server, requests.prefix(), after, true);
+        slot.watch = watch;
+      }
+      long after = watch.position();
+      List<List<?>> changes = watch.take(MOMENT);
+      if (changes.isEmpty()) {
+        // A paused server is as silent, so this must not count as its answer.
+        throw new IOException("nothing has arrived");
+      }
+      return new TreeMap<>(Map.of("start", watch.start(), "after", after, "changes", changes));
+    } finally {
+      slot.lock.unlock();
+    }
+  }
+
+  private Object watchAll(DriverSettings.Server server) throws IOException, InterruptedException {
+    long after = compacted.get();
+    long wanted = lastChange.get();
+    List<List<?>> changes = new ArrayList<>();
+    try (EtcdWatch watch = new EtcdWatch(gateway, server, requests.prefix(), after, false)) {
+      while (watch.position() < wanted) {
+        if (!changes.addAll(watch.take(gateway.timeout()))) {
+          throw new IOException(
+              "the watch stays at revision %d, but %d was acknowledged"
+                  .formatted(watch.position(), wanted));
+        }
+      }
+    }
+    return new TreeMap<>(Map.of("after", after, "changes", changes));
+  }
+
+  private JsonNode send(DriverSettings.Server server, String path, JsonNode request)
+      throws IOException {
+    EtcdGateway.Answer answer = gateway.send(server, path, request.toString());
+    if (!answer.body().has("header")) {
+      throw new IOException(EtcdOperationTranslator.error(answer.status(), answer.body()));
+    }
+    latest.accumulateAndGet(revisionOf(answer.body()), Math::max);
+    return answer.body();
+  }
+
+  private static long revisionOf(JsonNode answer) {
+    return answer.path("header").path("revision").asLong();
+  }
+
+  @Override
+  public void close() {
+    slots.values().forEach(slot -> Optional.ofNullable(slot.watch).ifPresent(EtcdWatch::close));
+  }
+}
