@@ -130,7 +130,7 @@ class MessageLogReaderTest {
             "many",
             timeline,
             new TraceFocus(List.of(), List.of(), Set.of(), 0, timeline.end()),
-            List.of());
+            List.of(), 0);
 
     assertEquals(200_001, timeline.events().size());
     assertTrue(page.length() < 200_000, page.length() + " characters");

@@ -1,7 +1,9 @@
 package minos.fault;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -16,6 +18,28 @@ public sealed interface FaultValue {
 
   /** Lists, maps, texts and numbers, as they are stored. */
   Object stored();
+
+  /** A copy with other names for its nodes; a node without a new name is left out. */
+  default FaultValue renamed(Function<String, Optional<String>> name) {
+    Function<Collection<String>, List<String>> all =
+        names -> names.stream().flatMap(old -> name.apply(old).stream()).toList();
+    return switch (this) {
+      case Nodes(List<String> names) -> new Nodes(all.apply(names));
+      case Amounts(Map<String, Long> amounts) -> new Amounts(renamed(amounts, name));
+      case Changes(Map<String, NodeChange> changes) -> new Changes(renamed(changes, name));
+      case CutLinks(Grudge grudge) ->
+          new CutLinks(
+              new Grudge(
+                  each(renamed(grudge.drops(), name), dropped -> Set.copyOf(all.apply(dropped)))));
+    };
+  }
+
+  private static <T> Map<String, T> renamed(
+      Map<String, T> byNode, Function<String, Optional<String>> name) {
+    Map<String, T> kept = new TreeMap<>();
+    byNode.forEach((node, value) -> name.apply(node).ifPresent(other -> kept.put(other, value)));
+    return kept;
+  }
 
   /** The nodes of a kill, a pause or a custom fault. */
   record Nodes(List<String> names) implements FaultValue {

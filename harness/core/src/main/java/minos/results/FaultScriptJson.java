@@ -29,6 +29,7 @@ final class FaultScriptJson {
   private static final String END = "healedNanos";
   private static final String VALUE = "value";
   private static final String AFTER = "after";
+  private static final String LEADER = "leader";
   private static final String WAITED = "waitedNanos";
 
   /** The keys that decide what a script does. */
@@ -38,6 +39,7 @@ final class FaultScriptJson {
   private static final Set<String> RECORDED =
       Set.of(
           WAITED,
+          LEADER,
           "appliedNanos",
           "effective",
           "errors",
@@ -64,6 +66,7 @@ final class FaultScriptJson {
       node.put(FAULT, entry.fault().label()).put(BEGIN, entry.begin());
       entry.end().ifPresent(end -> node.put(END, end));
       entry.trigger().ifPresent(trigger -> write(trigger, node));
+      entry.leader().ifPresent(leader -> node.put(LEADER, leader));
       if (entry.fault() instanceof Fault.Resolved chosen) {
         node.set(VALUE, JsonTrees.tree(chosen.value().stored()));
       }
@@ -92,7 +95,7 @@ final class FaultScriptJson {
           if (entry.fault() instanceof Fault.Resolved chosen) {
             requireKnown(chosen, nodes);
           }
-          entries.add(entry);
+          entries.add(entry.ledBy(entry.leader().filter(nodes::contains)));
         }
       } catch (IllegalArgumentException e) {
         throw new IllegalArgumentException("fault " + number + ": " + e.getMessage(), e);
@@ -150,7 +153,8 @@ final class FaultScriptJson {
         node.has(VALUE) ? chosen(as, node) : as,
         nanos(node.path(BEGIN), BEGIN),
         end.isNumber() ? OptionalLong.of(nanos(end, END)) : OptionalLong.empty(),
-        trigger(node));
+        trigger(node),
+        Optional.ofNullable(node.path(LEADER).textValue()));
   }
 
   private static Fault chosen(Fault as, JsonNode node) {

@@ -42,7 +42,7 @@ public record RecordedRun(
   private static List<FaultScript.Entry> faults(RunFolder folder, RunInfo info)
       throws FileAccessException {
     Test test = info.test();
-    if (test.faults().script().isPresent()) {
+    if (test.faults().script().filter(script -> !script.isScenario()).isPresent()) {
       return test.faults().script().get().entries();
     }
     if (!Files.exists(folder.faults())) {

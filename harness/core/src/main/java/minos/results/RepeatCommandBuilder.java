@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import minos.check.Limits;
+import minos.fault.schedule.FaultScript;
 import minos.local.ShellText;
 import minos.run.MemorySize;
 import minos.run.RunDescription;
@@ -48,7 +49,9 @@ public final class RepeatCommandBuilder {
   static String of(Test test, boolean failFast, Limits limits, String folder) {
     boolean losesMessages =
         test.deployment().latency().filter(latency -> !latency.mishaps().isEmpty()).isPresent();
-    return test.clients().ops().isPresent() || losesMessages
+    return test.clients().ops().isPresent()
+            || losesMessages
+            || test.faults().script().filter(FaultScript::isScenario).isPresent()
         ? MinosCommandName.get() + " replay " + ShellText.word(folder)
         : of(test, failFast, limits);
   }

@@ -51,6 +51,7 @@ final class TestJson {
   private static final String FIRST_NODE = "firstNode";
   private static final String MISHAPS = "mishaps";
   private static final String SCRIPT_SOURCE = "scriptSource";
+  private static final String SCRIPT_REPEATS = "scriptRepeats";
   private static final String ISOLATION = "isolation";
   private static final String VARIABLES = "variables";
   private static final String ROLES = "roles";
@@ -186,13 +187,18 @@ final class TestJson {
 
   private static void put(FaultScript script, ObjectNode options) {
     options.put(SCRIPT_SOURCE, script.source());
+    if (script.repeats()) {
+      options.put(SCRIPT_REPEATS, true);
+    }
     FaultScriptJson.write(script, options.putArray(SCRIPT));
   }
 
   private static Optional<FaultScript> script(JsonNode fields, Deployment deployment) {
     return Optional.ofNullable(fields.get(SCRIPT))
         .map(script ->
-            FaultScriptJson.read(
-                script, requiredText(fields, SCRIPT_SOURCE), deployment.nodeNames()));
+            new FaultScript(
+                requiredText(fields, SCRIPT_SOURCE),
+                FaultScriptJson.entries(script, deployment.nodeNames()),
+                fields.path(SCRIPT_REPEATS).asBoolean()));
   }
 }

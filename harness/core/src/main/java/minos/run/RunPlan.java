@@ -222,6 +222,9 @@ public record RunPlan(
     Generator reads =
         test.clients()
             .ops()
+            // A real run that was cut at its violation has none, but must be read back if it
+            // passes.
+            .filter(script -> test.isSimulated() || !script.finals().isEmpty())
             .map(OpScript::finalReads)
             .orElseGet(() -> {
               Generator once = workload.finalGenerator(options);

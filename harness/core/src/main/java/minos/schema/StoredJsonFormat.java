@@ -19,6 +19,7 @@ public enum StoredJsonFormat {
   VERDICT("verdict.json", 1),
   FAULTS("faults.json", 1),
   FIGURES("figures.json", 1),
+  SCENARIO("scenario.json", 1),
   COURSE("course.json", 1),
   SUITE("suite.json", 1),
   /** The output of {@code minos hunt --json FILE}. */

@@ -1,5 +1,7 @@
 package minos.shrink;
 
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -10,11 +12,14 @@ import minos.shrink.ScheduleExecution.Ending;
 import minos.time.Attempt;
 
 /**
- * Executes schedules in parallel, since real programs mostly wait; executes fewer at a time if
- * clusters do not start, which mostly means that the machine is too busy.
+ * Executes schedules in parallel, since real programs mostly wait; executes fewer at a time if the
+ * machine is busy, or if clusters do not start.
  */
 final class CandidateBatches<R> {
   private static final long LOOK_NANOS = 1_000_000_000;
+
+  /** The share of all processors from which no further run is started. */
+  private static final double BUSY = 0.7;
 
   /**
    * How long to wait for the removal of clusters after runs were cut off; a longer removal ends in
@@ -25,7 +30,7 @@ final class CandidateBatches<R> {
   private final Function<RunSchedule, ScheduleExecution<R>> runs;
   private int together;
   private final ShrinkDeadline deadline;
-  private final FlakyRunShrinker.Listener listener;
+  private final RealTrials.Listener listener;
   private final ParallelRuns<Active<R>, Ending<R>> pool = new ParallelRuns<>();
   private int finished;
   private long failureNanos;
@@ -45,18 +50,20 @@ final class CandidateBatches<R> {
     }
   }
 
+  record Failed<R>(RunSchedule tried, FailedRun<R> run) {}
+
   /**
    * The results of a series of runs.
    *
    * @param finished number of runs that were not cut off
    */
-  record Batch<R>(List<FailedRun<R>> failed, int finished) {}
+  record Batch<R>(List<Failed<R>> failed, int finished) {}
 
   CandidateBatches(
       Function<RunSchedule, ScheduleExecution<R>> runs,
       int together,
       ShrinkDeadline deadline,
-      FlakyRunShrinker.Listener listener) {
+      RealTrials.Listener listener) {
     this.runs = runs;
     this.together = together;
     this.deadline = deadline;
@@ -80,13 +87,15 @@ final class CandidateBatches<R> {
    * @param reserveNanos how long before the deadline to stop
    */
   Batch<R> run(Iterator<Reduction> schedules, int failuresMax, long reserveNanos) {
-    List<FailedRun<R>> failed = new ArrayList<>();
+    List<Failed<R>> failed = new ArrayList<>();
     int before = finished;
     while (true) {
       long left = deadline.leftNanos() - reserveNanos;
       boolean goesOn = left > 0 && failed.size() < failuresMax;
       if (goesOn) {
-        while (pool.active().size() < together && schedules.hasNext()) {
+        // One at a time, since a run shows in the load only when its cluster has started.
+        if (schedules.hasNext()
+            && (pool.active().isEmpty() || (pool.active().size() < together && hasRoom()))) {
           start(schedules.next());
         }
       } else {
@@ -99,12 +108,18 @@ final class CandidateBatches<R> {
     }
   }
 
+  /** On a machine that is busy, nodes time out, and runs no longer show what their faults do. */
+  private static boolean hasRoom() {
+    return !(ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system)
+        || system.getCpuLoad() < BUSY;
+  }
+
   private void start(Reduction next) {
     Active<R> started = new Active<>(next, runs.apply(next.schedule()), deadline.leftNanos());
     pool.start(started, started.run::execute);
   }
 
-  private void await(long nanos, List<FailedRun<R>> failed) {
+  private void await(long nanos, List<Failed<R>> failed) {
     try {
       pool.next(Duration.ofNanos(nanos))
           .ifPresentOrElse(
@@ -116,13 +131,13 @@ final class CandidateBatches<R> {
     }
   }
 
-  private void ended(Active<R> run, Attempt<Ending<R>> result, List<FailedRun<R>> failed) {
+  private void ended(Active<R> run, Attempt<Ending<R>> result, List<Failed<R>> failed) {
     Ending<R> ending =
         result instanceof Attempt.Failed<Ending<R>>(Exception cause)
             ? new Ending.Aborted<>(String.valueOf(cause.getMessage()), false)
             : result.orThrow(RuntimeException.class);
     if (ending instanceof Ending.Failed<R>(FailedRun<R> failure)) {
-      failed.add(failure);
+      failed.add(new Failed<>(run.tried.schedule(), failure));
       failureNanos = run.begun - deadline.leftNanos();
     }
     if (ending instanceof Ending.Aborted<R>(String why, boolean cutOff)) {

@@ -36,4 +36,12 @@ public record FailedRun<R>(
         .min(Comparator.comparingInt(List::size))
         .orElse(List.of());
   }
+
+  /** When the last operation began. */
+  long lastNanos() {
+    return history.operations().stream()
+        .mapToLong(operation -> operation.invocation().time())
+        .max()
+        .orElse(0);
+  }
 }

@@ -1,17 +1,9 @@
 package minos.shrink;
 
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import minos.cluster.Client;
-import minos.cluster.Grudge;
 import minos.cluster.Mishap;
-import minos.fault.Fault;
-import minos.fault.FaultValue;
-import minos.fault.NodeChange;
 import minos.fault.schedule.FaultScript;
 import minos.generate.Generator.Invocation;
 import minos.history.Op;
@@ -59,7 +51,7 @@ final class NodeRemoval {
 
   /** The faults that still have a target. */
   List<FaultScript.Entry> of(List<FaultScript.Entry> faults) {
-    return faults.stream().flatMap(fault -> of(fault).stream()).toList();
+    return faults.stream().flatMap(fault -> fault.renamed(this::newName).stream()).toList();
   }
 
   /** Returns the lost and delayed messages between the remaining nodes. */
@@ -73,39 +65,6 @@ final class NodeRemoval {
                 mishap.number(),
                 mishap.lateMicros()))
         .toList();
-  }
-
-  private Optional<FaultScript.Entry> of(FaultScript.Entry fault) {
-    return fault.fault() instanceof Fault.Resolved(Fault as, FaultValue was)
-        ? Optional.of(renamed(was))
-            .filter(value -> !value.nodes().isEmpty())
-            .map(value -> fault.with(new Fault.Resolved(as, value)))
-        : Optional.of(fault);
-  }
-
-  private FaultValue renamed(FaultValue value) {
-    return switch (value) {
-      case FaultValue.Nodes(List<String> names) -> new FaultValue.Nodes(renamed(names));
-      case FaultValue.Amounts(Map<String, Long> amounts) ->
-          new FaultValue.Amounts(renamed(amounts));
-      case FaultValue.Changes(Map<String, NodeChange> changes) ->
-          new FaultValue.Changes(renamed(changes));
-      case FaultValue.CutLinks(Grudge grudge) -> {
-        Map<String, Set<String>> drops = renamed(grudge.drops());
-        drops.replaceAll((node, dropped) -> Set.copyOf(renamed(dropped)));
-        yield new FaultValue.CutLinks(new Grudge(drops));
-      }
-    };
-  }
-
-  private List<String> renamed(Collection<String> names) {
-    return names.stream().flatMap(name -> newName(name).stream()).toList();
-  }
-
-  private <T> Map<String, T> renamed(Map<String, T> byNode) {
-    Map<String, T> kept = new TreeMap<>();
-    byNode.forEach((node, value) -> newName(node).ifPresent(name -> kept.put(name, value)));
-    return kept;
   }
 
   /** The new name of a node; empty if it is removed. Clients keep theirs. */

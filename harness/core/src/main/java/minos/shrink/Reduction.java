@@ -5,4 +5,4 @@ package minos.shrink;
  *
  * @param what is left or removed, in a few words
  */
-record Reduction(String what, RunSchedule schedule) {}
+public record Reduction(String what, RunSchedule schedule) {}

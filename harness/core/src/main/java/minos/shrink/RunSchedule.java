@@ -3,6 +3,7 @@ package minos.shrink;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,11 +23,13 @@ import minos.fault.FaultType;
 import minos.fault.schedule.FaultScript;
 import minos.history.History;
 import minos.history.Op;
+import minos.results.RecordedRun;
 import minos.run.ClientPlan;
 import minos.run.OpScript;
 import minos.run.PartSeeds;
 import minos.run.PartSeeds.Part;
 import minos.run.Test;
+import minos.run.WorkloadSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +44,8 @@ import org.jspecify.annotations.Nullable;
  * @param seed random seed for everything else
  * @param mishaps messages that are lost, duplicated or late, if Minos simulates the network and all
  *     others arrive once and in order; empty if the network is random
+ * @param load how long the workload generates operations in place of {@code ops}, while the faults
+ *     repeat
  */
 public record RunSchedule(
     List<Op> ops,
@@ -50,7 +55,8 @@ public record RunSchedule(
     int firstNode,
     int clients,
     long seed,
-    Optional<List<Mishap>> mishaps) {
+    Optional<List<Mishap>> mishaps,
+    Optional<Duration> load) {
   /** Time for pending operations to end, after everything else. */
   private static final long REST_NANOS = 5_000_000_000L;
 
@@ -84,6 +90,18 @@ public record RunSchedule(
     mishaps = mishaps.map(List::copyOf);
   }
 
+  public RunSchedule(
+      List<Op> ops,
+      List<Op> finalReads,
+      List<FaultScript.Entry> faults,
+      int nodes,
+      int firstNode,
+      int clients,
+      long seed,
+      Optional<List<Mishap>> mishaps) {
+    this(ops, finalReads, faults, nodes, firstNode, clients, seed, mishaps, Optional.empty());
+  }
+
   /**
    * The schedule of a recorded run.
    *
@@ -98,12 +116,36 @@ public record RunSchedule(
     return new RunSchedule(
         script.load(),
         script.finals(),
-        faults.stream().map(fault -> healedAsAsked(fault, history)).toList(),
+        faults.stream()
+            .map(fault ->
+                healedAsAsked(test.isSimulated() ? fault : withLeader(fault, history), history))
+            .toList(),
         test.deployment().nodes(),
         test.deployment().firstNode(),
         test.clients().concurrency(),
         test.seed(Part.NETWORK),
         Optional.empty());
+  }
+
+  /** The test of a recorded run, without ballast if the run ended before that began. */
+  public static Test patternOf(RecordedRun run) {
+    Test test = run.info().test();
+    WorkloadSettings settings = test.clients().settings();
+    long last =
+        run.history().ops().stream()
+            .filter(op -> !op.isByNemesis())
+            .mapToLong(Op::time)
+            .max()
+            .orElse(0);
+    boolean hadNone =
+        test.deployment().nodes() > 1
+            && test.faults().script().filter(FaultScript::repeats).isEmpty()
+            && last < test.time().toNanos() / 2;
+    Map<String, String> others = new TreeMap<>(settings.values());
+    others.put(WorkloadSettings.BALLAST, "off");
+    return hadNone && settings.ballastBytes().isPresent()
+        ? test.with(test.clients().with(new WorkloadSettings(others)))
+        : test;
   }
 
   private static OpScript scriptOf(Test test, History history, boolean asking) {
@@ -116,6 +158,21 @@ public record RunSchedule(
     return new OpScript(
         begun.stream().filter(op -> op.time() < end).toList(),
         begun.stream().filter(op -> op.time() >= end).map(op -> at(op, 0, 0)).distinct().toList());
+  }
+
+  /** Adds the node that had last been named as the leader when the fault began. */
+  private static FaultScript.Entry withLeader(FaultScript.Entry fault, History history) {
+    Optional<String> leader = fault.leader();
+    for (Op op : history.ops()) {
+      if (op.isByNemesis()
+          && op.f().equals(Op.LEADERS)
+          && op.time() <= fault.begin()
+          && op.value() instanceof List<?> leaders
+          && !leaders.isEmpty()) {
+        leader = Optional.of(String.valueOf(leaders.getFirst()));
+      }
+    }
+    return fault.ledBy(leader);
   }
 
   /**
@@ -138,6 +195,10 @@ public record RunSchedule(
   /** Creates a test that executes this schedule, with all other settings from the given test. */
   public Test toTest(Test pattern) {
     ClientPlan asked = pattern.clients();
+    ClientPlan generating =
+        new ClientPlan(asked.workload(), clients, asked.rate(), asked.keys())
+            .promising(asked.isolation())
+            .with(asked.settings());
     Optional<Latency> before = pattern.deployment().latency();
     return pattern
         .with(
@@ -145,22 +206,24 @@ public record RunSchedule(
                 .deployment()
                 .withNodes(nodes)
                 .apart(mishaps.map(each -> Latency.quiet(before, each)).or(() -> before)))
-        .with(
-            new ClientPlan(asked.workload(), clients, asked.rate(), asked.keys())
-                .promising(asked.isolation())
-                .with(asked.settings())
-                .doing(new OpScript(ops, finalReads)))
-        .with(
-            pattern
-                .faults()
-                .scripted(
-                    faults.isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(new FaultScript(SOURCE, faults)))
-                .of(faults.stream().map(entry -> entry.fault().label()).distinct().toList()))
-        .withTime(Duration.ofMillis((end() + REST_NANOS) / 1_000_000))
+        .with(load.isPresent() ? generating : generating.doing(new OpScript(ops, finalReads)))
+        .with(pattern.faults().scripted(script(load.isPresent())))
+        .withTime(load.orElse(Duration.ofMillis((end() + REST_NANOS) / 1_000_000)))
         .withSeed(seed)
         .with(PartSeeds.NONE);
+  }
+
+  /** Its faults; empty if there are none. */
+  public Optional<FaultScript> script(boolean repeats) {
+    return faults.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new FaultScript(SOURCE, faults, repeats));
+  }
+
+  /** A copy whose operations the workload generates for this time. */
+  RunSchedule generating(Duration time) {
+    return new RunSchedule(
+        List.of(), List.of(), faults, nodes, firstNode, clients, seed, mishaps, Optional.of(time));
   }
 
   /** The names of all nodes. */
@@ -200,24 +263,26 @@ public record RunSchedule(
   }
 
   RunSchedule withOps(List<Op> left) {
-    return new RunSchedule(left, finalReads, faults, nodes, firstNode, clients, seed, mishaps);
+    return new RunSchedule(
+        left, finalReads, faults, nodes, firstNode, clients, seed, mishaps, load);
   }
 
   RunSchedule withFinalReads(List<Op> left) {
-    return new RunSchedule(ops, left, faults, nodes, firstNode, clients, seed, mishaps);
+    return new RunSchedule(ops, left, faults, nodes, firstNode, clients, seed, mishaps, load);
   }
 
   RunSchedule withFaults(List<FaultScript.Entry> left) {
-    return new RunSchedule(ops, finalReads, left, nodes, firstNode, clients, seed, mishaps);
+    return new RunSchedule(ops, finalReads, left, nodes, firstNode, clients, seed, mishaps, load);
   }
 
   RunSchedule withSeed(long other) {
-    return new RunSchedule(ops, finalReads, faults, nodes, firstNode, clients, other, mishaps);
+    return new RunSchedule(
+        ops, finalReads, faults, nodes, firstNode, clients, other, mishaps, load);
   }
 
   RunSchedule withMishaps(List<Mishap> left) {
     return new RunSchedule(
-        ops, finalReads, faults, nodes, firstNode, clients, seed, Optional.of(left));
+        ops, finalReads, faults, nodes, firstNode, clients, seed, Optional.of(left), load);
   }
 
   /**
@@ -241,11 +306,12 @@ public record RunSchedule(
   }
 
   RunSchedule withClients(int number) {
-    return new RunSchedule(ops, finalReads, faults, nodes, firstNode, number, seed, mishaps);
+    return new RunSchedule(ops, finalReads, faults, nodes, firstNode, number, seed, mishaps, load);
   }
 
   RunSchedule withNodes(int left, List<FaultScript.Entry> faultsLeft) {
-    return new RunSchedule(ops, finalReads, faultsLeft, left, firstNode, clients, seed, mishaps);
+    return new RunSchedule(
+        ops, finalReads, faultsLeft, left, firstNode, clients, seed, mishaps, load);
   }
 
   /** A copy with only the operations on one object. */
@@ -282,7 +348,7 @@ public record RunSchedule(
             .mapToLong(Op::time)
             .max()
             .orElse(0);
-    return finalReads.isEmpty() ? until(last) : this;
+    return finalReads.isEmpty() && load.isEmpty() ? until(last) : this;
   }
 
   /** A copy in which everything after a moment happens earlier. */

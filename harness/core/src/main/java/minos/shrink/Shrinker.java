@@ -1,6 +1,7 @@
 package minos.shrink;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -14,9 +15,9 @@ import minos.fault.Fault;
 import minos.fault.schedule.FaultScript;
 
 /**
- * Reduces a schedule as long as it still fails: fewer operations, faults, nodes and clients, and
- * less time. Every change also changes random choices, so candidates are tried with several seeds:
- * one at first, more when nothing else helps.
+ * Reduces a schedule as long as it still fails: first to the likely causes, then to fewer faults,
+ * operations, nodes and clients, and less time. Every change also changes random choices, so in the
+ * simulation candidates are tried with several seeds: one at first, more when nothing else helps.
  */
 public final class Shrinker {
   private static final int MORE_SEEDS = 4;
@@ -30,16 +31,18 @@ public final class Shrinker {
   /** Shorter pauses stay, because shortening them does not help the reader. */
   private static final long GAP_MIN_NANOS = 50_000_000;
 
+  private static final long REAL_GAP_MIN_NANOS = 1_000_000_000;
   private static final int NODES_MIN = 1;
 
-  private final Predicate<RunSchedule> fails;
-  private final BooleanSupplier over;
+  /** How many candidates of a step with small gains are worth a real run. */
+  private static final int COSTLY_MAX = 3;
+
+  private final Trials trials;
   private final boolean tellsWhoLeads;
-  private final int threads;
+  private final boolean fixedNodes;
   private final Listener progress;
   private RunSchedule current;
-  private int seeds;
-  private long trials;
+  private int seeds = 1;
 
   /** Called after each successful reduction. */
   public interface Listener {
@@ -51,6 +54,8 @@ public final class Shrinker {
   }
 
   /**
+   * Creates a shrinker of a simulated run.
+   *
    * @param failing the schedule to shrink
    * @param fails whether a schedule fails in the same way; called on several threads
    * @param over whether time is up; the smallest schedule until then is the result
@@ -63,36 +68,55 @@ public final class Shrinker {
       boolean tellsWhoLeads,
       int threads,
       Listener progress) {
+    this(failing, new SimulatedTrials(fails, over, threads), tellsWhoLeads, false, progress);
+  }
+
+  /**
+   * @param fixedNodes whether the number of nodes cannot change
+   */
+  public Shrinker(
+      RunSchedule failing,
+      Trials trials,
+      boolean tellsWhoLeads,
+      boolean fixedNodes,
+      Listener progress) {
     this.current = failing;
-    this.fails = fails;
-    this.over = over;
+    this.trials = trials;
     this.tellsWhoLeads = tellsWhoLeads;
-    this.threads = threads;
+    this.fixedNodes = fixedNodes;
     this.progress = progress;
   }
 
   /** Returns the smallest schedule that was found. */
   public RunSchedule run() {
-    for (seeds = 1; seeds <= SEEDS_MAX; seeds *= MORE_SEEDS) {
+    // A whole real run is too long to be repeated with every small change.
+    boolean hasFailed = trials.areCheap();
+    while (!hasFailed && !trials.isOver()) {
+      hasFailed = firstOf(trials.likelyCauses(), seeds).isPresent();
+    }
+    for (; seeds <= (trials.areCheap() ? SEEDS_MAX : 1); seeds *= MORE_SEEDS) {
       RunSchedule before;
       do {
         before = current;
         round();
-      } while (!current.equals(before) && !over.getAsBoolean());
+      } while (!current.equals(before) && !trials.isOver());
     }
     return current;
   }
 
   /** The number of runs so far. */
   public long trials() {
-    return trials;
+    return trials.count();
   }
 
   private void round() {
-    end();
-    objects();
-    finalReads();
+    if (trials.areCheap()) {
+      end();
+      objects();
+      finalReads();
+    }
     faults();
+    firstOf(trials.likelyCauses(), seeds);
     if (tellsWhoLeads) {
       roles();
     }
@@ -128,7 +152,9 @@ public final class Shrinker {
     for (int number = 0; number < current.faults().size(); number++) {
       FaultScript.Entry entry = current.faults().get(number);
       Optional<Fault> ofLeader = entry.fault().type().variant("leader");
-      if (entry.fault() instanceof Fault.Resolved && ofLeader.isPresent()) {
+      if (entry.fault() instanceof Fault.Resolved
+          && entry.leader().isEmpty()
+          && ofLeader.isPresent()) {
         List<FaultScript.Entry> changed = new ArrayList<>(current.faults());
         changed.set(number, entry.with(ofLeader.get()));
         first("leader targets", List.of(current.withFaults(changed)));
@@ -174,7 +200,7 @@ public final class Shrinker {
 
   private void nodes() {
     boolean smaller = true;
-    while (smaller && current.nodes() > NODES_MIN) {
+    while (smaller && !fixedNodes && current.nodes() > NODES_MIN) {
       List<String> names = current.nodeNames();
       List<List<String>> gone = new ArrayList<>();
       for (String one : names) {
@@ -185,13 +211,34 @@ public final class Shrinker {
       names.forEach(one -> gone.add(List.of(one)));
       RunSchedule from = current;
       smaller =
-          first("nodes", gone.stream().map(some -> new NodeRemoval(names, some).of(from)).toList())
+          first(
+                  "nodes",
+                  few(
+                      (trials.areCheap() ? gone : likelyRemovals(gone))
+                          .stream().map(some -> new NodeRemoval(names, some).of(from)).toList()))
               .isPresent();
     }
   }
 
+  /** Real clusters keep an odd number of nodes, and the nodes that have led. */
+  private List<List<String>> likelyRemovals(List<List<String>> all) {
+    List<String> leaders =
+        current.faults().stream().flatMap(fault -> fault.leader().stream()).toList();
+    return all.reversed().stream()
+        .filter(
+            gone -> (current.nodes() - gone.size()) % 2 == 1 && Collections.disjoint(gone, leaders))
+        .filter(gone -> current.nodes() - gone.size() > 1 || current.load().isEmpty())
+        .toList();
+  }
+
+  private List<RunSchedule> few(List<RunSchedule> candidates) {
+    return trials.areCheap()
+        ? candidates
+        : candidates.subList(0, Math.min(COSTLY_MAX, candidates.size()));
+  }
+
   private void clients() {
-    if (current.activeClients().size() < current.clients()) {
+    if (current.load().isEmpty() && current.activeClients().size() < current.clients()) {
       first("clients", List.of(current.withoutIdleClients()));
     }
     boolean smaller = true;
@@ -204,7 +251,7 @@ public final class Shrinker {
             .filter(other -> other > place)
             .forEach(other -> joined.add(from.mergingClients(place, other)));
       }
-      smaller = first("clients", joined).isPresent();
+      smaller = first("clients", few(joined)).isPresent();
     }
   }
 
@@ -218,12 +265,16 @@ public final class Shrinker {
       smaller =
           first(
                   "pauses",
-                  IntStream.range(0, moments.size() - 1)
-                      .filter(i -> moments.get(i + 1) - moments.get(i) > GAP_MIN_NANOS)
-                      .boxed()
-                      .sorted(Comparator.comparingLong(i -> moments.get(i) - moments.get(i + 1)))
-                      .flatMap(i -> shorter(from, moments.get(i), moments.get(i + 1)))
-                      .toList())
+                  few(
+                      IntStream.range(0, moments.size() - 1)
+                          .filter(i ->
+                              moments.get(i + 1) - moments.get(i)
+                                  > (trials.areCheap() ? GAP_MIN_NANOS : REAL_GAP_MIN_NANOS))
+                          .boxed()
+                          .sorted(
+                              Comparator.comparingLong(i -> moments.get(i) - moments.get(i + 1)))
+                          .flatMap(i -> shorter(from, moments.get(i), moments.get(i + 1)))
+                          .toList()))
               .isPresent();
     }
   }
@@ -241,30 +292,19 @@ public final class Shrinker {
     return first(what, candidates, seeds);
   }
 
-  /**
-   * Continues with the first candidate that fails; tries all candidates with one seed before the
-   * next seed.
-   */
   private OptionalInt first(String what, List<RunSchedule> candidates, int seedsOfEach) {
-    List<RunSchedule> tries = new ArrayList<>();
-    for (int more = 0; more < seedsOfEach; more++) {
-      for (RunSchedule candidate : candidates) {
-        tries.add(candidate.withSeed(candidate.seed() + more));
-      }
+    return firstOf(candidates.stream().map(one -> new Reduction(what, one)).toList(), seedsOfEach);
+  }
+
+  /** Continues with a candidate that fails, and returns its index. */
+  private OptionalInt firstOf(List<Reduction> candidates, int seedsOfEach) {
+    Trials.Failure failure = trials.first(candidates, seedsOfEach).orElse(null);
+    if (failure == null) {
+      return OptionalInt.empty();
     }
-    for (int from = 0; from < tries.size() && !over.getAsBoolean(); from += threads) {
-      List<RunSchedule> batch = tries.subList(from, Math.min(tries.size(), from + threads));
-      trials += batch.size();
-      List<Boolean> failed =
-          (threads > 1 ? batch.parallelStream() : batch.stream()).map(fails::test).toList();
-      int first = failed.indexOf(true);
-      if (first >= 0) {
-        RunSchedule before = current;
-        current = batch.get(first);
-        progress.smaller(what, before, current, trials);
-        return OptionalInt.of((from + first) % candidates.size());
-      }
-    }
-    return OptionalInt.empty();
+    RunSchedule before = current;
+    current = failure.executed();
+    progress.smaller(candidates.get(failure.candidate()).what(), before, current, trials.count());
+    return OptionalInt.of(failure.candidate());
   }
 }

@@ -20,6 +20,7 @@ import minos.fault.schedule.FaultTiming;
 import minos.fault.schedule.SchedulePattern;
 import minos.results.FaultsJson;
 import minos.results.FileAccessException;
+import minos.results.Scenario;
 import minos.run.FaultPlan;
 import minos.run.RunDescription;
 
@@ -87,6 +88,17 @@ public final class FaultOptions {
           conflict.isEmpty(), "--fault-schedule " + schedule.label() + ": " + conflict.orElse(""));
     } catch (IllegalArgumentException e) {
       throw new BadArguments(source + ": " + e.getMessage());
+    }
+  }
+
+  /** The scenario that {@code --fault-script} names; empty for a plain script, or none. */
+  static Optional<Scenario> scenario(RunDescription options) throws BadArguments {
+    try {
+      return options.has(FAULT_SCRIPT) && !options.has(FAULTS)
+          ? Scenario.in(options.get(FAULT_SCRIPT))
+          : Optional.empty();
+    } catch (FileAccessException e) {
+      throw new BadArguments("--fault-script: " + e.getMessage());
     }
   }
 

@@ -29,9 +29,11 @@ import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.execution.RunRequest;
 import minos.local.CommandSplitter;
+import minos.results.Scenario;
 import minos.run.DescribedStore;
 import minos.run.FaultPlan;
 import minos.run.RunDescription;
+import minos.run.RunOptions;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.run.WorkloadSettings;
@@ -41,13 +43,23 @@ import minos.run.WorkloadSettings;
  * that is known before the world is.
  */
 public record ResolvedRun(
-    RunDescription options, SystemUnderTest system, Workload workload, int nodes) {
+    RunDescription options,
+    SystemUnderTest system,
+    Workload workload,
+    int nodes,
+    Optional<Scenario> scenario) {
   private static final int NODES_MAX = 99;
+
+  public ResolvedRun(RunDescription options, SystemUnderTest system, Workload workload, int nodes) {
+    this(options, system, workload, nodes, Optional.empty());
+  }
 
   /** Resolves the options that the user gave. */
   public static ResolvedRun of(RunDescription given, InstalledExtensions catalogue)
       throws BadArguments {
-    return of(given, catalogue.system(given.get(SYSTEM), words(given.get(PROGRAM))), catalogue);
+    RunDescription all =
+        FaultOptions.scenario(given).map(it -> given.withDefaults(it.options())).orElse(given);
+    return of(given, catalogue.system(all.get(SYSTEM), words(all.get(PROGRAM))), catalogue);
   }
 
   /**
@@ -56,7 +68,17 @@ public record ResolvedRun(
   public static ResolvedRun of(
       RunDescription given, SystemUnderTest named, InstalledExtensions catalogue)
       throws BadArguments {
-    RunDescription options = SystemDefaults.withOptionsOf(named, given);
+    Optional<Scenario> scenario = FaultOptions.scenario(given);
+    RunDescription options =
+        SystemDefaults.withOptionsOf(
+            named,
+            scenario
+                .map(it ->
+                    given
+                        .without(RunOptions.FAULT_SCRIPT)
+                        .withDefaults(it.options())
+                        .withDefault(FAIL_FAST, true))
+                .orElse(given));
     requireInRange(options);
     SystemUnderTest system = InstalledExtensions.chosen(named, options.storeChoices());
     String wanted = options.find(WORKLOAD).or(system::workload).orElse(options.get(WORKLOAD));
@@ -67,7 +89,8 @@ public record ResolvedRun(
                 system, workload, options.with(SYSTEM, system.name()).with(WORKLOAD, wanted)),
             system,
             workload,
-            SystemDefaults.nodes(system, options));
+            SystemDefaults.nodes(system, options),
+            scenario);
     run.requireNodes();
     run.requireSupport();
     FaultPlan unused = FaultOptions.plan(options, system, run.nodes(), Map.of());
@@ -168,7 +191,9 @@ public record ResolvedRun(
             .find(TIME)
             .or(() -> plan.script().map(script -> script.time(test.time())))
             .orElse(test.time());
-    return test.with(deployment).with(test.clients().promising(promised)).with(plan).withTime(time);
+    Test whole =
+        test.with(deployment).with(test.clients().promising(promised)).with(plan).withTime(time);
+    return scenario.map(it -> it.completed(whole)).orElse(whole);
   }
 
   /**

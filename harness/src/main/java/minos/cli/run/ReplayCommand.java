@@ -5,7 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import minos.check.Validity;
@@ -33,12 +35,14 @@ import minos.results.RunFolder;
 import minos.results.RunInfo;
 import minos.results.RunOutcome;
 import minos.results.RunVerdicts;
+import minos.results.Scenario;
 import minos.results.SoftwareVersions;
 import minos.run.FaultPlan;
 import minos.run.RunDescription;
 import minos.run.RunOptions;
 import minos.run.Test;
 import minos.shrink.RunSchedule;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -50,12 +54,15 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "replay",
-    header = "Repeat a recorded run exactly.",
+    header = "Repeat a recorded run, or confirm a fix.",
     description = {
       "",
       "Repeats the run that its run.json describes. In the simulation the history is the same, byte"
-          + " for byte. In containers the faults and the cluster are the same. With programs the"
-          + " operations of the clients are the same, too, and so are lost and delayed messages.",
+          + " for byte. A real cluster gets the same faults, each at the nodes that now have the"
+          + " roles of those that it hit; then they are healed, and all is read back.",
+      "",
+      "The scenario.json of a shrunk run is repeated often enough for the rate at which it has"
+          + " failed.",
       ""
     },
     mixinStandardHelpOptions = true,
@@ -70,6 +77,7 @@ import picocli.CommandLine.Parameters;
       "  minos replay latest                        repeat the latest run",
       "  minos replay latest --in docker --times 5  does it also fail in containers?",
       "  minos replay latest --in docker --slower 5 a shrunk run in containers",
+      "  minos replay scenario.json                 is the bug fixed?",
       "  minos replay 8123                          the default test with seed 8123"
     })
 public final class ReplayCommand implements Callable<Integer> {
@@ -78,7 +86,8 @@ public final class ReplayCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "RUN|SEED",
-      description = "A run's folder, latest, latest-failed, or a seed for the default test.")
+      description =
+          "A run's folder, latest, latest-failed, a scenario.json, or a seed for the default test.")
   private String what = RunFolder.LATEST;
 
   @Mixin
@@ -90,10 +99,10 @@ public final class ReplayCommand implements Callable<Integer> {
   @Option(
       names = "--times",
       paramLabel = "N",
-      defaultValue = "1",
       description =
-          "Number of repetitions, to measure how often it fails (default: ${DEFAULT-VALUE}).")
-  private int times = 1;
+          "Number of repetitions, to measure how often it fails (default: 1; at least 10 for a"
+              + " scenario).")
+  private @Nullable Integer timesAsked;
 
   @Option(
       names = "--slower",
@@ -114,7 +123,11 @@ public final class ReplayCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadArguments, FileAccessException, ClusterFailed {
     BadArguments.unless(slower >= 1, "--slower " + slower + ": must be at least 1");
+    int times = Objects.requireNonNullElse(timesAsked, 1);
     BadArguments.unless(times >= 1, "--times " + times + ": must be at least 1");
+    if (Files.isRegularFile(Path.of(what))) {
+      return confirm(Path.of(what));
+    }
 
     boolean seed = what.matches("-?\\d+");
     Optional<RunFolder> before =
@@ -138,9 +151,27 @@ public final class ReplayCommand implements Callable<Integer> {
       same &= before.isEmpty() || isSame(before.get(), outcome.folder(), test);
     }
     if (times > 1) {
-      printFailureRate(failed);
+      printFailureRate(failed, times);
     }
     return same ? ExitCode.of(worst) : ExitCode.FAILED;
+  }
+
+  private int confirm(Path file) throws BadArguments, FileAccessException, ClusterFailed {
+    Scenario scenario =
+        Scenario.in(file)
+            .orElseThrow(() ->
+                new BadArguments(
+                    file
+                        + " is no scenario; name the scenario.json that minos shrink has written,"
+                        + " or the folder of a run"));
+    BadArguments.unless(slower == 1, "--slower does not apply to a scenario; drop it");
+    ResolvedRun run = ResolvedRun.of(place.values().with(RunOptions.FAULT_SCRIPT, file), catalogue);
+    World world = available(run.system(), run.options().get(RunOptions.IN));
+    results.prepare(console);
+    return new ScenarioReplay(console, scenario)
+        .run(
+            run.request(world, scenario.test().seed(), results.folder()),
+            Optional.ofNullable(timesAsked));
   }
 
   private void warnIfOtherVersion(String then) {
@@ -158,7 +189,7 @@ public final class ReplayCommand implements Callable<Integer> {
         test, catalogue.workload(test), catalogue.system(test.deployment()), results.folder());
   }
 
-  private void printFailureRate(int failed) {
+  private void printFailureRate(int failed, int times) {
     ConfidenceInterval rate = ConfidenceInterval.of(failed, times);
     console.say(
         "not linearizable in %d of %d runs: a failure rate of %.0f to %.0f %% (95 %% confidence)"
@@ -184,20 +215,34 @@ public final class ReplayCommand implements Callable<Integer> {
     if (chosen != test.deployment().world() || place.values().has(RunOptions.HOSTS)) {
       return inOtherWorld(RecordedRun.in(folder), chosen);
     }
-    return chosen.relaysMessages() ? asRecorded(RecordedRun.in(folder)) : test;
+    boolean isScripted =
+        test.clients().ops().isPresent()
+            || test.faults().script().filter(FaultScript::isScenario).isPresent();
+    return test.isSimulated()
+            || isScripted
+            || (!chosen.relaysMessages() && !Files.exists(folder.faults()))
+        ? test
+        : asRecorded(RecordedRun.in(folder));
   }
 
   /**
-   * Creates a test that repeats exactly the recorded client operations; with real programs, new
-   * ones would depend on timing.
+   * Creates a test with the recorded faults. Clients that follow a leader make new operations,
+   * since another node may lead now; others repeat theirs, since new ones would depend on timing.
    */
   private Test asRecorded(RecordedRun run) throws BadArguments {
-    Test test = run.info().test();
-    return test.clients().ops().isPresent()
-        ? test
-        : RunSchedule.of(run.info().testAsRun(), run.history(), run.faults(), true)
-            .byRole(catalogue.system(test.deployment()))
-            .toTest(test);
+    Test test = RunSchedule.patternOf(run);
+    SystemUnderTest system = catalogue.system(test.deployment());
+    RunSchedule schedule =
+        RunSchedule.of(run.info().testAsRun(), run.history(), run.faults(), true).byRole(system);
+    Optional<FaultScript> scenario = schedule.script(false).filter(FaultScript::isScenario);
+    if (scenario.isEmpty() || !system.clientsSwitchNodes()) {
+      return test.deployment().world().relaysMessages() ? schedule.toTest(test) : run.info().test();
+    }
+    // A run that was cut at its violation had no faults for the rest of its time.
+    Duration cut = Duration.ofNanos(schedule.end()).plusSeconds(2).truncatedTo(ChronoUnit.SECONDS);
+    boolean hasBallast = test.clients().settings().ballastBytes().isPresent();
+    return test.with(test.faults().scripted(scenario))
+        .withTime(hasBallast || cut.compareTo(test.time()) > 0 ? test.time() : cut);
   }
 
   private World available(SystemUnderTest system, World asked) throws BadArguments {

@@ -79,8 +79,13 @@ public final class TraceCommand implements Callable<Integer> {
     RunTrace trace = trace(recorded, window, status);
     long end = chosenEnd.orElse(trace.end());
     BadArguments.unless(end > begin, "--from must be before the end of the run");
-    TraceWriter.write(recorded, trace, begin, end);
+    int omitted = TraceWriter.write(recorded, trace, begin, end);
     status.clear();
+    if (omitted > 0) {
+      console.say(
+          "%,d log lines of that part are not in the page, which has those nearest to the faults and the contradiction."
+              .formatted(omitted));
+    }
     if (!window.isWhole()) {
       console.say(
           "The run is long, so the trace has only a part of it; --from and --to choose another.");

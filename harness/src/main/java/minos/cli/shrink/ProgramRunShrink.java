@@ -15,19 +15,24 @@ import minos.cli.options.ResultsOption;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.execution.TemporaryResultsFolder;
+import minos.fault.schedule.ScriptText;
+import minos.local.ShellText;
 import minos.results.FileAccessException;
 import minos.results.RecordedRun;
 import minos.results.RunOutcome;
 import minos.results.RunVerdicts;
+import minos.results.Scenario;
 import minos.results.VerdictJson;
 import minos.run.RunChecker;
 import minos.run.Test;
 import minos.run.TimedCheck;
 import minos.run.Workload;
 import minos.shrink.FailedRun;
-import minos.shrink.FlakyRunShrinker;
+import minos.shrink.RealTrials;
 import minos.shrink.RunSchedule;
 import minos.shrink.ShrinkDeadline;
+import minos.shrink.Shrinker;
+import minos.text.MinosCommandName;
 
 /** Shrinks a run of the user's programs, in processes or containers. */
 record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption results) {
@@ -37,9 +42,12 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
   /** Returns the exit code. */
   int run(RecordedRun recorded, Workload workload, SystemUnderTest system)
       throws FileAccessException {
-    Test test = recorded.info().test();
+    Test test = RunSchedule.patternOf(recorded);
     Verdict verdict = check(recorded, RunChecker.of(workload, test.workloadOptions()));
-    boolean byClients = verdict.validity() == Validity.INVALID;
+    // Wrong ballast and replicas that differ are not in the history.
+    boolean byClients =
+        verdict.validity() == Validity.INVALID
+            || VerdictJson.validity(recorded.folder()).equals(Optional.of(Validity.INVALID));
     if (!byClients && !hasDeadNodes(recorded)) {
       console.complain(
           recorded.folder().path() + " has no violation, so there is nothing to shrink");
@@ -50,7 +58,7 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
             RunSchedule.of(recorded.info().testAsRun(), recorded.history(), recorded.faults(), true)
                 .byRole(system),
             recorded.history(),
-            byClients ? FailedRun.contradiction(verdict) : List.of(),
+            FailedRun.contradiction(verdict),
             ShrinkCandidateRun.mishaps(recorded.folder(), test),
             Optional.empty());
     ShrinkProgress progress = new ShrinkProgress(console, deadline);
@@ -64,16 +72,22 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
           "the smallest run that has failed is kept",
           deadline::bringForward,
           () -> {});
-      FlakyRunShrinker.Result<Optional<RunOutcome>> result =
-          new FlakyRunShrinker<>(
-                  whole,
-                  system.definedNodes().isPresent() || system.roles().areNamed(),
-                  together,
-                  deadline,
-                  schedule -> new ShrinkCandidateRun(setting, schedule),
-                  progress)
+      RealTrials<Optional<RunOutcome>> trials =
+          new RealTrials<>(
+              whole,
+              !system.clientsSwitchNodes(),
+              together,
+              deadline,
+              schedule -> new ShrinkCandidateRun(setting, schedule),
+              progress);
+      boolean fixedNodes = system.definedNodes().isPresent() || system.roles().areNamed();
+      RunSchedule unused =
+          new Shrinker(
+                  whole.schedule(), trials, false, fixedNodes, (what, before, after, runs) -> {})
               .run();
-      progress.end(result);
+      boolean isComplete = !trials.isOver();
+      RealTrials.Result<Optional<RunOutcome>> result = trials.result();
+      progress.end(result, trials.count(), isComplete);
       Optional<RunOutcome> smallest = result.smallest().recording();
       if (smallest.isEmpty()) {
         console.complain(
@@ -82,15 +96,43 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
       }
       results.prepare(console);
       String how = how(recorded.folder().path(), whole, result);
-      new ConsoleTestRun(console).report(files.keep(smallest.get(), how, results.folder()));
+      RunOutcome kept = files.keep(smallest.get(), how, results.folder());
+      new ConsoleTestRun(console).report(kept);
+      keepScenario(kept, result);
       return ExitCode.INVALID;
     }
+  }
+
+  private void keepScenario(RunOutcome kept, RealTrials.Result<?> result)
+      throws FileAccessException {
+    Test test = kept.info().test();
+    List<String> story =
+        test.faults().script().map(ScriptText::of).orElse(List.of("no fault is needed"));
+    kept.folder()
+        .write(
+            Scenario.FILE,
+            new Scenario(story, test, result.failedRepeats(), result.repeats()).toJson());
+    console.say("");
+    console.say(
+        "The scenario%s:"
+            .formatted(
+                result.repeats() == 0
+                    ? ""
+                    : ", which failed in %d of %d runs"
+                        .formatted(result.failedRepeats(), result.repeats())));
+    story.forEach(line -> console.say("  " + line));
+    console.say("Keep it as a regression test, and confirm a fix with it:");
+    console.say(
+        "  %s replay %s"
+            .formatted(
+                MinosCommandName.get(),
+                ShellText.word(kept.folder().path().resolve(Scenario.FILE).toString())));
   }
 
   /**
    * Describes how the run was shrunk and how often it fails, since it may pass when it is repeated.
    */
-  private static String how(Path original, FailedRun<?> whole, FlakyRunShrinker.Result<?> result) {
+  private static String how(Path original, FailedRun<?> whole, RealTrials.Result<?> result) {
     String from = ScheduleSizeText.shrunkFrom(original, whole.schedule());
     return result.repeats() == 0
         ? from

@@ -12,14 +12,19 @@ final class ScheduleSizeText {
 
   static String of(RunSchedule schedule) {
     List<String> all = new ArrayList<>();
-    all.add(count(schedule.operations(), "operation"));
+    if (schedule.load().isEmpty()) {
+      all.add(count(schedule.operations(), "operation"));
+    }
     all.add(count(schedule.faults().size(), "fault"));
     schedule
         .mishaps()
         .ifPresent(mishaps -> all.add(count(mishaps.size(), "message") + " lost or late"));
     all.add(count(schedule.nodes(), "node"));
-    all.add(count(schedule.activeClients().size(), "client"));
+    if (schedule.load().isEmpty()) {
+      all.add(count(schedule.activeClients().size(), "client"));
+    }
     all.add(Durations.readable(schedule.end()));
+    schedule.load().ifPresent(load -> all.add("repeated for " + Durations.label(load)));
     return String.join(", ", all);
   }
 

@@ -61,8 +61,9 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<RunOutcome>
     } catch (ClusterFailed | FileAccessException | RuntimeException e) {
       return new Ending.Aborted<>(String.valueOf(e.getMessage()), execution.isCutOff());
     }
-    List<Validity> parts = outcome.verdict().parts().stream().map(part -> part.validity()).toList();
-    boolean failed = (setting.byNodes() ? parts.getLast() : parts.getFirst()) == Validity.INVALID;
+    boolean failed =
+        (setting.byNodes() ? outcome.verdict().parts().getLast() : outcome.verdict()).validity()
+            == Validity.INVALID;
     if (!failed) {
       TemporaryResultsFolder.delete(outcome.folder());
       return execution.isCutOff() ? new Ending.Aborted<>("", true) : new Ending.Passed<>();

@@ -5,7 +5,7 @@ import minos.cli.Console;
 import minos.cli.StatusLine;
 import minos.report.Paint;
 import minos.shrink.FailedRun;
-import minos.shrink.FlakyRunShrinker;
+import minos.shrink.RealTrials;
 import minos.shrink.RunSchedule;
 import minos.shrink.ScheduleExecution.Ending;
 import minos.shrink.ShrinkDeadline;
@@ -13,9 +13,9 @@ import minos.time.Durations;
 import minos.time.RealTime;
 
 /** Prints a line for each run of a shrink: whether it failed, what was left, and what was tried. */
-final class ShrinkProgress implements FlakyRunShrinker.Listener {
+final class ShrinkProgress implements RealTrials.Listener {
   private static final int WHY_MAX = 100;
-  private static final long SILENCE_MAX_NANOS = 5_000_000_000L;
+  private static final long SILENCE_MAX_NANOS = 15_000_000_000L;
 
   private final Console console;
   private final ShrinkDeadline deadline;
@@ -81,16 +81,19 @@ final class ShrinkProgress implements FlakyRunShrinker.Listener {
     }
   }
 
-  void end(FlakyRunShrinker.Result<?> result) {
+  /**
+   * @param isComplete whether everything smaller was tried
+   */
+  void end(RealTrials.Result<?> result, long runs, boolean isComplete) {
     RunSchedule smallest = result.smallest().schedule();
     say(
         String.format(
             Locale.ROOT,
             "smallest failing run after %s and %,d runs: %s%s",
             elapsed(),
-            result.runs(),
+            runs,
             ScheduleSizeText.of(smallest),
-            result.isComplete() ? "" : "; a larger --budget may find a smaller one"));
+            isComplete ? "" : "; a larger --budget may find a smaller one"));
     if (result.repeats() > 0) {
       say(
           "repeated, it failed in %d of %d runs"

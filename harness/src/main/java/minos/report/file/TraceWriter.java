@@ -6,6 +6,7 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -40,6 +41,7 @@ public final class TraceWriter {
   public static final String LINES = "trace.ndjson";
 
   private static final int REASONS_MAX = 2;
+  private static final int MOMENTS_MAX = 20;
 
   private TraceWriter() {}
 
@@ -99,8 +101,9 @@ public final class TraceWriter {
    *
    * @param from start of the part to show, in nanoseconds since the run began
    * @param to its end
+   * @return how many log lines of that part are not in the page
    */
-  public static void write(RecordedRun run, RunTrace trace, long from, long to)
+  public static int write(RecordedRun run, RunTrace trace, long from, long to)
       throws FileAccessException {
     RunFolder folder = run.folder();
     Path lines = folder.path().resolve(LINES);
@@ -115,8 +118,15 @@ public final class TraceWriter {
     Set<Long> refused = new HashSet<>(VerdictJson.refused(folder));
     refused.retainAll(core.stream().map(OperationSpan::index).toList()); // not of other objects
     TraceFocus focus = new TraceFocus(reasons(folder), core, refused, from, to);
+    List<NodeLogMerger.Line> all =
+        NodeLogMerger.between(
+            folder, run.info(), ClockOffsetCorrection.of(run.history()), from, to);
+    List<NodeLogMerger.Line> shown = NodeActivity.nearest(all, moments(trace, focus));
     folder.write(
-        PAGE, TracePage.of(run.info().test().name() + ": trace", trace, focus, log(run, focus)));
+        PAGE,
+        TracePage.of(
+            run.info().test().name() + ": trace", trace, focus, shown, all.size() - shown.size()));
+    return all.size() - shown.size();
   }
 
   /** The sentence about the contradiction; without one, the first reasons for the verdict. */
@@ -127,25 +137,19 @@ public final class TraceWriter {
         : VerdictJson.reasons(folder).stream().limit(REASONS_MAX).toList();
   }
 
-  private static List<NodeLogMerger.Line> log(RecordedRun run, TraceFocus focus)
-      throws FileAccessException {
-    if (focus.core().isEmpty()) {
-      return NodeActivity.nearest(
-          NodeLogMerger.between(
-              run.folder(),
-              run.info(),
-              ClockOffsetCorrection.of(run.history()),
-              focus.from(),
-              focus.to()),
-          focus.from());
-    }
-    long seen = focus.moment();
-    long first = focus.core().stream().mapToLong(OperationSpan::from).min().orElse(seen);
-    return NodeActivity.nearest(
-        NodeActivity.linesAround(run.folder(), run.info(), run.history(), first, seen).stream()
-            .filter(line -> line.nanos() >= focus.from() && line.nanos() <= focus.to())
-            .toList(),
-        seen);
+  /**
+   * The moments whose log lines matter: the contradiction and the faults shortly before it; without
+   * one, the start and the next faults.
+   */
+  private static List<Long> moments(RunTrace trace, TraceFocus focus) {
+    long last =
+        Math.clamp(focus.core().isEmpty() ? focus.to() : focus.moment(), focus.from(), focus.to());
+    List<Long> moments = NodeActivity.moments(trace.faults(), focus.core(), focus.from(), last);
+    return focus.core().isEmpty()
+        ? Stream.concat(Stream.of(focus.from()), moments.stream().filter(it -> it < last).sorted())
+            .limit(MOMENTS_MAX)
+            .toList()
+        : moments.stream().sorted(Comparator.reverseOrder()).limit(MOMENTS_MAX).toList();
   }
 
   /** The operations of the counterexample in the run's folder. */

@@ -26,6 +26,7 @@ public final class HtmlReport {
     head(markup, VerdictLine.verdict(run) + " · " + run.test().name());
     VerdictSection.write(markup, run);
     Timeline timeline = run.timeline();
+    run.contradiction().ifPresent(found -> StorySection.write(markup, run, found));
     Optional<String> file =
         Optional.of(RunReport.COUNTEREXAMPLE).filter(run.surroundings().files()::contains);
     run.contradiction()

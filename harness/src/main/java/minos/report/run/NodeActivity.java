@@ -1,10 +1,16 @@
 package minos.report.run;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import minos.check.Validity;
+import minos.fault.FaultRecord;
 import minos.history.History;
 import minos.report.Contradiction;
+import minos.report.OperationSpan;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
@@ -26,7 +32,7 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogMerger.Line> log,
   static final NodeActivity NONE = new NodeActivity(List.of(), List.of(), 0);
 
   private static final long AROUND_NANOS = 2_000_000_000L;
-  private static final long BEFORE_MAX_NANOS = 10_000_000_000L;
+  private static final long BEFORE_MAX_NANOS = 30_000_000_000L;
   private static final int LINES_MAX = 400;
 
   /**
@@ -41,18 +47,26 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogMerger.Line> log,
             outcome.faults(),
             LeadershipReader.of(outcome.folder(), outcome.info(), outcome.history()));
     List<NodeStates> nodes =
-        NodeStates.of(names, outcome.faults(), timeline.nodeEvents(), run.end());
+        NodeStates.of(names, outcome.faults(), timeline.nodeEvents(), run.spans(), run.end());
     if (run.verdict().validity() == Validity.VALID) {
       return new NodeActivity(nodes, List.of(), 0);
     }
     OptionalLong failure = StoreFailureTrace.startNanos(run);
     long seen = run.contradiction().map(Contradiction::seenNanos).orElse(run.end());
-    long from = run.contradiction().map(Contradiction::from).orElse(run.end());
+    long from = run.contradiction().map(Story::start).orElse(run.end());
     List<NodeLogMerger.Line> lines =
         failure.isPresent()
             ? linesBetween(outcome, failure.getAsLong(), run.end())
             : linesAround(outcome.folder(), outcome.info(), outcome.history(), from, seen);
-    List<NodeLogMerger.Line> shown = nearest(lines, failure.orElse(seen));
+    List<Long> moments =
+        failure.isPresent()
+            ? List.of(failure.getAsLong())
+            : moments(
+                outcome.faults(),
+                run.contradiction().map(Contradiction::core).orElse(List.of()),
+                from,
+                seen);
+    List<NodeLogMerger.Line> shown = nearest(lines, moments);
     return new NodeActivity(nodes, shown, lines.size() - shown.size());
   }
 
@@ -72,7 +86,7 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogMerger.Line> log,
    * @param from when its first operation began
    * @param seen when its last operation had returned
    */
-  public static List<NodeLogMerger.Line> linesAround(
+  private static List<NodeLogMerger.Line> linesAround(
       RunFolder folder, RunInfo info, History history, long from, long seen)
       throws FileAccessException {
     return NodeLogMerger.between(
@@ -83,10 +97,35 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogMerger.Line> log,
         seen + AROUND_NANOS);
   }
 
-  /** The lines nearest to a moment, two thirds of them before it. */
-  public static List<NodeLogMerger.Line> nearest(List<NodeLogMerger.Line> lines, long moment) {
-    long earlier = lines.stream().filter(line -> line.nanos() <= moment).count();
-    int from = (int) Math.max(0, Math.min(earlier - LINES_MAX * 2 / 3, lines.size() - LINES_MAX));
-    return lines.subList(from, Math.min(lines.size(), from + LINES_MAX));
+  /** The end of a period, and within it those of operations, and where faults began and ended. */
+  public static List<Long> moments(
+      List<FaultRecord> faults, List<OperationSpan> core, long from, long to) {
+    return Stream.of(
+            Stream.of(to),
+            core.stream().map(OperationSpan::lastKnownTime),
+            faults.stream()
+                .flatMap(fault -> Stream.of(fault.appliedNanos(), fault.healedNanos()))
+                .filter(Objects::nonNull))
+        .<Long>flatMap(some -> some)
+        .filter(nanos -> nanos >= from && nanos <= to)
+        .toList();
+  }
+
+  /** The lines around some moments, as many around each. */
+  public static List<NodeLogMerger.Line> nearest(
+      List<NodeLogMerger.Line> lines, List<Long> moments) {
+    int[] places =
+        moments.stream()
+            .mapToInt(moment -> (int) lines.stream().filter(line -> line.nanos() <= moment).count())
+            .toArray();
+    return IntStream.range(0, lines.size())
+        .boxed()
+        .sorted(
+            Comparator.comparingInt(line ->
+                IntStream.of(places).map(place -> Math.abs(place - line)).min().orElse(line)))
+        .limit(LINES_MAX)
+        .sorted()
+        .map(lines::get)
+        .toList();
   }
 }

@@ -4,13 +4,20 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import minos.cluster.Grudge;
 import minos.fault.Fault.Family;
 import minos.fault.FaultRecord;
+import minos.fault.FaultValue;
+import minos.history.Op;
+import minos.report.OperationSpan;
 import minos.trace.TracedNodeEvent;
 
 /**
- * The periods of a run in which one node was leader, down or paused.
+ * The periods of a run in which one node was leader, down, paused or cut off.
  *
  * @param periods in no particular order; outside them the node was a follower
  */
@@ -21,7 +28,9 @@ public record NodeStates(String node, List<StatePeriod> periods) {
   public enum State {
     LEADS,
     DOWN,
-    PAUSED
+    PAUSED,
+    /** It reaches no majority of the nodes. */
+    CUT_OFF
   }
 
   /**
@@ -32,22 +41,84 @@ public record NodeStates(String node, List<StatePeriod> periods) {
 
   /**
    * @param notes leadership events, ordered by time
+   * @param spans the operations of clients
    * @param end of the run, in nanoseconds
    */
   public static List<NodeStates> of(
-      List<String> nodes, List<FaultRecord> faults, List<TracedNodeEvent> notes, long end) {
+      List<String> nodes,
+      List<FaultRecord> faults,
+      List<TracedNodeEvent> notes,
+      List<OperationSpan> spans,
+      long end) {
     List<NodeStates> lines = new ArrayList<>();
     for (String node : nodes) {
       List<StatePeriod> broken = new ArrayList<>();
       for (FaultRecord fault : faults) {
         broken(node, fault, end, broken);
+        cutOff(node, nodes, fault, end).ifPresent(broken::add);
       }
+      broken.replaceAll(period -> untilServing(node, period, spans));
       List<StatePeriod> periods = new ArrayList<>();
       leading(node, notes, end).forEach(leads -> periods.add(untilDown(leads, broken)));
       periods.addAll(broken);
       lines.add(new NodeStates(node, List.copyOf(periods)));
     }
     return lines;
+  }
+
+  /** Its states at a moment, in a few words. */
+  String at(long nanos) {
+    Set<State> states =
+        periods.stream()
+            .filter(period -> period.from() <= nanos && nanos < period.to())
+            .map(StatePeriod::state)
+            .collect(Collectors.toSet());
+    if (states.contains(State.DOWN)) {
+      return "down";
+    }
+    return (states.contains(State.LEADS) ? "leads" : "up")
+        + (states.contains(State.PAUSED) ? ", paused" : "")
+        + (states.contains(State.CUT_OFF) ? ", cut off" : "");
+  }
+
+  /**
+   * A kill counts as healed when its last node is ready; one that has answered a client is up
+   * already.
+   */
+  private static StatePeriod untilServing(
+      String node, StatePeriod period, List<OperationSpan> spans) {
+    long to =
+        period.state() != State.DOWN
+            ? period.to()
+            : spans.stream()
+                .filter(span ->
+                    span.from() > period.from()
+                        && span.from() < period.to()
+                        && span.outcome() == Op.Type.OK
+                        && span.node().equals(node))
+                .mapToLong(OperationSpan::from)
+                .min()
+                .orElse(period.to());
+    return new StatePeriod(period.state(), period.from(), to, period.words());
+  }
+
+  private static Optional<StatePeriod> cutOff(
+      String node, List<String> nodes, FaultRecord fault, long end) {
+    Long from = fault.appliedNanos();
+    if (from == null || !(fault.value() instanceof FaultValue.CutLinks(Grudge grudge))) {
+      return Optional.empty();
+    }
+    long reached =
+        nodes.stream()
+            .filter(other -> !grudge.cuts(node, other) && !grudge.cuts(other, node))
+            .count();
+    return Optional.of(
+            new StatePeriod(
+                State.CUT_OFF,
+                from,
+                Objects.requireNonNullElse(fault.healedNanos(), end),
+                node + " reaches no majority: " + fault.fault().label()))
+        .filter(any -> 2 * reached <= nodes.size());
   }
 
   /**

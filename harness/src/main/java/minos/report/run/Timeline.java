@@ -47,7 +47,7 @@ public record Timeline(
 
   /**
    * Names the faults that were active when the operation that fits no order ran, and apart from
-   * them those that had come and gone since the contradiction began.
+   * them those that had come and gone since shortly before the contradiction began.
    */
   public String faultsAround(Contradiction found) {
     long refused =
@@ -59,7 +59,7 @@ public record Timeline(
     List<String> active = new ArrayList<>();
     List<String> healed = new ArrayList<>();
     for (FaultPeriod fault : faultPeriods) {
-      if (fault.overlaps(found.from(), found.seenNanos())) {
+      if (fault.overlaps(Story.start(found), found.seenNanos())) {
         (fault.to() < refused ? healed : active).add(withTimes(fault));
       }
     }

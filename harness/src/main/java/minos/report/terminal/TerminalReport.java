@@ -10,13 +10,17 @@ import minos.report.Paint;
 import minos.report.WordWrap;
 import minos.report.run.RunReport;
 import minos.report.run.StoreFailureTrace;
+import minos.report.run.Story;
 import minos.text.MinosCommandName;
+import minos.text.TextTable;
 
 /** Formats the report of a run for a terminal. */
 public final class TerminalReport {
 
   private static final String INDENT = "  ";
   private static final String LABEL = INDENT + "%-7s ";
+  private static final int EVENTS_MAX = 16;
+  private static final int LANES_MAX = 7;
   private static final int UNBROKEN = Integer.MAX_VALUE;
 
   private TerminalReport() {}
@@ -131,6 +135,24 @@ public final class TerminalReport {
   }
 
   private static List<String> faults(RunReport run, Contradiction found, int columns) {
-    return WordWrap.of(Paint.harmless(run.timeline().faultsAround(found)), columns);
+    Story story = Story.of(run.timeline(), found, EVENTS_MAX);
+    if (!story.hasSeveralFaults() || story.nodes().size() > LANES_MAX) {
+      return WordWrap.of(Paint.harmless(run.timeline().faultsAround(found)), columns);
+    }
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(Stream.of(List.of("at"), story.nodes(), List.of("")).flatMap(List::stream).toList());
+    for (Story.Event event : story.events()) {
+      String what =
+          Paint.harmless(event.what())
+              + (event.kind() == Story.Kind.REFUSED_OPERATION ? "   <- fits no order" : "");
+      rows.add(
+          Stream.of(List.of(RunReport.seconds(event.nanos())), event.states(), List.of(what))
+              .flatMap(List::stream)
+              .toList());
+    }
+    List<String> lines = new ArrayList<>(List.of("what happened"));
+    TextTable.lines(rows).forEach(line -> lines.add(INDENT + line.stripTrailing()));
+    story.cut().ifPresent(lines::add);
+    return lines;
   }
 }

@@ -9,6 +9,8 @@ import minos.fault.Fault;
 import minos.fault.FaultRecord;
 import minos.fault.StoredFaults;
 import minos.history.History;
+import minos.history.Op;
+import minos.report.OperationSpan;
 import minos.report.run.NodeStates.State;
 import minos.report.run.NodeStates.StatePeriod;
 import minos.trace.RunTrace;
@@ -58,15 +60,34 @@ class NodeStatesTest {
     assertEquals(
         List.of(
             new StatePeriod(State.DOWN, 10, 20, "n1 is down: kill-leader"),
-            new StatePeriod(State.PAUSED, 30, END, "n1 is paused: pause-one")),
+            new StatePeriod(State.PAUSED, 30, END, "n1 is paused: pause-one"),
+            new StatePeriod(State.CUT_OFF, 1, 99, "n1 reaches no majority: partition-one")),
         line(0, faults, List.of()).periods());
     assertEquals(
-        List.of(new StatePeriod(State.DOWN, 40, 50, "n2 is down: power-loss-torn-one")),
+        List.of(
+            new StatePeriod(State.DOWN, 40, 50, "n2 is down: power-loss-torn-one"),
+            new StatePeriod(State.CUT_OFF, 1, 99, "n2 reaches no majority: partition-one")),
         line(1, faults, List.of()).periods());
   }
 
+  @Test
+  void is_up_as_soon_as_it_answers_although_other_killed_nodes_are_not_ready() {
+    List<FaultRecord> kill = List.of(fault("kill-all", List.of("n1", "n2"), 10L, 80L));
+    History write =
+        new History(
+            List.of(
+                new Op(0, 40, 0, Op.Type.INVOKE, "write", 0L, 1L, Map.of()),
+                new Op(1, 50, 0, Op.Type.OK, "write", 0L, 1L, Map.of("node", "n1"))));
+
+    List<NodeStates> nodes =
+        NodeStates.of(List.of("n1", "n2"), kill, List.of(), OperationSpan.of(write), END);
+
+    assertEquals(List.of("down", "down"), nodes.stream().map(node -> node.at(39)).toList());
+    assertEquals(List.of("up", "down"), nodes.stream().map(node -> node.at(45)).toList());
+  }
+
   private static NodeStates line(int node, List<FaultRecord> faults, List<TracedNodeEvent> notes) {
-    return NodeStates.of(List.of("n1", "n2"), faults, notes, END).get(node);
+    return NodeStates.of(List.of("n1", "n2"), faults, notes, List.of(), END).get(node);
   }
 
   private static List<TracedNodeEvent> notes(String... said) {

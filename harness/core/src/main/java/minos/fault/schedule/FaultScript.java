@@ -6,13 +6,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
 import minos.fault.FaultTrigger;
 import minos.fault.FaultValue;
 import minos.fault.NamedFaults;
-import minos.fault.schedule.FaultSchedule.Step;
+import minos.fault.target.ExplicitTargetNodes;
 
 /**
  * A fixed list of faults with their times and targets, such as {@code faults.json} of an earlier
@@ -20,8 +21,9 @@ import minos.fault.schedule.FaultSchedule.Step;
  *
  * @param source the file that it came from, as the user named it
  * @param entries at least one
+ * @param repeats whether the faults begin again after the last one, for as long as the load lasts
  */
-public record FaultScript(String source, List<Entry> entries) {
+public record FaultScript(String source, List<Entry> entries, boolean repeats) {
   private static final String LEADER = "leader";
 
   /**
@@ -37,6 +39,18 @@ public record FaultScript(String source, List<Entry> entries) {
     entries = List.copyOf(entries);
   }
 
+  public FaultScript(String source, List<Entry> entries) {
+    this(source, entries, false);
+  }
+
+  /**
+   * Whether its faults follow roles and events, so that their nodes and times may differ from run
+   * to run.
+   */
+  public boolean isScenario() {
+    return repeats || entries.stream().anyMatch(entry -> entry.leader().isPresent());
+  }
+
   /**
    * One fault; times are nanoseconds since the run began.
    *
@@ -44,8 +58,19 @@ public record FaultScript(String source, List<Entry> entries) {
    *     leader
    * @param end when to heal it; empty for the end of the run
    * @param trigger the event that it waits for; later faults keep their distances to it
+   * @param leader the node that leads when it begins; with it, the names of all nodes stand for
+   *     roles, see {@link NodeMapping}
    */
-  public record Entry(Fault fault, long begin, OptionalLong end, Optional<FaultTrigger> trigger) {
+  public record Entry(
+      Fault fault,
+      long begin,
+      OptionalLong end,
+      Optional<FaultTrigger> trigger,
+      Optional<String> leader) {
+    public Entry(Fault fault, long begin, OptionalLong end, Optional<FaultTrigger> trigger) {
+      this(fault, begin, end, trigger, Optional.empty());
+    }
+
     public Entry(Fault fault, long begin, OptionalLong end) {
       this(fault, begin, end, Optional.empty());
     }
@@ -58,12 +83,38 @@ public record FaultScript(String source, List<Entry> entries) {
     }
 
     public Entry with(Fault other) {
-      return new Entry(other, begin, end, trigger);
+      return new Entry(other, begin, end, trigger, leader);
+    }
+
+    public Entry ledBy(Optional<String> node) {
+      return new Entry(fault, begin, end, trigger, node);
+    }
+
+    /** A copy with other names for its nodes; empty if none of its nodes has a new name. */
+    public Optional<Entry> renamed(Function<String, Optional<String>> name) {
+      Entry led = ledBy(leader.flatMap(name));
+      if (!(fault instanceof Fault.Resolved(Fault as, FaultValue was))) {
+        return Optional.of(led);
+      }
+      FaultValue value = was.renamed(name);
+      List<String> listed =
+          as.scope() instanceof ExplicitTargetNodes(List<String> nodes) && as.role().isEmpty()
+              ? nodes.stream().flatMap(node -> name.apply(node).stream()).sorted().toList()
+              : List.of();
+      Fault labelled =
+          listed.isEmpty()
+              ? as
+              : Fault.recorded(as.type().label() + "-" + String.join("+", listed))
+                  .filter(it -> it.type().equals(as.type()))
+                  .orElse(as);
+      return value.nodes().isEmpty()
+          ? Optional.empty()
+          : Optional.of(led.with(new Fault.Resolved(labelled, value)));
     }
 
     /** A copy with other times. */
     public Entry during(long from, OptionalLong to) {
-      return new Entry(fault, from, to, trigger);
+      return new Entry(fault, from, to, trigger, leader);
     }
 
     /** A copy in which the fault begins later and lasts longer, by this factor. */
@@ -78,6 +129,7 @@ public record FaultScript(String source, List<Entry> entries) {
      */
     public Entry byRole() {
       return fault instanceof Fault.Resolved(Fault as, FaultValue value)
+              && leader.isEmpty()
               && as.scope().label().equals(LEADER)
           ? with(as)
           : this;
@@ -138,10 +190,11 @@ public record FaultScript(String source, List<Entry> entries) {
   /** How long a run with this script lasts: the usual time, or more if the faults need more. */
   public Duration time(Duration usual) {
     boolean fits =
-        entries.stream()
-            .allMatch(entry ->
-                entry.begin() < usual.toNanos()
-                    && entry.end().orElse(0) <= usual.plus(HEALING).toNanos());
+        repeats
+            || entries.stream()
+                .allMatch(entry ->
+                    entry.begin() < usual.toNanos()
+                        && entry.end().orElse(0) <= usual.plus(HEALING).toNanos());
     long last =
         entries.stream()
             .flatMapToLong(
@@ -163,9 +216,12 @@ public record FaultScript(String source, List<Entry> entries) {
       }
     }
     moments.sort(Comparator.comparingLong(Moment::nanos)); // stable: begins before it ends
-    return new ScriptSchedule(
+    return ScriptSchedule.of(
+        this,
         moments.stream()
-            .map(moment -> new Step(moment.nanos(), action(moment, ordered, moments), false))
+            .map(moment ->
+                new ScriptSchedule.Step(
+                    moment.nanos(), ordered.get(moment.number()), action(moment, ordered, moments)))
             .toList());
   }
 

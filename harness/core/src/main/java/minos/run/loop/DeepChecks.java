@@ -16,6 +16,7 @@ import minos.cluster.Node;
 import minos.cluster.StateRequest;
 import minos.cluster.StoreEvent;
 import minos.cluster.SystemCalls;
+import minos.fault.schedule.FaultScript;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.run.Depth;
@@ -63,7 +64,8 @@ final class DeepChecks implements AutoCloseable {
 
   /**
    * In a cluster, ballast flows in the second half of the load. Before, nodes that fall behind
-   * catch up from the log and not by a snapshot, and that has bugs of its own.
+   * catch up from the log and not by a snapshot, and that has bugs of its own. A scenario that
+   * repeats has it all the time, or not at all.
    */
   void start(LeaderRecorder leaders) {
     ballast.ifPresent(load -> {
@@ -78,7 +80,11 @@ final class DeepChecks implements AutoCloseable {
       Runnable flows =
           () -> events.add(new StoreEvent(StoreEvent.Kind.BALLAST, ""), recorder.nanos());
       time.after(
-          cluster.nodes().size() == 1 ? 0 : plan.time().toNanos() / 2, () -> load.start(flows));
+          cluster.nodes().size() == 1
+                  || plan.faults().script().filter(FaultScript::repeats).isPresent()
+              ? 0
+              : plan.time().toNanos() / 2,
+          () -> load.start(flows));
     });
   }
 

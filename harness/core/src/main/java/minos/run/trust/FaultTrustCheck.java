@@ -25,6 +25,7 @@ record FaultTrustCheck(RunResult result) {
         result
             .asked()
             .script()
+            .filter(script -> !script.isScenario())
             .map(script -> FaultScriptDeviations.of(script, result).stream())
             .orElseGet(this::absent);
     return Stream.of(

@@ -1,6 +1,8 @@
 package minos.report.html.chart;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import minos.report.FaultPeriod;
 import minos.report.html.markup.MarkupWriter;
 
@@ -13,21 +15,62 @@ public final class ChartFrame {
   /** Of the labels of faults, in a wide font such as DejaVu Sans. */
   static final double CHARACTER_WIDTH = 6.2;
 
+  static final double STRIP_HEIGHT = 4;
+  static final int STRIPS_MAX = 4;
+
   private ChartFrame() {}
+
+  /**
+   * The row of each fault, if so many overlap that their bands would be one grey block; else empty.
+   * Each is then a strip in the first row that is free.
+   */
+  static List<Integer> rows(List<FaultPeriod> faults) {
+    List<Long> ends = new ArrayList<>();
+    List<Integer> rows = new ArrayList<>();
+    for (FaultPeriod fault : faults) {
+      int row =
+          IntStream.range(0, ends.size())
+              .filter(it -> ends.get(it) <= fault.from())
+              .findFirst()
+              .orElse(ends.size());
+      if (row == ends.size()) {
+        ends.add(fault.to());
+      }
+      ends.set(row, fault.to());
+      rows.add(Math.min(row, STRIPS_MAX - 1));
+    }
+    return ends.size() > 2 ? rows : List.of();
+  }
+
+  static String look(FaultPeriod fault, List<Integer> rows) {
+    return !fault.proof().proven() ? "band unproven" : rows.isEmpty() ? "band" : "band strip";
+  }
 
   /** Draws fault bands, with labels at the top as far as they fit. */
   static void bands(
       MarkupWriter markup, TimeAxis axis, List<FaultPeriod> faults, double top, double bottom) {
     double labelled = axis.left();
-    for (FaultPeriod fault : faults) {
+    List<Integer> rows = rows(faults);
+    for (int i = 0; i < faults.size(); i++) {
+      FaultPeriod fault = faults.get(i);
       if (!axis.shows(fault.from(), fault.to())) {
         continue;
       }
       double left = axis.x(fault.from());
       double width = Math.max(1, axis.x(fault.to()) - left);
-      markup.open("g", "class", fault.proof().proven() ? "band" : "band unproven");
+      markup.open("g", "class", look(fault, rows));
       markup.leaf("title", fault.label());
-      markup.empty("rect", "x", left, "y", top, "width", width, "height", bottom - top);
+      double y = rows.isEmpty() ? top : top + 12 + rows.get(i) * STRIP_HEIGHT;
+      markup.empty(
+          "rect",
+          "x",
+          left,
+          "y",
+          y,
+          "width",
+          width,
+          "height",
+          rows.isEmpty() ? bottom - top : STRIP_HEIGHT - 1);
       double textLeft = Math.max(left + 3, labelled);
       int fits = (int) ((axis.right() - textLeft) / CHARACTER_WIDTH);
       if (textLeft < left + Math.max(width, 60) && fits > 4) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import minos.report.Contradiction;
 import minos.report.FaultPeriod;
 import minos.report.OperationSpan;
@@ -30,7 +31,7 @@ public final class ZoomChart {
   private static final int OPS_MAX = 2_000;
 
   private static final int LANES_MAX = 40;
-  private static final double TOP = 18;
+  private static final double LABEL_HEIGHT = 18;
   private static final double NODE_HEIGHT = 13;
   private static final double LANE_HEIGHT = 22;
   private static final double CHARACTER_WIDTH = 6.2;
@@ -40,9 +41,15 @@ public final class ZoomChart {
   private final MarkupWriter markup;
   private final TimeAxis axis;
   private final Map<Integer, Integer> lanes = new HashMap<>();
+
+  /** For each client, its process in the contradiction, or else the one nearest to the window. */
+  private final Map<Integer, Integer> processes = new HashMap<>();
+
   private final LabelSpace labels = new LabelSpace();
   private final List<OperationSpan> drawn;
   private final int ofKey;
+  private final List<Integer> faultRows;
+  private final double nodesTop;
   private final double lanesTop;
   private final double bottom;
 
@@ -64,12 +71,16 @@ public final class ZoomChart {
             .limit(LANES_MAX)
             .collect(Collectors.toCollection(TreeSet::new));
     clients.forEach(client -> lanes.put(client, lanes.size()));
+    near.forEach(span -> processes.putIfAbsent(client(span), span.process()));
     drawn =
         near.stream()
             .filter(span -> clients.contains(client(span)))
             .sorted(Comparator.comparingInt(this::layer).thenComparingLong(OperationSpan::from))
             .toList();
-    lanesTop = TOP + timeline.nodes().size() * NODE_HEIGHT + 8;
+    faultRows = ChartFrame.rows(timeline.faultPeriods());
+    nodesTop =
+        LABEL_HEIGHT + (faultRows.isEmpty() ? 0 : ChartFrame.STRIPS_MAX * ChartFrame.STRIP_HEIGHT);
+    lanesTop = nodesTop + timeline.nodes().size() * NODE_HEIGHT + 8;
     bottom = lanesTop + lanes.size() * LANE_HEIGHT;
   }
 
@@ -121,7 +132,7 @@ public final class ZoomChart {
         "data-right",
         ChartFrame.RIGHT,
         "data-top",
-        TOP,
+        nodesTop,
         "data-bottom",
         bottom,
         "data-end",
@@ -131,9 +142,9 @@ public final class ZoomChart {
         "data-to",
         axis.to() / 1_000);
     ChartFrame.clip(markup, bottom);
-    ChartFrame.axis(markup, axis, TOP, bottom);
+    ChartFrame.axis(markup, axis, nodesTop, bottom);
     markup.open("g", "clip-path", "url(#plot)");
-    timeline.faultPeriods().forEach(this::band);
+    IntStream.range(0, timeline.faultPeriods().size()).forEach(this::band);
     nodes();
     drawn.stream().filter(span -> layer(span) > 0).forEach(this::keepClear);
     drawn.forEach(this::operation);
@@ -143,11 +154,19 @@ public final class ZoomChart {
     markup.leaf("p", caption(), "class", "note");
   }
 
-  private void band(FaultPeriod fault) {
-    item(
-        fault.proof().proven() ? "band" : "band unproven", fault.from(), fault.to(), fault.label());
+  private void band(int number) {
+    FaultPeriod fault = timeline.faultPeriods().get(number);
+    item(ChartFrame.look(fault, faultRows), fault.from(), fault.to(), fault.label());
     markup.leaf("title", fault.label());
-    bar(fault.from(), fault.to(), 0, bottom);
+    if (faultRows.isEmpty()) {
+      bar(fault.from(), fault.to(), 0, bottom);
+    } else {
+      bar(
+          fault.from(),
+          fault.to(),
+          LABEL_HEIGHT - 4 + faultRows.get(number) * ChartFrame.STRIP_HEIGHT,
+          ChartFrame.STRIP_HEIGHT - 1);
+    }
     double left = Math.max(axis.x(fault.from()), faultLabelsEnd);
     String label = BarLabel.ofFault(fault.label(), room(left, fault.to()));
     if (shows(fault.from(), fault.to()) && !label.isEmpty()) {
@@ -159,7 +178,7 @@ public final class ZoomChart {
 
   private void nodes() {
     for (int i = 0; i < timeline.nodes().size(); i++) {
-      double top = TOP + i * NODE_HEIGHT;
+      double top = nodesTop + i * NODE_HEIGHT;
       double middle = top + NODE_HEIGHT / 2 - 0.5;
       markup.empty(
           "line",
@@ -288,11 +307,11 @@ public final class ZoomChart {
 
   private void names() {
     for (int i = 0; i < timeline.nodes().size(); i++) {
-      name(timeline.nodes().get(i).node(), TOP + i * NODE_HEIGHT + NODE_HEIGHT / 2 + 3.5);
+      name(timeline.nodes().get(i).node(), nodesTop + i * NODE_HEIGHT + NODE_HEIGHT / 2 + 3.5);
     }
     lanes.forEach((client, lane) ->
         name(
-            (timeline.clients() == 0 ? "process " : "client ") + client,
+            "process " + processes.get(client),
             lanesTop + lane * LANE_HEIGHT + LANE_HEIGHT / 2 + 4));
   }
 
@@ -315,9 +334,10 @@ public final class ZoomChart {
         + " while the client waited; it may take effect later. Dashed outline (✗): fail."
         + (timeline.nodes().isEmpty()
             ? ""
-            : " Nodes: solid while leader, hatched while down, dotted while paused.")
+            : " Nodes: solid while leader, hatched while down, dotted while paused, framed while"
+                + " cut off.")
         + (timeline.clients() == 0
             ? ""
-            : " One lane per client; after an unknown outcome it continues as a new process.");
+            : " After an unknown outcome, a new process continues in the same lane.");
   }
 }

@@ -14,6 +14,10 @@ public final class StyleSheet {
       --well:#1f2226;--ok:#56b4e9;--info:#e69f00;--fail:#d993c0;--bad:#ff7a45;--good:#35c79a;--band:#bbb2;--on:#0d0f11}}
       svg{display:block;width:100%;height:auto;font:11px system-ui,sans-serif}svg text{fill:var(--ink)}
       .axis line{stroke:var(--line)}.axis text{fill:var(--soft)}.cut{fill:var(--well);stroke:var(--line);stroke-dasharray:3 3}
+      .story td{vertical-align:top}.story td div{font:11px/1.3 ui-monospace,Menlo,Consolas,monospace;color:var(--soft);overflow-wrap:anywhere}.story b{font-weight:400}
+      .story .down,.story .paused,.story .cut{background:var(--band)}.story .leads b{color:var(--good);font-weight:600}.story .fault td:nth-child(2){color:var(--info);font-weight:600}
+      .story .operation td:nth-child(2){color:var(--ok);font-weight:600}.story .refused_operation td:nth-child(2){color:var(--bad);font-weight:600}
+      .band.strip rect{fill:var(--info);opacity:.6}.node.cut_off rect{fill:none;stroke:var(--info)}
       .band rect{fill:var(--band)}.band text{fill:var(--soft);font-size:10px}.band.unproven rect{fill:none;stroke:var(--info);stroke-dasharray:4 3}
       .op rect{stroke-width:1.2}.op.ok rect{fill:var(--ok);stroke:var(--ok)}.op.ok text{fill:var(--on)}
       .op.info rect{fill:url(#unknown);stroke:var(--info)}.op.fail rect{fill:var(--paper);stroke:var(--fail);stroke-dasharray:3 2}

@@ -61,7 +61,16 @@ final class SpaceTimeDiagram {
     this.markup = markup;
     lanes = TraceLanes.of(part, LEFT);
     faults = trace.faults().stream().map(fault -> FaultPeriod.of(fault, trace.end())).toList();
-    states = NodeStates.of(part.nodes(), trace.faults(), trace.nodeEvents(), trace.end());
+    states =
+        NodeStates.of(
+                trace.nodes(),
+                trace.faults(),
+                trace.nodeEvents(),
+                OperationSpan.of(trace.fullHistory()),
+                trace.end())
+            .stream()
+            .filter(one -> part.nodes().contains(one.node()))
+            .toList();
     axis = new TraceLayout(TraceLayout.marks(part, lanes, faults), part.period().cuts(), TOP);
   }
 

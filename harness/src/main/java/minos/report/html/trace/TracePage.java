@@ -46,9 +46,10 @@ public final class TracePage {
   /**
    * @param title of the page, and of the run
    * @param log lines of all nodes near the contradiction, ordered by time
+   * @param omitted how many further lines the period has
    */
   public static String of(
-      String title, RunTrace trace, TraceFocus focus, List<NodeLogMerger.Line> log) {
+      String title, RunTrace trace, TraceFocus focus, List<NodeLogMerger.Line> log, int omitted) {
     TraceExcerpt part = TraceExcerpt.of(trace, focus);
     List<String> types =
         part.messages().stream().map(TraceExcerpt.Message::type).distinct().sorted().toList();
@@ -67,6 +68,12 @@ public final class TracePage {
     }
     if (part.messages().isEmpty() || !log.isEmpty()) {
       markup.leaf("h2", "Clients, faults and node logs");
+      if (omitted > 0) {
+        markup.leaf(
+            "p",
+            "Not shown: %,d log lines that are further from the faults and the contradiction. --from and --to select a shorter part; nodes/ has all."
+                .formatted(omitted));
+      }
       new TimelineTable(trace, focus, log).write(markup);
       markup.leaf("p", timelineCaption(part, log), "class", "note");
     }

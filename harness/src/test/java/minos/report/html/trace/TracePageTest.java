@@ -122,7 +122,7 @@ class TracePageTest {
   private static String page(RunTrace timeline) {
     OperationSpan read = OperationSpan.of(timeline.fullHistory()).getLast();
     List<NodeLogMerger.Line> log = List.of(new NodeLogMerger.Line(2 * MILLI, "n2", "<evil> log"));
-    return TracePage.of("t", timeline, focus(timeline, read), log);
+    return TracePage.of("t", timeline, focus(timeline, read), log, 0);
   }
 
   private static TraceFocus focus(RunTrace timeline, OperationSpan read) {

@@ -114,18 +114,21 @@ final class UnsyncedNames {
 
   /**
    * Undoes changes, the latest first. One that a later change builds on stays if that one does. A
-   * rename builds on all before it in its folder, as in every journaling file system: Redis, for
-   * one, relies on that when it renames a manifest that lists a new file.
+   * rename keeps its place among the changes of its folder, as in every journaling file system:
+   * Redis relies on that when it renames a manifest that lists a new file, and etcd when it writes
+   * a snapshot after a defragmentation.
    *
    * @return the names that have changed back
    */
   Set<Path> undo(BooleanSupplier undoes) throws IOException {
     Set<Path> fixed = new HashSet<>();
+    Set<Path> withLaterChange = new HashSet<>();
     Set<Path> undone = new TreeSet<>();
     while (!changes.isEmpty()) {
       Change change = changes.removeLast();
       Set<Path> names = change.before.keySet();
       if (!fixed.contains(change.folder)
+          && !(names.size() > 1 && withLaterChange.contains(change.folder))
           && Collections.disjoint(fixed, names)
           && Files.isDirectory(change.folder)
           && names.stream().allMatch(UnsyncedNames::isFileOrAbsent)
@@ -139,6 +142,7 @@ final class UnsyncedNames {
         undone.addAll(names);
       } else {
         fixed.addAll(names.size() > 1 ? Set.of(change.folder) : names);
+        withLaterChange.add(change.folder);
       }
       forget(change);
     }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("Shrinking a run of programs")
 @DisplayNameGeneration(ReplaceUnderscores.class)
-class FlakyRunShrinkerTest {
+class RealTrialsTest {
   private static final long SECOND = 1_000_000_000;
   private static final long LONG = 60;
 
@@ -41,21 +42,19 @@ class FlakyRunShrinkerTest {
 
   @Test
   void begins_with_the_contradiction_alone_and_stops_when_nothing_smaller_fails() {
-    FlakyRunShrinker.Result<String> result = shrink(LONG, always(FlakyRunShrinkerTest::isStale));
+    RealTrials.Result<String> result = shrink(LONG, always(RealTrialsTest::isStale));
 
     RunSchedule least = result.smallest().schedule();
     assertEquals(2, least.operations());
     assertEquals(List.of(), least.faults());
     assertEquals(2, least.activeClients().size());
-    assertTrue(result.isComplete());
-    assertEquals(8, result.repeats());
-    assertEquals(8, result.failedRepeats());
+    assertEquals(10, result.repeats());
+    assertEquals(10, result.failedRepeats());
   }
 
   @Test
   void keeps_the_fault_without_which_nothing_fails() {
-    FlakyRunShrinker.Result<String> result =
-        shrink(LONG, always(it -> isStale(it) && kills(it, "n2")));
+    RealTrials.Result<String> result = shrink(LONG, always(it -> isStale(it) && kills(it, "n2")));
 
     assertEquals(1, result.smallest().schedule().faults().size());
     assertTrue(kills(result.smallest().schedule(), "n2"));
@@ -63,7 +62,7 @@ class FlakyRunShrinkerTest {
 
   @Test
   void asks_the_same_nodes_again_whatever_the_number_of_clients() {
-    FlakyRunShrinker.Result<String> result = shrink(LONG, always(FlakyRunShrinkerTest::isStale));
+    RealTrials.Result<String> result = shrink(LONG, always(RealTrialsTest::isStale));
 
     List<Integer> nodes =
         result.smallest().schedule().ops().stream().map(op -> op.process() % 3).toList();
@@ -102,7 +101,7 @@ class FlakyRunShrinkerTest {
   void keeps_a_run_that_did_fail_and_not_a_later_one_that_passed() {
     AtomicInteger failures = new AtomicInteger();
 
-    FlakyRunShrinker.Result<String> result =
+    RealTrials.Result<String> result =
         shrink(2, schedule -> isStale(schedule) && failures.getAndIncrement() == 0);
 
     assertEquals("run", result.smallest().recording());
@@ -112,27 +111,45 @@ class FlakyRunShrinkerTest {
   }
 
   @Test
-  void returns_to_a_larger_run_if_a_smaller_one_failed_only_by_luck() {
+  void does_not_take_a_smaller_run_that_has_failed_only_by_luck() {
     AtomicInteger lucky = new AtomicInteger();
+    AtomicBoolean hasFailed = new AtomicBoolean();
     Predicate<RunSchedule> fails =
         it ->
             it.operations() >= 7
-                ? isStale(it)
-                : it.operations() == 5 && lucky.getAndIncrement() == 0;
+                ? noted(isStale(it), hasFailed)
+                : hasFailed.get() && lucky.getAndIncrement() == 0;
 
-    FlakyRunShrinker.Result<String> result = shrink(3, fails);
+    RealTrials.Result<String> result = shrink(LONG, fails);
 
-    assertEquals(5, result.smallest().schedule().operations());
-    assertTrue(lines.indexOf("failed 5") < lines.lastIndexOf("failed 7"), lines::toString);
+    assertTrue(lucky.get() > 0, lines::toString);
+    assertEquals(7, result.smallest().schedule().operations());
+    assertEquals(10, result.failedRepeats());
+  }
+
+  @Test
+  void finds_a_cause_that_was_healed_before_the_contradiction_and_lets_it_repeat() {
+    RunSchedule dense =
+        WHOLE.withFaults(List.of(kill("n3", 0), kill("n1", 4), kill("n2", 8), kill("n3", 20)));
+
+    RunSchedule least =
+        shrinkWith(LONG, dense, false, schedule -> new Immediate(schedule, it -> kills(it, "n1")))
+            .smallest()
+            .schedule();
+
+    assertEquals(
+        List.of(kill("n1", 4).fault()),
+        least.faults().stream().map(FaultScript.Entry::fault).toList());
+    assertEquals(0, least.operations());
+    assertTrue(least.load().isPresent() && least.end() <= 2 * SECOND, least::toString);
   }
 
   @Test
   void says_that_nothing_failed_again_and_keeps_the_recorded_run() {
-    FlakyRunShrinker.Result<String> result = shrink(1, always(it -> false));
+    RealTrials.Result<String> result = shrink(1, always(it -> false));
 
     assertEquals("recorded", result.smallest().recording());
-    assertFalse(result.isComplete());
-    assertTrue(result.runs() > 0);
+    assertFalse(lines.isEmpty());
   }
 
   @Test
@@ -158,10 +175,10 @@ class FlakyRunShrinkerTest {
               }
             };
 
-    FlakyRunShrinker.Result<String> result = shrinkWith(1, hanging);
+    RealTrials.Result<String> result = shrinkWith(1, hanging);
 
     assertEquals("recorded", result.smallest().recording());
-    assertEquals(0, result.runs());
+    assertEquals(0, result.repeats());
     assertTrue(clock.nanos() < 20 * SECOND);
   }
 
@@ -169,15 +186,23 @@ class FlakyRunShrinkerTest {
     return fails;
   }
 
-  private FlakyRunShrinker.Result<String> shrink(long seconds, Predicate<RunSchedule> fails) {
+  private RealTrials.Result<String> shrink(long seconds, Predicate<RunSchedule> fails) {
     return shrinkWith(seconds, schedule -> new Immediate(schedule, fails));
   }
 
-  private FlakyRunShrinker.Result<String> shrinkWith(
+  private RealTrials.Result<String> shrinkWith(
       long seconds, Function<RunSchedule, ScheduleExecution<String>> runs) {
+    return shrinkWith(seconds, WHOLE, true, runs);
+  }
+
+  private RealTrials.Result<String> shrinkWith(
+      long seconds,
+      RunSchedule whole,
+      boolean keepsOperations,
+      Function<RunSchedule, ScheduleExecution<String>> runs) {
     ShrinkDeadline deadline = new ShrinkDeadline(new RealTime(), Duration.ofSeconds(seconds));
-    FlakyRunShrinker.Listener listener =
-        new FlakyRunShrinker.Listener() {
+    RealTrials.Listener listener =
+        new RealTrials.Listener() {
           @Override
           public void ended(String what, RunSchedule schedule, Ending<?> ending) {
             lines.add(
@@ -188,8 +213,11 @@ class FlakyRunShrinkerTest {
           @Override
           public void waiting(int active) {}
         };
-    return new FlakyRunShrinker<>(failed(WHOLE, "recorded"), false, 2, deadline, runs, listener)
-        .run();
+    RealTrials<String> trials =
+        new RealTrials<>(failed(whole, "recorded"), keepsOperations, 2, deadline, runs, listener);
+    RunSchedule unused =
+        new Shrinker(whole, trials, false, true, (what, before, after, count) -> {}).run();
+    return trials.result();
   }
 
   /** A run that takes no time. */
@@ -208,8 +236,8 @@ class FlakyRunShrinkerTest {
 
   /** Client 4 writes 17, and then client 5 reads, both on key 2. */
   private static boolean isStale(RunSchedule it) {
-    return it.ops().stream().anyMatch(FlakyRunShrinkerTest::isTheWrite)
-        && it.ops().stream().anyMatch(FlakyRunShrinkerTest::isTheRead);
+    return it.ops().stream().anyMatch(RealTrialsTest::isTheWrite)
+        && it.ops().stream().anyMatch(RealTrialsTest::isTheRead);
   }
 
   private static boolean isTheWrite(Op op) {
@@ -273,5 +301,10 @@ class FlakyRunShrinkerTest {
 
   private static Op line(int index, Op op, long time, Op.Type type) {
     return new Op(index, time, op.process(), type, op.f(), op.key(), op.value(), Map.of());
+  }
+
+  private static boolean noted(boolean fails, AtomicBoolean hasFailed) {
+    hasFailed.compareAndSet(false, fails);
+    return fails;
   }
 }

@@ -1,0 +1,77 @@
+package minos.results;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import minos.cluster.Deployment;
+import minos.json.JsonTrees;
+import minos.run.RunDescription;
+import minos.run.RunOptions;
+import minos.run.Test;
+import minos.schema.StoredJsonFormat;
+import minos.schema.UnreadableJsonException;
+
+/**
+ * The content of {@code scenario.json}: a shrunk test to keep as a regression test, and how often
+ * it has failed.
+ *
+ * @param about its faults in words, for people
+ */
+public record Scenario(List<String> about, Test test, int failed, int runs) {
+  public static final String FILE = StoredJsonFormat.SCENARIO.file();
+
+  public String toJson() {
+    ObjectNode root = StoredJsonFormat.SCENARIO.newObject();
+    about.forEach(root.putArray("about")::add);
+    TestJson.write(test, root.put("failed", failed).put("runs", runs).putObject("test"));
+    return JsonTrees.text(root);
+  }
+
+  /** Reads a file; empty if it is another kind of JSON file, such as a plain fault script. */
+  public static Optional<Scenario> in(Path file) throws FileAccessException {
+    try {
+      JsonNode root = StoredJsonFormat.SCENARIO.read(file.toString(), Files.readString(file));
+      if (root.path("failed").asInt() < 0
+          || root.path("failed").asInt() > root.path("runs").asInt()) {
+        throw new IllegalArgumentException("'failed' must be from 0 to 'runs'");
+      }
+      return root.has("test") && root.has("runs")
+          ? Optional.of(
+              new Scenario(
+                  JsonTrees.texts(root.path("about")),
+                  TestJson.read(root.get("test")),
+                  root.path("failed").asInt(),
+                  root.path("runs").asInt()))
+          : Optional.empty();
+    } catch (UnreadableJsonException e) {
+      throw new FileAccessException(String.valueOf(e.getMessage()));
+    } catch (IOException e) {
+      throw FileAccessException.reading(file, e);
+    } catch (IllegalArgumentException e) {
+      throw new FileAccessException(file + " is invalid: " + e.getMessage());
+    }
+  }
+
+  /** Its options, with the kinds of its faults in place of its script. */
+  public RunDescription options() {
+    return RunDescription.of(test)
+        .without(RunOptions.FAULT_SCRIPT, RunOptions.SEED)
+        .with(RunOptions.FAULTS, test.faults().label());
+  }
+
+  /** Gives a test that was made of its {@link #options} all that options cannot say. */
+  public Test completed(Test ofOptions) {
+    Deployment deployment = ofOptions.deployment();
+    return ofOptions
+        .with(
+            deployment
+                .apart(test.deployment().latency())
+                .numberedFrom(test.deployment().firstNode()))
+        .with(test.clients().ops().map(ofOptions.clients()::doing).orElse(ofOptions.clients()))
+        .with(ofOptions.faults().scripted(test.faults().script()));
+  }
+}

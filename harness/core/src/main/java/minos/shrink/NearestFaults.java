@@ -1,0 +1,93 @@
+package minos.shrink;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
+import minos.fault.DenseUse;
+import minos.fault.schedule.FaultScript;
+import minos.history.Operation;
+
+/**
+ * Creates scenarios from the faults of a failed run that were nearest to its contradiction. Healed
+ * faults count like active ones: a restart may show its harm only long after it.
+ */
+final class NearestFaults {
+  private static final List<Integer> COUNTS = List.of(3, 6, 12, 24, Integer.MAX_VALUE);
+
+  /** Clients need this long to make changes before the first fault, and to notice the last one. */
+  private static final long MARGIN_NANOS = 500_000_000;
+
+  /** Enough for an election in most stores; longer times without a fault are cut to it. */
+  private static final long GAP_MAX_NANOS = 2_000_000_000;
+
+  private NearestFaults() {}
+
+  /** Returns the fewest faults first; their operations are those of the workload. */
+  static List<Reduction> of(FailedRun<?> run, Duration load) {
+    long end =
+        run.contradiction().stream().mapToLong(NearestFaults::ended).max().orElse(run.lastNanos());
+    List<FaultScript.Entry> ranked =
+        run.schedule().faults().stream()
+            .filter(fault -> fault.begin() <= end)
+            .sorted(
+                Comparator.comparing(NearestFaults::isBackground)
+                    .thenComparingLong(fault -> distance(fault, run, end)))
+            .map(fault ->
+                fault.during(
+                    fault.begin(),
+                    OptionalLong.of(
+                        Math.min(end + MARGIN_NANOS, fault.end().orElse(Long.MAX_VALUE)))))
+            .toList();
+    return COUNTS.stream()
+        .map(count -> Math.min(count, ranked.size()))
+        .distinct()
+        .map(count ->
+            new Reduction(
+                count == ranked.size()
+                    ? "all faults before the contradiction"
+                    : "the %d faults nearest to the contradiction".formatted(count),
+                run.schedule()
+                    .generating(load)
+                    .withFaults(closeTogether(ranked.subList(0, count)))))
+        .toList();
+  }
+
+  private static long ended(Operation operation) {
+    return operation.completion().orElse(operation.invocation()).time();
+  }
+
+  /** Slow packets and wrong clocks are there half of the time, and seldom the cause. */
+  private static boolean isBackground(FaultScript.Entry fault) {
+    return fault.fault().type().denseUse() == DenseUse.BACKGROUND;
+  }
+
+  private static long distance(FaultScript.Entry fault, FailedRun<?> run, long end) {
+    return LongStream.concat(
+            LongStream.of(end), run.contradiction().stream().mapToLong(NearestFaults::ended))
+        .map(moment ->
+            Math.max(
+                0, Math.max(fault.begin() - moment, moment - fault.end().orElse(Long.MAX_VALUE))))
+        .min()
+        .orElseThrow();
+  }
+
+  /** Removes most of the time before the first fault, and of the times in which none is active. */
+  static List<FaultScript.Entry> closeTogether(List<FaultScript.Entry> faults) {
+    List<FaultScript.Entry> moved = new ArrayList<>();
+    long removed = 0;
+    long calmSince = 0;
+    for (FaultScript.Entry fault :
+        faults.stream().sorted(Comparator.comparingLong(FaultScript.Entry::begin)).toList()) {
+      removed +=
+          Math.max(0, fault.begin() - calmSince - (moved.isEmpty() ? MARGIN_NANOS : GAP_MAX_NANOS));
+      calmSince = Math.max(calmSince, fault.end().orElseThrow());
+      moved.add(
+          fault.during(
+              fault.begin() - removed, OptionalLong.of(fault.end().orElseThrow() - removed)));
+    }
+    return moved;
+  }
+}

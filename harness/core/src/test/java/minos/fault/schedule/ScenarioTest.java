@@ -1,0 +1,128 @@
+package minos.fault.schedule;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import minos.cluster.StoreEvent;
+import minos.fault.Fault;
+import minos.fault.FaultExposure;
+import minos.fault.FaultRecord;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A script that names its leaders")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class ScenarioTest {
+  private static final long SECOND = 1_000_000_000;
+  private static final FaultScript.Entry CUT =
+      entry(
+          "partition-n1",
+          Map.of("n1", List.of("n2", "n3"), "n2", List.of("n1"), "n3", List.of("n1")),
+          1,
+          4,
+          "n1");
+  private static final FaultScript.Entry KILL =
+      entry("kill-n2+n3", List.of("n2", "n3"), 2, 3, "n1");
+
+  @Test
+  void hits_the_nodes_that_have_these_roles_now() {
+    List<String> actions = actions(new FaultScript("test", List.of(CUT, KILL)), "n3", 4);
+
+    assertEquals(List.of("partition-n3", "kill-n1+n2", "heal kill", "heal partition"), actions);
+  }
+
+  @Test
+  void begins_again_if_it_repeats_and_heals_the_faults_of_that_round() {
+    FaultScript.Entry other = entry("kill-n1", List.of("n1"), 1, 4, "n1");
+
+    List<String> actions = actions(new FaultScript("test", List.of(other, KILL), true), "n1", 8);
+
+    assertEquals(
+        List.of(
+            "kill-n1",
+            "kill-n2+n3",
+            "heal kill 2",
+            "heal kill",
+            "kill-n1",
+            "kill-n2+n3",
+            "heal kill 4",
+            "heal kill"),
+        actions);
+  }
+
+  @Test
+  void keeps_the_part_of_a_leader_that_is_cut_off_until_another_leads() {
+    FaultRecord cut =
+        new FaultRecord(
+            CUT.fault(),
+            ((Fault.Resolved) CUT.fault()).value(),
+            0,
+            FaultRecord.Proof.NONE,
+            FaultRecord.Proof.NONE,
+            List.of(),
+            FaultRecord.Service.NONE,
+            FaultExposure.FULL);
+
+    assertEquals("n2", NodeMapping.SAME.following("n2", "n1", List.of(cut)).of("n2"));
+    assertEquals("n3", NodeMapping.SAME.following("n2", "n3", List.of(cut)).of("n2"));
+    assertEquals("n2", NodeMapping.SAME.following("n2", "n3", List.of(cut)).of("n3"));
+  }
+
+  @Test
+  void is_told_by_roles() {
+    assertEquals(
+        List.of(
+            "first: partition the leader n1 from the follower n2 and the follower n3, for 3.00 s",
+            "1.00 s later: kill the follower n2 and the follower n3, for 1.00 s"),
+        ScriptText.of(new FaultScript("test", List.of(CUT, KILL))));
+  }
+
+  /** The first actions in a store that always serves, and has one leader. */
+  private static List<String> actions(FaultScript script, String leader, int count) {
+    List<String> actions = new ArrayList<>();
+    FaultSchedule schedule = script.schedule();
+    long nanos = 0;
+    while (actions.size() < count) {
+      StoreView view =
+          new StoreView(
+              Optional.of(leader),
+              Map.of(StoreEvent.Kind.WRITE, new StoreView.Seen(leader, nanos)),
+              List.of(),
+              List.of(),
+              SECOND);
+      FaultSchedule.Next next = schedule.seeing(view).next(nanos);
+      if (next instanceof FaultSchedule.Next.Wait(long until, FaultSchedule rest)) {
+        nanos = until;
+        schedule = rest;
+      } else {
+        FaultSchedule.Next.Begin begin = assertInstanceOf(FaultSchedule.Next.Begin.class, next);
+        actions.add(
+            switch (begin.action()) {
+              case FaultAction.Inject inject -> inject.fault().label();
+              case FaultAction.Heal heal ->
+                  "heal "
+                      + heal.family().label()
+                      + (heal.number().isPresent() ? " " + heal.number().getAsLong() : "");
+            });
+        schedule = begin.rest();
+      }
+    }
+    return actions;
+  }
+
+  private static FaultScript.Entry entry(
+      String label, Object value, long from, long to, String leader) {
+    return new FaultScript.Entry(
+            Fault.Resolved.read(Fault.byLabel(label).orElseThrow(), value),
+            from * SECOND,
+            OptionalLong.of(to * SECOND))
+        .ledBy(Optional.of(leader));
+  }
+}

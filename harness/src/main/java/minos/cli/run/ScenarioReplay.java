@@ -1,0 +1,111 @@
+package minos.cli.run;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import minos.check.Validity;
+import minos.cli.Console;
+import minos.cli.ConsoleTestRun;
+import minos.cli.ExitCode;
+import minos.cli.StatusLine;
+import minos.cluster.ClusterFailed;
+import minos.execution.RunListener;
+import minos.execution.RunRequest;
+import minos.hunt.ConfidenceInterval;
+import minos.report.Paint;
+import minos.report.terminal.TerminalReport;
+import minos.report.terminal.VerdictLine;
+import minos.results.FileAccessException;
+import minos.results.Scenario;
+import minos.time.Durations;
+import minos.time.RealTime;
+
+/**
+ * Repeats a scenario often enough to tell whether its failure is gone, and says what the result
+ * means.
+ */
+record ScenarioReplay(Console console, Scenario scenario) {
+  private static final int RUNS_MIN = 10;
+  private static final int RUNS_MAX = 100;
+
+  /** The chance that is left, at most, that all runs pass although the bug is still there. */
+  private static final double DOUBT = 0.01;
+
+  /** Returns the exit code. */
+  int run(RunRequest first, Optional<Integer> times) throws FileAccessException, ClusterFailed {
+    int count = times.orElseGet(this::needed);
+    scenario.about().forEach(line -> console.say("  " + Paint.harmless(line)));
+    RepeatedRuns runs = new RepeatedRuns(first, count, 1, RunListener.NONE);
+    ConsoleTestRun.onInterrupt(
+        new StatusLine(console, new RealTime()::nanos),
+        "no further run begins",
+        runs::stop,
+        runs::abandon);
+    List<Validity> verdicts = new ArrayList<>();
+    runs.run(result -> {
+      console.say(
+          "%3d of %d  %-16s %s"
+              .formatted(
+                  verdicts.size() + 1,
+                  count,
+                  result.report().map(VerdictLine::verdict).orElse("valid"),
+                  Durations.readable(result.nanos())));
+      // One report of each kind is enough.
+      if (!verdicts.contains(result.validity())) {
+        result
+            .report()
+            .ifPresent(
+                report -> console.print(TerminalReport.brief(report, console.columns(), true)));
+      }
+      verdicts.add(result.validity());
+    });
+    console.say(
+        summary(
+            Collections.frequency(verdicts, Validity.INVALID),
+            Collections.frequency(verdicts, Validity.VALID),
+            verdicts.size()));
+    return ExitCode.of(
+        verdicts.stream()
+            .reduce(verdicts.size() == count ? Validity.VALID : Validity.UNKNOWN, Validity::and));
+  }
+
+  /** The lowest rate of failures that fits the recorded runs. */
+  private double lowestRate() {
+    return ConfidenceInterval.of(scenario.failed(), scenario.runs()).low();
+  }
+
+  int needed() {
+    return lowestRate() == 0
+        ? RUNS_MIN
+        : Math.clamp(
+            (long) Math.ceil(Math.log(DOUBT) / Math.log(1 - lowestRate())), RUNS_MIN, RUNS_MAX);
+  }
+
+  String summary(int failed, int valid, int runs) {
+    String counts =
+        "failed %d of %d before, %d of %d now"
+            .formatted(scenario.failed(), scenario.runs(), failed, runs);
+    if (failed > 0) {
+      return counts + ": the failure is still there";
+    }
+    String unknown =
+        valid == runs ? "" : "; %d ended as unknown, and prove nothing".formatted(runs - valid);
+    return scenario.failed() == 0 || valid == 0
+        ? counts + ": that says nothing about a fix" + unknown
+        : String.format(
+            Locale.ROOT,
+            "%s: if the bug were still there, %d runs would pass with a chance of at most %s %%%s",
+            counts,
+            valid,
+            new BigDecimal(100 * Math.pow(1 - lowestRate(), valid))
+                .round(new MathContext(1, RoundingMode.UP))
+                .max(new BigDecimal("0.01"))
+                .toPlainString(),
+            unknown);
+  }
+}

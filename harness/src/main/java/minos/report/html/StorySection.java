@@ -1,0 +1,81 @@
+package minos.report.html;
+
+import java.util.List;
+import java.util.Locale;
+import minos.report.Contradiction;
+import minos.report.html.chart.ChartFrame;
+import minos.report.html.markup.MarkupWriter;
+import minos.report.run.RunReport;
+import minos.report.run.Story;
+import minos.results.logs.NodeLogMerger;
+
+/**
+ * Shows what led to the contradiction, with a column for each node: its state, and what it logged
+ * then.
+ */
+final class StorySection {
+  private static final int EVENTS_MAX = 40;
+  private static final int LINES_MAX = 2;
+  private static final int LINE_LENGTH = 160;
+
+  private StorySection() {}
+
+  static void write(MarkupWriter markup, RunReport run, Contradiction found) {
+    Story story = Story.of(run.timeline(), found, EVENTS_MAX);
+    if (story.events().stream().noneMatch(event -> event.kind() == Story.Kind.FAULT)) {
+      return;
+    }
+    markup.leaf("h2", "What happened");
+    markup
+        .open("div", "class", "scroll")
+        .open("table", "class", "story")
+        .open("tr")
+        .leaf("th", "at")
+        .leaf("th", "event");
+    story.nodes().forEach(node -> markup.leaf("th", node));
+    markup.close();
+    List<Story.Event> events = story.events();
+    for (int row = 0; row < events.size(); row++) {
+      Story.Event event = events.get(row);
+      markup.open("tr", "class", event.kind().name().toLowerCase(Locale.ROOT));
+      markup.leaf("td", RunReport.seconds(event.nanos()), "class", "number");
+      markup.leaf(
+          "td",
+          event.what() + (event.kind() == Story.Kind.REFUSED_OPERATION ? "  ← fits no order" : ""));
+      for (int column = 0; column < story.nodes().size(); column++) {
+        String state = event.states().get(column);
+        markup.open("td", "class", state.replace(",", "")).leaf("b", state);
+        lines(
+            markup,
+            run,
+            story.nodes().get(column),
+            event.nanos(),
+            row + 1 < events.size() ? events.get(row + 1).nanos() : event.nanos());
+        markup.close();
+      }
+      markup.close();
+    }
+    markup.close().close();
+    markup.leaf(
+        "p",
+        "Below each state, the first lines that the node logged until the next event"
+            + story.cut().map("; "::concat).orElse("")
+            + ".",
+        "class",
+        "note");
+  }
+
+  private static void lines(MarkupWriter markup, RunReport run, String node, long from, long to) {
+    List<String> lines =
+        run.surroundings().nodeActivity().log().stream()
+            .filter(line -> line.node().equals(node) && line.nanos() >= from && line.nanos() < to)
+            .map(NodeLogMerger.Line::text)
+            .toList();
+    lines.stream()
+        .limit(LINES_MAX)
+        .forEach(line -> markup.leaf("div", ChartFrame.shortened(line, LINE_LENGTH)));
+    if (lines.size() > LINES_MAX) {
+      markup.leaf("div", "and more");
+    }
+  }
+}

@@ -1,0 +1,118 @@
+package minos.report.run;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import minos.report.Contradiction;
+import minos.report.FaultPeriod;
+
+/**
+ * What happened to the nodes from the last good state to a contradiction: faults, also healed ones,
+ * elections, and the operations that contradict each other.
+ *
+ * @param events ordered by time
+ * @param omitted how many events in between were left out
+ */
+public record Story(List<String> nodes, List<Event> events, int omitted) {
+  /**
+   * A store may show the harm of a fault this long after its healing, such as after the next
+   * election.
+   */
+  private static final long AFTERMATH_NANOS = 3_000_000_000L;
+
+  private static final int OPERATIONS_MAX = 6;
+
+  public enum Kind {
+    FAULT,
+    HEALING,
+    ELECTION,
+    OPERATION,
+    REFUSED_OPERATION
+  }
+
+  /**
+   * @param states of each node just after it, such as {@code leads, cut off}
+   */
+  public record Event(long nanos, Kind kind, String what, List<String> states) {}
+
+  /** When the story of a contradiction begins. */
+  static long start(Contradiction found) {
+    return Math.max(0, found.from() - AFTERMATH_NANOS);
+  }
+
+  /**
+   * @param eventsMax if there are more, those nearest to the operations are kept
+   */
+  public static Story of(Timeline timeline, Contradiction found, int eventsMax) {
+    List<Event> all = new ArrayList<>();
+    Consumer<Event> add =
+        event -> {
+          if (event.nanos() >= start(found) && event.nanos() <= found.seenNanos()) {
+            all.add(event);
+          }
+        };
+    for (FaultPeriod fault : timeline.faultPeriods()) {
+      if (fault.proof().proven() && fault.overlaps(start(found), found.seenNanos())) {
+        all.add(
+            event(timeline, Math.min(fault.from(), found.seenNanos()), Kind.FAULT, fault.label()));
+        add.accept(event(timeline, fault.to(), Kind.HEALING, "end of " + fault.kind()));
+      }
+    }
+    timeline.nodes().stream()
+        .flatMap(node -> node.periods().stream())
+        .filter(period -> period.state() == NodeStates.State.LEADS)
+        .forEach(
+            period -> add.accept(event(timeline, period.from(), Kind.ELECTION, period.words())));
+    List<Event> operations =
+        found.excerpt(OPERATIONS_MAX).stream()
+            .map(span ->
+                event(
+                    timeline,
+                    span.lastKnownTime(),
+                    span.index() == found.refused().orElse(-1)
+                        ? Kind.REFUSED_OPERATION
+                        : Kind.OPERATION,
+                    "%s%s: %s"
+                        .formatted(
+                            span.call(),
+                            span.node().isEmpty() ? "" : " at " + span.node(),
+                            span.result())))
+            .toList();
+    ToLongFunction<Event> distance =
+        event ->
+            operations.stream()
+                .mapToLong(it -> Math.abs(it.nanos() - event.nanos()))
+                .min()
+                .orElse(0);
+    List<Event> kept =
+        Stream.concat(operations.stream(), all.stream().sorted(Comparator.comparingLong(distance)))
+            .limit(eventsMax)
+            .sorted(Comparator.comparingLong(Event::nanos))
+            .toList();
+    return new Story(
+        timeline.nodes().stream().map(NodeStates::node).toList(),
+        kept,
+        operations.size() + all.size() - kept.size());
+  }
+
+  private static Event event(Timeline timeline, long nanos, Kind kind, String what) {
+    return new Event(
+        nanos, kind, what, timeline.nodes().stream().map(node -> node.at(nanos)).toList());
+  }
+
+  /** Whether it tells more than the list of active faults does. */
+  public boolean hasSeveralFaults() {
+    return events.stream().filter(event -> event.kind() == Kind.FAULT).count() > 1;
+  }
+
+  /** Says what was left out; empty if nothing was. */
+  public Optional<String> cut() {
+    return Optional.of(
+            "not shown: %d events that are further from these operations".formatted(omitted))
+        .filter(any -> omitted > 0);
+  }
+}

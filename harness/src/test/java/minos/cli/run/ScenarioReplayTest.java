@@ -1,0 +1,80 @@
+package minos.cli.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import minos.cli.Console;
+import minos.cli.TestCommandLine;
+import minos.results.Scenario;
+import minos.run.RunDescription;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@DisplayName("The replay of a scenario")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class ScenarioReplayTest {
+  private static final RunDescription OPTIONS =
+      RunDescription.parse(
+          Map.of(
+              "in", "sim", "seed", "1", "nodes", "3", "time", "2s", "faults", "none", "keys", "2"));
+
+  @ParameterizedTest
+  @CsvSource({"10, 10", "5, 18", "1, 100", "0, 10"})
+  void repeats_a_rare_failure_more_often(int failedOfTen, int runs) {
+    assertEquals(runs, replay(failedOfTen).needed());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          9 | 2 | 8  | failed 9 of 10 before, 2 of 10 now: the failure is still there
+          9 | 0 | 10 | 10 runs would pass with a chance of at most 0.02 %
+          9 | 0 | 2  | 2 runs would pass with a chance of at most 20 %; 8 ended as unknown
+          0 | 0 | 10 | that says nothing about a fix
+          """)
+  void says_what_its_result_means(int before, int failed, int valid, String meaning) {
+    String summary = replay(before).summary(failed, valid, 10);
+
+    assertTrue(summary.contains(meaning), summary);
+  }
+
+  @Test
+  void takes_all_options_from_the_file(@TempDir Path folder) throws Exception {
+    Path file = Files.writeString(folder.resolve("bug.json"), scenario(9).toJson());
+
+    TestCommandLine.Result replay =
+        TestCommandLine.withoutDocker()
+            .run("replay", file.toString(), "--times", "2", "--results", folder.toString());
+    TestCommandLine.Result run =
+        TestCommandLine.withoutDocker()
+            .run("run", "--fault-script", file.toString(), "--results", folder.toString());
+
+    assertTrue(
+        replay.out().contains("failed 9 of 10 before, 0 of 2 now"), replay.out() + replay.err());
+    assertTrue(
+        run.out().contains("--nodes 3") && run.out().contains("--keys 2"), run.out() + run.err());
+  }
+
+  private static ScenarioReplay replay(int failedOfTen) {
+    PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+    return new ScenarioReplay(
+        new Console(nowhere, nowhere, false, false, 100), scenario(failedOfTen));
+  }
+
+  private static Scenario scenario(int failedOfTen) {
+    return new Scenario(List.of(), minos.run.Test.of(OPTIONS), failedOfTen, 10);
+  }
+}

@@ -1,0 +1,81 @@
+package minos.report.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import minos.fault.FaultExposure;
+import minos.report.FaultPeriod;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The story of a contradiction")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class StoryTest {
+  private static final long SECOND = 1_000_000_000;
+
+  /** Its contradiction lasts from 12 s to 14.2 s. */
+  private static final Timeline SAMPLE = SampleReports.staleRead().timeline();
+
+  @Test
+  void has_healed_faults_and_the_state_of_each_node() {
+    Story story = story(40);
+
+    assertEquals(
+        List.of(
+            "kill at 10: [down, up]",
+            "end of kill: [up, up]",
+            "kill at 12: [up, down]",
+            "end of kill: [up, up]"),
+        story.events().stream()
+            .filter(event -> event.what().contains("kill"))
+            .map(event -> event.what() + ": " + event.states())
+            .toList());
+    assertEquals(Optional.empty(), story.cut());
+  }
+
+  @Test
+  void keeps_the_operations_and_says_what_it_has_left_out() {
+    int operations = SAMPLE.contradiction().orElseThrow().core().size();
+
+    Story story = story(operations + 1);
+
+    assertEquals(3, story.omitted());
+    assertEquals(Story.Kind.REFUSED_OPERATION, story.events().getLast().kind());
+  }
+
+  private static Story story(int eventsMax) {
+    List<NodeStates> nodes = List.of(down("n1", 10), down("n2", 12));
+    Timeline timeline =
+        new Timeline(
+            SAMPLE.spans(),
+            SAMPLE.contradiction(),
+            List.of(kill(2), kill(10), kill(12), kill(20)),
+            nodes,
+            0,
+            OptionalLong.empty());
+    return Story.of(timeline, SAMPLE.contradiction().orElseThrow(), eventsMax);
+  }
+
+  private static NodeStates down(String node, long second) {
+    return new NodeStates(
+        node,
+        List.of(
+            new NodeStates.StatePeriod(
+                NodeStates.State.DOWN, second * SECOND, (second + 1) * SECOND, "")));
+  }
+
+  private static FaultPeriod kill(long second) {
+    return new FaultPeriod(
+        "kill",
+        "kill at " + second,
+        second * SECOND,
+        second * SECOND,
+        (second + 1) * SECOND,
+        new FaultPeriod.Proof(true, true, List.of()),
+        FaultExposure.FULL);
+  }
+}
