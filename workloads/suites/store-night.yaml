@@ -12,6 +12,22 @@ matrix:
     fault-schedule: dense
     nodes: [3, 5]
     seed: 5001..5500
+  # A single server has no majority that hides what it loses.
+  - faults: available
+    fault-schedule: dense
+    nodes: 1
+    seed: 6001..6200
+  - workload: revisions
+    faults: available
+    fault-schedule: dense
+    nodes: [3, 1]
+    seed: 7001..7200
+  # So much load during an outage that the node needs a snapshot.
+  - workload: [revisions, key-value]
+    faults: [partition-one, kill-one]
+    fault-interval: 30s
+    rate: 2000
+    seed: 8001..8100
   - faults:
       - partition
       - partition-reject

@@ -56,11 +56,22 @@ public record Scenario(List<String> about, Test test, int failed, int runs) {
     }
   }
 
-  /** Its options, with the kinds of its faults in place of its script. */
+  /** Its options, with the types of its faults in place of its script. */
   public RunDescription options() {
-    return RunDescription.of(test)
-        .without(RunOptions.FAULT_SCRIPT, RunOptions.SEED)
-        .with(RunOptions.FAULTS, test.faults().label());
+    List<String> types =
+        test.faults().script().stream()
+            .flatMap(script -> script.entries().stream())
+            .map(entry -> entry.fault().type().label())
+            .distinct()
+            .toList();
+    RunDescription options =
+        RunDescription.of(test)
+            .without(RunOptions.FAULT_SCRIPT, RunOptions.SEED)
+            .with(RunOptions.FAULTS, types.isEmpty() ? "none" : String.join(",", types));
+    // Of a schedule, only the load that goes with dense faults is left.
+    return test.faults().timing().isDense()
+        ? options
+        : options.without(RunOptions.FAULT_SCHEDULE, RunOptions.FAULT_INTERVAL);
   }
 
   /** Gives a test that was made of its {@link #options} all that options cannot say. */

@@ -121,7 +121,10 @@ public final class RealTrials<R> implements Trials {
                     .map(one -> again(one.what(), one.schedule(), 1)))
             .iterator();
     while (tries.hasNext() && !isOver()) {
-      for (CandidateBatches.Failed<R> found : runs.run(tries, 1, reserveNanos()).failed()) {
+      List<CandidateBatches.Failed<R>> failed =
+          new ArrayList<>(runs.run(tries, 1, reserveNanos()).failed());
+      failed.sort(Comparator.comparingInt(found -> plain.indexOf(plain(found.tried()))));
+      for (CandidateBatches.Failed<R> found : failed) {
         if (failsAgain(found.run())) {
           return Optional.of(new Failure(plain.indexOf(plain(found.tried())), smallest.schedule()));
         }

@@ -10,6 +10,7 @@ import minos.report.OperationSpan;
 import minos.report.html.chart.ContradictionChart;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.run.RunReport;
+import minos.report.run.Story;
 import minos.report.run.Timeline;
 
 /** Shows the smallest contradiction as a table, a chart and an explanation. */
@@ -45,7 +46,8 @@ final class ContradictionSection {
   }
 
   private static void faults(MarkupWriter markup, Timeline timeline, Contradiction found) {
-    if (timeline.faultPeriods().isEmpty()) {
+    if (timeline.faultPeriods().isEmpty()
+        || Story.of(timeline, found, ROWS_MAX).hasSeveralFaults()) {
       return;
     }
     String around = timeline.faultsAround(found);

@@ -147,7 +147,7 @@ class HtmlReportTest {
     String html = HtmlReport.of(SampleReports.staleRead(77));
 
     assertTrue(html.contains("class=\"op ok core refused\""), "among 78 clients");
-    assertTrue(html.contains(">client 77<") && !html.contains(">client 76<"));
+    assertTrue(html.contains(">process 77<") && !html.contains(">process 76<"));
   }
 
   @Test

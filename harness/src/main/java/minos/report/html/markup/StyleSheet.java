@@ -14,7 +14,8 @@ public final class StyleSheet {
       --well:#1f2226;--ok:#56b4e9;--info:#e69f00;--fail:#d993c0;--bad:#ff7a45;--good:#35c79a;--band:#bbb2;--on:#0d0f11}}
       svg{display:block;width:100%;height:auto;font:11px system-ui,sans-serif}svg text{fill:var(--ink)}
       .axis line{stroke:var(--line)}.axis text{fill:var(--soft)}.cut{fill:var(--well);stroke:var(--line);stroke-dasharray:3 3}
-      .story td{vertical-align:top}.story td div{font:11px/1.3 ui-monospace,Menlo,Consolas,monospace;color:var(--soft);overflow-wrap:anywhere}.story b{font-weight:400}
+      .story{table-layout:fixed;width:100%;min-width:640px}.story th:first-child{width:76px}
+      .story td{vertical-align:top;padding-left:4px}.story td div{font:11px/1.3 ui-monospace,Menlo,Consolas,monospace;color:var(--soft);overflow-wrap:anywhere}.story b{font-weight:400}
       .story .down,.story .paused,.story .cut{background:var(--band)}.story .leads b{color:var(--good);font-weight:600}.story .fault td:nth-child(2){color:var(--info);font-weight:600}
       .story .operation td:nth-child(2){color:var(--ok);font-weight:600}.story .refused_operation td:nth-child(2){color:var(--bad);font-weight:600}
       .band.strip rect{fill:var(--info);opacity:.6}.node.cut_off rect{fill:none;stroke:var(--info)}

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import minos.cluster.Client;
 import minos.cluster.OperationArguments;
+import minos.generate.Seed;
 import minos.history.Op;
 import minos.store.request.StoreOperations;
 import org.jspecify.annotations.Nullable;
@@ -22,11 +23,19 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A list is one text such as {@code 1,2,3} in one row, so that appends to it are writes of the
  * same row.
+ *
+ * <p>Operations take turns in how they reach a row, since each way has its own code in a database:
+ * by its key, within a range of keys, or through a secondary index; by an update, or by an upsert.
  */
 final class SqlStatements {
+  private static final int TURNS = 6;
+
   private final Connection connection;
   private final SqlTables tables;
   private boolean hasSentWrite;
+
+  /** Chooses the statements of the present operation. */
+  private long turn;
 
   SqlStatements(Connection connection, SqlTables tables) {
     this.tables = tables;
@@ -38,6 +47,7 @@ final class SqlStatements {
    */
   @Nullable Object perform(Op op) throws SQLException, DefiniteFailureException {
     hasSentWrite = false;
+    turn = new Seed(op.index()).below(TURNS);
     if (op.f().equals("txn")) {
       return transaction(op);
     }
@@ -183,25 +193,56 @@ final class SqlStatements {
   }
 
   private void append(@Nullable Object key, @Nullable Object value) throws SQLException {
-    if (update("UPDATE minos_list SET val = CONCAT(val, ?) WHERE id = ?", "," + value, key) == 0) {
-      int ignored =
-          update("INSERT INTO minos_list (id, val) VALUES (?, ?)", key, String.valueOf(value));
-    }
+    updateOrInsert("minos_list", "CONCAT(val, ?)", key, String.valueOf(value), "," + value);
+  }
+
+  private void updateOrInsert(
+      String table, String next, @Nullable Object key, @Nullable Object value) throws SQLException {
+    updateOrInsert(table, next, key, value, value);
   }
 
   /**
-   * Updates a row, or inserts it if it does not exist, in two statements, since databases have no
-   * common statement for both. If another client inserts the row in between, the transaction fails.
+   * Updates a row, or inserts it if it does not exist. Without an upsert that takes two statements;
+   * if another client inserts the row in between, the transaction fails.
+   *
+   * @param next the new {@code val} of a row that exists, with {@code operand} as its parameter
    */
   private void updateOrInsert(
-      String table, String next, @Nullable Object key, @Nullable Object value) throws SQLException {
-    if (update("UPDATE " + table + " SET val = " + next + " WHERE id = ?", value, key) == 0) {
-      int ignored = update("INSERT INTO " + table + " (id, val) VALUES (?, ?)", key, value);
+      String table,
+      String next,
+      @Nullable Object key,
+      @Nullable Object first,
+      @Nullable Object operand)
+      throws SQLException {
+    String insert = "INSERT INTO " + table + " (id, val) VALUES (?, ?)";
+    String upsert =
+        turn % 2 == 0
+            ? ""
+            : switch (connection.getMetaData().getDatabaseProductName()) {
+              case "PostgreSQL" ->
+                  " ON CONFLICT (id) DO UPDATE SET val = " + next.replace("val", table + ".val");
+              case "MariaDB", "MySQL" -> " ON DUPLICATE KEY UPDATE val = " + next;
+              default -> "";
+            };
+    if (!upsert.isEmpty()) {
+      int ignored = update(insert + upsert, key, first, operand);
+    } else if (update("UPDATE " + table + " SET val = " + next + " WHERE id = ?", operand, key)
+        == 0) {
+      int ignored = update(insert, key, first);
     }
   }
 
   private @Nullable Object value(String table, @Nullable Object key) throws SQLException {
-    List<Object> values = query("SELECT val FROM " + table + " WHERE id = ?", key);
+    String select = "SELECT val FROM " + table + " WHERE ";
+    // With "id + 0" the database cannot look the key up, and has to use the other condition.
+    List<Object> values;
+    if (turn == TURNS - 1 && key instanceof Long id) {
+      values = query(select + "id BETWEEN ? AND ? AND id + 0 = ?", id - 1, id + 1, id);
+    } else if (turn == TURNS - 2 && table.equals("minos_register")) {
+      values = query(select + "val > ? AND id + 0 = ?", Long.MIN_VALUE, key);
+    } else {
+      values = query(select + "id = ?", key);
+    }
     return values.isEmpty() ? null : values.getFirst();
   }
 
@@ -220,8 +261,8 @@ final class SqlStatements {
         : Arrays.stream(rows.getFirst().toString().split(",", -1)).map(Long::valueOf).toList();
   }
 
-  private List<Object> query(String sql, @Nullable Object key) throws SQLException {
-    try (PreparedStatement statement = prepared(sql, key);
+  private List<Object> query(String sql, @Nullable Object... parameters) throws SQLException {
+    try (PreparedStatement statement = prepared(sql, parameters);
         ResultSet rows = statement.executeQuery()) {
       List<Object> values = new ArrayList<>();
       while (rows.next()) {

@@ -19,7 +19,8 @@ final class SqlTables {
    */
   private static final List<String> STATEMENTS =
       List.of(
-          "CREATE TABLE IF NOT EXISTS minos_register (id BIGINT PRIMARY KEY, val BIGINT)",
+          "CREATE TABLE IF NOT EXISTS minos_register (id BIGINT PRIMARY KEY, val BIGINT, UNIQUE"
+              + " (val, id))",
           "CREATE TABLE IF NOT EXISTS minos_counter (id BIGINT PRIMARY KEY, val BIGINT)",
           "CREATE TABLE IF NOT EXISTS minos_list (id BIGINT PRIMARY KEY, val VARCHAR(10000))",
           "CREATE TABLE IF NOT EXISTS minos_set (id BIGINT, element BIGINT,"
