@@ -1,13 +1,115 @@
 package minos.app.bench;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import minos.local.LocalProgram;
 
-/** A running cluster whose speed is measured. */
-interface BenchCluster {
-  String name();
+/** Server processes whose speed is measured; they are stopped when it is closed. */
+abstract class BenchCluster implements AutoCloseable {
+  static final int SERVERS = 3;
+  private static final int HTTP_MILLIS = 2000;
+
+  final String name;
+  final Path folder;
+  private final Map<String, Process> running = new LinkedHashMap<>();
+
+  /** CPU time of processes that have ended. */
+  private long endedCpuNanos;
+
+  /**
+   * @param folder working directory and folder for their output
+   */
+  BenchCluster(String name, Path folder) {
+    this.name = name;
+    this.folder = folder;
+  }
 
   /**
    * @throws IOException with a one-line message
    */
-  BenchResult measure(BenchLoad load) throws IOException;
+  abstract BenchResult measure(BenchLoad load) throws IOException;
+
+  /** The body of the response to a GET request. */
+  static String get(String url) throws IOException {
+    URLConnection connection = URI.create(url).toURL().openConnection();
+    connection.setConnectTimeout(HTTP_MILLIS);
+    connection.setReadTimeout(HTTP_MILLIS);
+    try (InputStream in = connection.getInputStream()) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  void start(String server, LocalProgram program) throws IOException {
+    running.put(server, program.in(folder).startInto(folder.resolve(server + ".log")));
+  }
+
+  /** Kills a process with {@code kill -9}, and waits until it has ended. */
+  void kill(String server) {
+    Process process = running.remove(server);
+    if (process != null) {
+      endedCpuNanos += cpuNanos(process.toHandle());
+      process.destroyForcibly().onExit().join();
+    }
+  }
+
+  /**
+   * @throws IOException if a process has exited, with its last line of output
+   */
+  void requireRunning() throws IOException {
+    for (Map.Entry<String, Process> process : running.entrySet()) {
+      if (!process.getValue().isAlive()) {
+        List<String> said = Files.readAllLines(folder.resolve(process.getKey() + ".log"));
+        throw new IOException(
+            process.getKey() + " exited: " + (said.isEmpty() ? "" : said.getLast()));
+      }
+    }
+  }
+
+  /** The peak memory of the largest process in bytes; 0 if the system does not report it. */
+  long peakBytes() throws IOException {
+    long peak = 0;
+    for (Process process : running.values()) {
+      Path status = Path.of("/proc", Long.toString(process.pid()), "status");
+      if (Files.isReadable(status)) {
+        peak = Math.max(peak, peakBytes(Files.readAllLines(status)));
+      }
+    }
+    return peak;
+  }
+
+  /** Parses the peak memory in {@code /proc/PID/status}: "VmHWM: 191234 kB". */
+  static long peakBytes(List<String> status) {
+    return status.stream()
+        .filter(line -> line.startsWith("VmHWM:"))
+        .mapToLong(line -> 1024 * Long.parseLong(line.replaceAll("\\D", "")))
+        .findFirst()
+        .orElse(0);
+  }
+
+  /** The CPU time of all processes so far. */
+  long cpuNanos() {
+    return endedCpuNanos
+        + running.values().stream().mapToLong(process -> cpuNanos(process.toHandle())).sum();
+  }
+
+  /** The CPU time of a process so far; 0 once it has exited. */
+  static long cpuNanos(ProcessHandle process) {
+    return process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
+  }
+
+  @Override
+  public void close() {
+    running.values().forEach(Process::destroyForcibly);
+    running.values().forEach(process -> process.onExit().join());
+    running.clear();
+  }
 }

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.Optional;
 import minos.client.ClientRequest;
@@ -27,7 +29,7 @@ import minos.wire.FrameCodec;
 final class BenchConnection implements AutoCloseable {
   private static final int BUFFER_BYTES = 1 << 20;
 
-  private final SocketChannel channel;
+  private final SocketChannel channel = SocketChannel.open();
   private final KeySequence keys;
   private final ByteBuffer in = ByteBuffer.allocateDirect(BUFFER_BYTES);
   private final ByteBuffer out = ByteBuffer.allocateDirect(BUFFER_BYTES);
@@ -45,34 +47,28 @@ final class BenchConnection implements AutoCloseable {
   private int outstandingCount;
   private Optional<ClientResponse> refusal = Optional.empty();
 
-  private BenchConnection(SocketChannel channel, NodeId server, KeySequence keys)
-      throws IOException {
-    this.channel = channel;
-    this.keys = keys;
-    channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-    write(new Frame.Hello(Optional.empty(), Optional.of(server)));
-    write(new Frame.Ask(new ClientRequest.Propose(0, new OpenSession())));
-    flush();
-    ClientResponse response = firstAnswer();
-    if (!(response instanceof ClientResponse.Answered(long id, Reply reply)
-        && reply instanceof Reply.SessionOpened(long opened))) {
-      throw new IOException(server + " did not open a session: " + response);
-    }
-    this.session = opened;
-  }
-
   /**
-   * Connects and opens a session.
+   * Connects, opens a session, and then waits for answers with the selector.
    *
    * @param keys keys of the requests
    * @throws IOException also if this server is not the leader
    */
-  static BenchConnection open(NodeId server, InetSocketAddress address, KeySequence keys)
+  BenchConnection(NodeId server, InetSocketAddress address, KeySequence keys, Selector selector)
       throws IOException {
-    SocketChannel channel = SocketChannel.open();
+    this.keys = keys;
     try {
       channel.socket().connect(address, 1000);
-      return new BenchConnection(channel, server, keys);
+      channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+      write(new Frame.Hello(Optional.empty(), Optional.of(server)));
+      write(new Frame.Ask(new ClientRequest.Propose(0, new OpenSession())));
+      flush();
+      ClientResponse response = firstAnswer();
+      if (!(response
+          instanceof ClientResponse.Answered(long id, Reply.SessionOpened(long opened)))) {
+        throw new IOException(server + " did not open a session: " + response);
+      }
+      this.session = opened;
+      channel.configureBlocking(false).register(selector, SelectionKey.OP_READ, this);
     } catch (IOException | RuntimeException e) {
       channel.close();
       throw e;
@@ -91,10 +87,6 @@ final class BenchConnection implements AutoCloseable {
         return response.get();
       }
     }
-  }
-
-  SocketChannel channel() {
-    return channel;
   }
 
   /** Sends the first request of each slot. */

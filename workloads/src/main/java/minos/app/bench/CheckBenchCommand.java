@@ -1,15 +1,16 @@
 package minos.app.bench;
 
+import static minos.app.bench.BenchHistories.name;
+import static minos.app.bench.BenchHistories.onManyKeys;
+import static minos.app.bench.BenchHistories.words;
+
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import minos.check.Budget;
 import minos.check.Checker;
 import minos.check.Verdict;
@@ -28,6 +29,7 @@ import minos.cli.ExitCode;
 import minos.history.Columns;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.HistoryReader;
+import minos.local.Folders;
 import minos.model.CasRegister;
 import minos.model.Register;
 import minos.time.CpuTime;
@@ -44,12 +46,12 @@ import picocli.CommandLine.Option;
             + " process, and the best of several. Then checks them online.",
     mixinStandardHelpOptions = true)
 final class CheckBenchCommand implements Callable<Integer> {
-  private static final int OPERATIONS_A_KEY = 300;
+
   private static final int ROUNDS = 5;
   private static final double NANOS_PER_MILLI = 1e6;
   private static final Duration CAP = Duration.ofSeconds(20);
 
-  private final Console console;
+  private final BenchOutput out;
   private final RealTime clock = new RealTime();
 
   @Option(
@@ -97,24 +99,26 @@ final class CheckBenchCommand implements Callable<Integer> {
   private String ellePath = "";
 
   CheckBenchCommand(Console console) {
-    this.console = console;
+    this.out = new BenchOutput(console);
   }
 
   @Override
-  public Integer call() throws IOException, BadArguments, InterruptedException {
+  public Integer call() throws IOException, BadArguments {
     if (porcupine != null) {
-      console.complain(
-          "--porcupine no longer builds porcupine; to compare, build a program with it and name"
-              + " that in --peer 'COMMAND {}'");
+      out.console()
+          .complain(
+              "--porcupine no longer builds porcupine; to compare, build a program with it and name"
+                  + " that in --peer 'COMMAND {}'");
     }
     if (porcupine != null || peer != null) {
-      new PeerBenchmark(console, Optional.ofNullable(peer)).measure(ops);
+      new PeerBenchmark(out.console(), Optional.ofNullable(peer)).measure(ops);
       return ExitCode.VALID;
     }
     Runtime runtime = Runtime.getRuntime();
-    console.say(
-        "heap limit %,d MB, %d processors; milliseconds of processor time for the first check in this process, and for the best of several"
-            .formatted(runtime.maxMemory() >> 20, runtime.availableProcessors()));
+    out.say(
+        "heap limit %,d MB, %d processors; milliseconds of processor time for the first check in"
+            + " this process, and for the best of several",
+        runtime.maxMemory() >> 20, runtime.availableProcessors());
     if (logs != null) {
       measureLogs(logs);
     }
@@ -131,8 +135,8 @@ final class CheckBenchCommand implements Callable<Integer> {
     }
     measureSequential();
     measureTransactions();
-    new RepeatedValueBenchmark(console).measure(seeds);
-    new OnlineCheckBenchmark(console, clock).measure(ops);
+    new RepeatedValueBenchmark(out).measure(seeds);
+    new OnlineCheckBenchmark(out).measure(ops);
 
     return ExitCode.VALID;
   }
@@ -140,11 +144,11 @@ final class CheckBenchCommand implements Callable<Integer> {
   private List<HistoryShape> shapes() {
     int many = Math.min(ops, 100_000);
     int some = Math.min(ops, 10_000);
-    int keys = Math.max(1, ops / OPERATIONS_A_KEY);
+
     List<HistoryShape> shapes = new ArrayList<>();
-    shapes.add(HistoryShape.of(Kind.REGISTER, ops, 5).keys(keys));
-    shapes.add(HistoryShape.of(Kind.REGISTER, ops, 20).keys(keys));
-    shapes.add(HistoryShape.of(Kind.REGISTER, ops, 20).keys(keys).reusing(5));
+    shapes.add(onManyKeys(Kind.REGISTER, ops, 5));
+    shapes.add(onManyKeys(Kind.REGISTER, ops, 20));
+    shapes.add(onManyKeys(Kind.REGISTER, ops, 20).reusing(5));
     shapes.add(HistoryShape.of(Kind.REGISTER, ops, 100).crashing(0.01));
     shapes.add(HistoryShape.of(Kind.REGISTER, ops, 20).falsified());
     for (int processes : new int[] {5, 20, 100}) {
@@ -165,30 +169,14 @@ final class CheckBenchCommand implements Callable<Integer> {
       HistoryShape plain = HistoryShape.of(kind, many, 10);
       shapes.addAll(List.of(plain, plain.crashing(0.01), plain.falsified()));
     }
-    int manyKeys = Math.max(1, many / OPERATIONS_A_KEY);
-    shapes.add(HistoryShape.of(Kind.GROWING_TEXT, many, 10).keys(manyKeys));
+
+    shapes.add(onManyKeys(Kind.GROWING_TEXT, many, 10));
     shapes.add(HistoryShape.of(Kind.GROWING_TEXT, some, 10));
     shapes.add(HistoryShape.of(Kind.GROWING_TEXT, some / 10, 10).falsified());
-    shapes.add(HistoryShape.of(Kind.GROWING_TEXT, Math.min(ops, OPERATIONS_A_KEY), 50));
+    shapes.add(HistoryShape.of(Kind.GROWING_TEXT, Math.min(ops, 300), 50));
     shapes.add(HistoryShape.of(Kind.GROWING_TEXT, some, 500));
     shapes.add(HistoryShape.of(Kind.TEXT, some, 50));
     return shapes;
-  }
-
-  private static String words(String constant) {
-    return constant.toLowerCase(Locale.ROOT).replace('_', ' ');
-  }
-
-  static String name(HistoryShape shape) {
-    return "%s%s, %,d ops, %d clients%s%s%s"
-        .formatted(
-            words(shape.kind().name()),
-            shape.keys() > 1 ? " x" + shape.keys() : "",
-            shape.operations(),
-            shape.processes(),
-            shape.values() > 0 ? ", " + shape.values() + " values" : "",
-            shape.crashRate() > 0 ? ", " + shape.crashRate() * 100 + " % crashed" : "",
-            shape.isFalsified() ? ", invalid" : "");
   }
 
   private void measureSequential() {
@@ -202,12 +190,12 @@ final class CheckBenchCommand implements Callable<Integer> {
   }
 
   private void measureTransactions() throws IOException {
-    IsolationChecker checker = new IsolationChecker(Isolation.STRICT_SERIALIZABLE);
-    for (TransactionShape shape : TransactionShape.upTo(ops)) {
-      Columns history = shape.history();
-      measure(shape.name(), checker, history);
-      if (!ellePath.isEmpty()) {
-        console.say(new ElleBenchmark(ellePath).measure(shape.kind(), history, ROUNDS));
+
+    for (HardTransactionGenerator.Kind kind : HardTransactionGenerator.Kind.values()) {
+      measureTransactions(kind, Math.min(ops, 100_000), false);
+      measureTransactions(kind, Math.min(ops, 100_000), true);
+      if (ops > 100_000) {
+        measureTransactions(kind, Math.min(ops, 1_000_000), false);
       }
     }
     for (HardTransactionGenerator.Kind kind : HardTransactionGenerator.Kind.values()) {
@@ -218,6 +206,22 @@ final class CheckBenchCommand implements Callable<Integer> {
             new IsolationChecker(Isolation.named(level).orElseThrow()),
             history);
       }
+    }
+  }
+
+  /**
+   * @param readsEarly whether some transactions read old values, so that the history is not valid
+   */
+  private void measureTransactions(
+      HardTransactionGenerator.Kind kind, int count, boolean readsEarly) throws IOException {
+    Columns history = HardTransactionGenerator.of(kind, count, 20, readsEarly, 1);
+    String name = "transactions on %s, %,d, 20 clients".formatted(words(kind.name()), count);
+    measure(
+        readsEarly ? name + ", early reads" : name,
+        new IsolationChecker(Isolation.STRICT_SERIALIZABLE),
+        history);
+    if (!ellePath.isEmpty()) {
+      new ElleBenchmark(ellePath, out).measure(kind, history, ROUNDS);
     }
   }
 
@@ -235,17 +239,17 @@ final class CheckBenchCommand implements Callable<Integer> {
         break;
       }
     }
-    console.say(
-        String.format(
-            Locale.ROOT, "%-60s %-8s %9.1f %9.1f", name, verdict.validity(), first, best));
+    out.row(name, verdict.validity(), first, best);
   }
 
   /** Reads all logs first, so that only checking is measured. */
   private void measureLogs(Path folder) throws IOException, BadArguments {
     List<Columns> histories = new ArrayList<>();
-    try (Stream<Path> files = Files.list(folder)) {
-      for (Path file : files.filter(one -> one.toString().endsWith(".log")).sorted().toList()) {
-        histories.add(HistoryReader.load(file).columns());
+    try {
+      for (Path file : Folders.children(folder)) {
+        if (file.toString().endsWith(".log")) {
+          histories.add(HistoryReader.load(file).columns());
+        }
       }
     } catch (MalformedHistoryException e) {
       throw new BadArguments(String.valueOf(e.getMessage()));
@@ -263,7 +267,6 @@ final class CheckBenchCommand implements Callable<Integer> {
       Verdict unused = checker.check(history, new Budget(CAP, clock::nanos));
     }
     double millis = (clock.nanos() - begin) / NANOS_PER_MILLI;
-    console.say(
-        String.format(Locale.ROOT, "%d recorded logs, %s: %.1f ms", histories.size(), how, millis));
+    out.say("%d recorded logs, %s: %.1f ms", histories.size(), how, millis);
   }
 }

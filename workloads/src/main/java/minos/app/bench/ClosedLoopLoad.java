@@ -1,9 +1,13 @@
 package minos.app.bench;
 
+import static minos.time.RealTime.systemNanos;
+
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -18,36 +22,44 @@ import minos.raft.NodeId;
  * Sends a new request for each answer, so that the number of unanswered requests stays the same,
  * and measures the latency of each.
  */
-final class ClosedLoopLoad {
+final class ClosedLoopLoad implements AutoCloseable {
   private static final long DRAIN_NANOS = 5_000_000_000L;
 
-  private final LongSupplier clock;
-  private final LongSupplier cpu;
+  private final List<BenchConnection> connections = new ArrayList<>();
+  private final Selector selector = Selector.open();
+  private final BenchLoad load;
   private long failed;
 
   /**
-   * @param clock monotonic, in nanoseconds
-   * @param cpu CPU time used so far by servers and client, in nanoseconds
+   * @throws IOException also if this server is not the leader
    */
-  ClosedLoopLoad(LongSupplier clock, LongSupplier cpu) {
-    this.clock = clock;
-    this.cpu = cpu;
+  ClosedLoopLoad(NodeId server, InetSocketAddress address, BenchLoad load, KeySequence keys)
+      throws IOException {
+    this.load = load;
+    try {
+      while (connections.size() < load.connections()) {
+        connections.add(new BenchConnection(server, address, keys, selector));
+      }
+    } catch (IOException e) {
+      close();
+      throw e;
+    }
   }
 
-  BenchResult run(List<BenchConnection> connections, BenchLoad load) throws IOException {
-    try (Selector selector = begin(connections, load)) {
-      LatencySamples ignored = new LatencySamples();
-      keepGoing(selector, load, until(load.warmUp()), () -> ignored);
-      failed = 0;
-      long cpuBefore = cpu.getAsLong();
-      long begun = clock.getAsLong();
-      LatencySamples samples = new LatencySamples();
-      keepGoing(selector, load, until(load.time()), () -> samples);
-      double seconds = (clock.getAsLong() - begun) / 1e9;
-      long cpuNanos = cpu.getAsLong() - cpuBefore;
-      drain(selector, connections);
-      return BenchResult.of(samples, seconds, cpuNanos, failed);
-    }
+  /**
+   * @param cpu CPU time used so far by servers and client, in nanoseconds
+   */
+  BenchResult measure(LongSupplier cpu) throws IOException {
+    begin();
+    LatencySamples ignored = runFor(load.warmUp());
+    failed = 0;
+    long cpuBefore = cpu.getAsLong();
+    long begun = systemNanos();
+    LatencySamples samples = runFor(load.time());
+    double seconds = (systemNanos() - begun) / 1e9;
+    long cpuNanos = cpu.getAsLong() - cpuBefore;
+    drain();
+    return BenchResult.of(samples, seconds, cpuNanos, failed);
   }
 
   /**
@@ -57,22 +69,17 @@ final class ClosedLoopLoad {
    * @throws IOException also at the first failed request, since later values would not be
    *     comparable
    */
-  void run(
-      List<BenchConnection> connections,
-      BenchLoad load,
-      BooleanSupplier goesOn,
-      Supplier<LatencySamples> samples)
-      throws IOException {
-    try (Selector selector = begin(connections, load)) {
-      failed = 0;
-      keepGoing(selector, load, () -> failed == 0 && goesOn.getAsBoolean(), samples);
-      Optional<ClientResponse> refusal =
-          connections.stream().flatMap(connection -> connection.refusal().stream()).findFirst();
-      if (refusal.isPresent()) {
-        throw new IOException(why(refusal.get()));
-      }
-      drain(selector, connections);
+  void runWhile(BooleanSupplier condition, Supplier<LatencySamples> samples) throws IOException {
+    begin();
+    while (failed == 0 && condition.getAsBoolean()) {
+      turn(Optional.of(load.kind()), samples.get());
     }
+    for (BenchConnection connection : connections) {
+      if (connection.refusal().isPresent()) {
+        throw new IOException(why(connection.refusal().get()));
+      }
+    }
+    drain();
   }
 
   /** Explains in one line why a request failed. */
@@ -96,48 +103,47 @@ final class ClosedLoopLoad {
         + "; the machine is overloaded, try again when it is idle";
   }
 
-  private Selector begin(List<BenchConnection> connections, BenchLoad load) throws IOException {
-    Selector selector = Selector.open();
+  private void begin() throws IOException {
     for (BenchConnection connection : connections) {
-      connection.channel().configureBlocking(false);
-      connection.channel().register(selector, SelectionKey.OP_READ, connection);
-      connection.begin(load.perConnection(), load.kind(), clock.getAsLong());
+      connection.begin(load.perConnection(), load.kind(), systemNanos());
     }
-    return selector;
   }
 
-  private BooleanSupplier until(Duration time) {
-    long end = clock.getAsLong() + time.toNanos();
-    return () -> clock.getAsLong() < end;
-  }
-
-  private void keepGoing(
-      Selector selector, BenchLoad load, BooleanSupplier goesOn, Supplier<LatencySamples> samples)
-      throws IOException {
-    while (goesOn.getAsBoolean()) {
-      turn(selector, Optional.of(load.kind()), samples.get());
+  private LatencySamples runFor(Duration time) throws IOException {
+    LatencySamples samples = new LatencySamples();
+    long end = systemNanos() + time.toNanos();
+    while (systemNanos() < end) {
+      turn(Optional.of(load.kind()), samples);
     }
+    return samples;
   }
 
   /** Waits for the last requests, so that the next measurement starts with none outstanding. */
-  private void drain(Selector selector, List<BenchConnection> connections) throws IOException {
+  private void drain() throws IOException {
     LatencySamples ignored = new LatencySamples();
-    long end = clock.getAsLong() + DRAIN_NANOS;
+    long end = systemNanos() + DRAIN_NANOS;
     while (!connections.stream().allMatch(BenchConnection::isIdle)) {
-      if (clock.getAsLong() > end) {
+      if (systemNanos() > end) {
         throw new IOException("requests without an answer 5 s after the last one was sent");
       }
-      turn(selector, Optional.empty(), ignored);
+      turn(Optional.empty(), ignored);
     }
   }
 
-  private void turn(Selector selector, Optional<BenchLoad.Kind> kind, LatencySamples samples)
-      throws IOException {
+  private void turn(Optional<BenchLoad.Kind> kind, LatencySamples samples) throws IOException {
     selector.select(100);
-    long now = clock.getAsLong();
+    long now = systemNanos();
     for (SelectionKey key : selector.selectedKeys()) {
       failed += ((BenchConnection) key.attachment()).advance(kind, now, samples);
     }
     selector.selectedKeys().clear();
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (BenchConnection connection : connections) {
+      connection.close();
+    }
+    selector.close();
   }
 }

@@ -1,16 +1,11 @@
 package minos.app.bench;
 
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -18,21 +13,17 @@ import minos.local.FreePorts;
 import minos.local.LocalProgram;
 
 /** Starts three servers of the installed etcd with default settings, for comparison. */
-final class EtcdBenchCluster implements BenchCluster, AutoCloseable {
-  private static final int SERVERS = 3;
+final class EtcdBenchCluster extends BenchCluster {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-  private final Path folder;
-  private final BenchProcesses processes;
   private final H2loadClient client;
-  private final Retry retry;
+
   private final List<Integer> ports = new ArrayList<>();
 
-  EtcdBenchCluster(Path folder, LongSupplier clock) throws IOException {
-    this.folder = folder;
-    this.processes = new BenchProcesses(folder);
+  EtcdBenchCluster(Path folder) throws IOException {
+    super("etcd", folder);
     this.client = new H2loadClient(folder);
-    this.retry = new Retry(clock);
+
     for (int i = 0; i < 2 * SERVERS; i++) {
       ports.add(FreePorts.find());
     }
@@ -52,9 +43,9 @@ final class EtcdBenchCluster implements BenchCluster, AutoCloseable {
             .mapToObj(server -> "e" + server + "=" + peerUrl(server))
             .collect(Collectors.joining(","));
     for (int server = 0; server < SERVERS; server++) {
-      processes.start(
+      start(
           "e" + server,
-          List.of(
+          LocalProgram.of(
               "etcd",
               "--name=e" + server,
               "--data-dir=" + folder.resolve("e" + server),
@@ -76,16 +67,11 @@ final class EtcdBenchCluster implements BenchCluster, AutoCloseable {
   }
 
   @Override
-  public String name() {
-    return "etcd";
-  }
-
-  @Override
-  public BenchResult measure(BenchLoad load) throws IOException {
-    String leader = retry.until("an etcd leader", PATIENCE, this::leader);
-    long before = processes.cpuNanos();
+  BenchResult measure(BenchLoad load) throws IOException {
+    String leader = Retry.until("an etcd leader", PATIENCE, this::leader);
+    long before = cpuNanos();
     Path log = client.run(leader, load);
-    long spent = processes.cpuNanos() - before + client.cpuNanos();
+    long spent = cpuNanos() - before + client.cpuNanos();
     // CPU time includes the warm-up, which the log leaves out.
     double share = (double) load.time().toNanos() / load.warmUp().plus(load.time()).toNanos();
     try (Stream<String> lines = Files.lines(log)) {
@@ -95,28 +81,12 @@ final class EtcdBenchCluster implements BenchCluster, AutoCloseable {
 
   /** The URL of the leader, according to the metrics. */
   private String leader() throws IOException {
-    processes.check();
+    requireRunning();
     for (int server = 0; server < SERVERS; server++) {
-      if (metrics(server).lines().anyMatch("etcd_server_is_leader 1"::equals)) {
+      if (get(url(server) + "/metrics").lines().anyMatch("etcd_server_is_leader 1"::equals)) {
         return url(server);
       }
     }
     throw new IOException("there is no leader");
-  }
-
-  private String metrics(int server) throws IOException {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create(url(server) + "/metrics")).timeout(PATIENCE).build();
-    try (HttpClient http = HttpClient.newHttpClient()) {
-      return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
-    }
-  }
-
-  @Override
-  public void close() {
-    processes.close();
   }
 }

@@ -6,10 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import minos.bytes.Encoder;
 import minos.local.LocalProgram;
+import minos.time.Polling;
 
 /** Sends gRPC requests to etcd with the program {@code h2load}, which needs little CPU time. */
 final class H2loadClient {
@@ -73,15 +73,17 @@ final class H2loadClient {
   private void await(Process process, Duration limit) throws IOException {
     cpuNanos = 0;
     try {
-      for (long waited = 0; !process.waitFor(100, TimeUnit.MILLISECONDS); waited += 100) {
-        // Not available once the process has exited.
-        cpuNanos = BenchProcesses.cpuNanos(process.toHandle());
-        if (waited > limit.toMillis()) {
-          throw new IOException("h2load did not exit in time");
-        }
+      // The CPU time is not available once the process has exited.
+      boolean hasExited =
+          Polling.until(
+              limit,
+              () -> {
+                cpuNanos = Math.max(cpuNanos, BenchCluster.cpuNanos(process.toHandle()));
+                return !process.isAlive();
+              });
+      if (!hasExited) {
+        throw new IOException("h2load did not exit in time");
       }
-    } catch (InterruptedException e) {
-      throw Retry.interrupted();
     } finally {
       process.destroyForcibly();
     }
@@ -93,16 +95,15 @@ final class H2loadClient {
    */
   static BenchResult figure(Stream<String> log, BenchLoad load, long cpuNanos) {
     LatencySamples samples = new LatencySamples();
-    long failed =
-        log.map(line -> line.split("\t", -1))
-            .filter(fields -> {
-              boolean success = fields[1].equals("200");
-              if (success) {
-                samples.add(Long.parseLong(fields[2]) * 1000);
-              }
-              return !success;
-            })
-            .count();
+    long failed = 0;
+    for (String line : (Iterable<String>) log::iterator) {
+      String[] fields = line.split("\t", -1);
+      if (fields[1].equals("200")) {
+        samples.add(Long.parseLong(fields[2]) * 1000);
+      } else {
+        failed++;
+      }
+    }
     return BenchResult.of(samples, load.time().toNanos() / 1e9, cpuNanos, failed);
   }
 

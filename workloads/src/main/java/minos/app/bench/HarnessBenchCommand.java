@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import minos.cli.Console;
@@ -45,7 +44,7 @@ final class HarnessBenchCommand implements Callable<Integer> {
   private static final long SEED = 1;
   private static final double NANOS_PER_SECOND = 1e9;
 
-  private final Console console;
+  private final BenchOutput out;
 
   @Option(
       names = "--ops",
@@ -55,7 +54,7 @@ final class HarnessBenchCommand implements Callable<Integer> {
   private List<Integer> rounds = List.of();
 
   HarnessBenchCommand(Console console) {
-    this.console = console;
+    this.out = new BenchOutput(console);
   }
 
   @Override
@@ -90,15 +89,9 @@ final class HarnessBenchCommand implements Callable<Integer> {
       heap = OnlineCheckBenchmark.bytesInUse();
     }
     double seconds = (time.nanos() - begin) / NANOS_PER_SECOND;
-    console.say(
-        String.format(
-            Locale.ROOT,
-            "harness alone: %,d ops recorded in %.1f s = %,.0f ops/s; heap then %d MB; file %d MB",
-            ops,
-            seconds,
-            ops / seconds,
-            heap >> 20,
-            Files.size(file) >> 20));
+    out.say(
+        "harness alone: %,d ops recorded in %.1f s = %,.0f ops/s; heap then %d MB; file %d MB",
+        ops, seconds, ops / seconds, heap >> 20, Files.size(file) >> 20);
   }
 
   private static Cluster cluster(RealTime time) {

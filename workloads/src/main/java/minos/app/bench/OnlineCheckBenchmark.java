@@ -1,5 +1,7 @@
 package minos.app.bench;
 
+import static minos.app.bench.BenchHistories.onManyKeys;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +13,6 @@ import minos.check.hard.HistoryShape;
 import minos.check.hard.HistoryShape.Kind;
 import minos.check.linear.Linearizability;
 import minos.check.online.LinearizabilityMonitor;
-import minos.cli.Console;
 import minos.history.Columns;
 import minos.history.Op;
 import minos.time.RealTime;
@@ -21,7 +22,6 @@ import minos.time.RealTime;
  * afterwards.
  */
 final class OnlineCheckBenchmark {
-  private static final int OPERATIONS_A_KEY = 300;
 
   /** Operations on each object that grows, such as a set. */
   private static final int OPERATIONS_AN_OBJECT = 2_000;
@@ -31,15 +31,14 @@ final class OnlineCheckBenchmark {
   private static final double NANOS_PER_MILLI = 1e6;
   private static final Duration CAP = Duration.ofSeconds(20);
 
-  private final Console console;
-  private final RealTime clock;
+  private final BenchOutput out;
+  private final RealTime clock = new RealTime();
   private final List<Op> waiting = new ArrayList<>();
   private long nanos;
   private long keptMost;
 
-  OnlineCheckBenchmark(Console console, RealTime clock) {
-    this.console = console;
-    this.clock = clock;
+  OnlineCheckBenchmark(BenchOutput out) {
+    this.out = out;
   }
 
   /**
@@ -47,25 +46,20 @@ final class OnlineCheckBenchmark {
    * only while they are generated.
    */
   void measure(int ops) {
-    console.say(
+    out.say(
         "checked while operations arrive: milliseconds, most events held at once, heap used at "
             + "the end; then milliseconds to check the whole history afterwards");
-    HistoryShape many = HistoryShape.of(Kind.REGISTER, ops, 20).crashing(0.001);
-    measure(many.keys(keys(ops)), true);
+    measure(onManyKeys(Kind.REGISTER, ops, 20).crashing(0.001), true);
     measure(HistoryShape.of(Kind.REGISTER, ops, 20).crashing(0.01), true);
     measure(HistoryShape.of(Kind.REGISTER, ops, 100).crashing(0.01), true);
     measure(HistoryShape.of(Kind.QUEUE, ops, 20).crashing(0.01), true);
     measure(HistoryShape.of(Kind.SET, Math.min(ops, 100_000), 20).crashing(0.01), true);
     int soak = Math.multiplyExact(SOAK, ops);
-    measure(HistoryShape.of(Kind.REGISTER, soak, 20).crashing(0.001).keys(keys(soak)), false);
+    measure(onManyKeys(Kind.REGISTER, soak, 20).crashing(0.001), false);
     for (Kind kind : List.of(Kind.COUNTER, Kind.GROWING_SET, Kind.LIST)) {
       int objects = Math.max(1, soak / OPERATIONS_AN_OBJECT);
       measure(HistoryShape.of(kind, soak, 20).crashing(0.001).keys(objects), false);
     }
-  }
-
-  private static int keys(int ops) {
-    return Math.max(1, ops / OPERATIONS_A_KEY);
   }
 
   private void measure(HistoryShape shape, boolean afterwards) {
@@ -86,16 +80,14 @@ final class OnlineCheckBenchmark {
     long begin = clock.nanos();
     Validity validity = monitor.close().validity();
     nanos += clock.nanos() - begin;
-    console.say(
-        String.format(
-            Locale.ROOT,
-            "%-60s %-8s %9.1f %,9d kept %,5d MB %s",
-            CheckBenchCommand.name(shape),
-            validity,
-            nanos / NANOS_PER_MILLI,
-            keptMost,
-            bytes >> 20,
-            afterwards ? String.format(Locale.ROOT, "%9.1f", millisAfterwards(shape)) : ""));
+    out.say(
+        "%-60s %-8s %9.1f %,9d kept %,5d MB %s",
+        BenchHistories.name(shape),
+        validity,
+        nanos / NANOS_PER_MILLI,
+        keptMost,
+        bytes >> 20,
+        afterwards ? String.format(Locale.ROOT, "%9.1f", millisAfterwards(shape)) : "");
   }
 
   private void take(LinearizabilityMonitor monitor) {

@@ -1,15 +1,14 @@
 package minos.app.bench;
 
+import static minos.app.bench.BenchHistories.onManyKeys;
+
 import java.io.IOException;
-import java.io.Writer;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import minos.check.Budget;
 import minos.check.Validity;
 import minos.check.hard.HardHistoryGenerator;
@@ -18,23 +17,17 @@ import minos.check.hard.HistoryShape.Kind;
 import minos.check.linear.Linearizability;
 import minos.cli.BadArguments;
 import minos.cli.Console;
-import minos.history.convert.HistoryConverter;
-import minos.history.convert.NotRepresentableException;
 import minos.history.format.HistoryFormat;
-import minos.history.format.MalformedHistoryException;
-import minos.history.read.HistoryReader;
+import minos.local.CommandResult;
 import minos.local.LocalProgram;
 import minos.time.RealTime;
 
 /** Checks the same files with Minos and with another checker, a program that the user provides. */
 final class PeerBenchmark {
   private static final int ROUNDS = 3;
-  private static final int OPERATIONS_A_KEY = 300;
+
   private static final double NANOS_PER_MILLI = 1e6;
   private static final Duration CAP = Duration.ofSeconds(5);
-
-  /** The exit codes of a shell that cannot execute or cannot find a program. */
-  private static final List<Integer> NOT_STARTED = List.of(126, 127);
 
   private final Console console;
   private final Optional<String> peer;
@@ -50,7 +43,7 @@ final class PeerBenchmark {
 
   /** One check of a file. */
   private interface Check {
-    Validity run() throws IOException, BadArguments, InterruptedException;
+    Validity run() throws IOException, BadArguments;
   }
 
   private record Timing(Validity validity, long nanos) {
@@ -68,7 +61,7 @@ final class PeerBenchmark {
   /**
    * @param operationsMax of a history
    */
-  void measure(int operationsMax) throws IOException, BadArguments, InterruptedException {
+  void measure(int operationsMax) throws IOException, BadArguments {
     BadArguments.unless(
         peer.isEmpty() || peer.get().contains("{}"),
         "--peer: the command needs {} where the history's file goes");
@@ -90,27 +83,21 @@ final class PeerBenchmark {
     int many = Math.min(operationsMax, 100_000);
     int some = Math.min(operationsMax, 10_000);
     return List.of(
-        HistoryShape.of(Kind.REGISTER, many, 5).keys(Math.max(1, many / OPERATIONS_A_KEY)),
-        HistoryShape.of(Kind.REGISTER, many, 20).keys(Math.max(1, many / OPERATIONS_A_KEY)),
+        onManyKeys(Kind.REGISTER, many, 5),
+        onManyKeys(Kind.REGISTER, many, 20),
         HistoryShape.of(Kind.REGISTER, some, 20),
         HistoryShape.of(Kind.REGISTER, some, 5).reusing(5),
         HistoryShape.of(Kind.REGISTER, some, 20).reusing(5),
         HistoryShape.of(Kind.REGISTER, some, 20).reusing(5).falsified(),
-        HistoryShape.of(Kind.GROWING_TEXT, Math.min(some, OPERATIONS_A_KEY), 10),
-        HistoryShape.of(Kind.GROWING_TEXT, some, 10).keys(Math.max(1, some / OPERATIONS_A_KEY)),
+        HistoryShape.of(Kind.GROWING_TEXT, Math.min(some, 300), 10),
+        onManyKeys(Kind.GROWING_TEXT, some, 10),
         HistoryShape.of(Kind.TEXT, Math.min(some, 1_712), 50));
   }
 
-  private String row(HistoryShape shape, Path file)
-      throws IOException, BadArguments, InterruptedException {
-    try (Writer out = Files.newBufferedWriter(file)) {
-      var unused =
-          HistoryConverter.write(HardHistoryGenerator.of(shape), HistoryFormat.JSON_LINES, out);
-    } catch (NotRepresentableException e) {
-      throw new IllegalStateException(e);
-    }
+  private String row(HistoryShape shape, Path file) throws IOException, BadArguments {
+    BenchHistories.write(HardHistoryGenerator.of(shape), HistoryFormat.JSON_LINES, file);
     Timing own = best(() -> byMinos(shape, file));
-    String row = "%-60s".formatted(CheckBenchCommand.name(shape)) + own.cells();
+    String row = "%-60s".formatted(BenchHistories.name(shape)) + own.cells();
     if (peer.isEmpty()) {
       return row;
     }
@@ -119,7 +106,7 @@ final class PeerBenchmark {
     return row + "  " + other.cells() + (own.contradicts(other) ? "   the verdicts differ" : "");
   }
 
-  private Timing best(Check check) throws IOException, BadArguments, InterruptedException {
+  private Timing best(Check check) throws IOException, BadArguments {
     Validity validity = Validity.UNKNOWN;
     long best = Long.MAX_VALUE;
     for (int round = 0; round < ROUNDS && (round == 0 || best < CAP.toNanos() / 2); round++) {
@@ -131,34 +118,18 @@ final class PeerBenchmark {
   }
 
   private Validity byMinos(HistoryShape shape, Path file) throws IOException {
-    try {
-      return Linearizability.ofRecorded(shape.kind().model())
-          .brief()
-          .check(HistoryReader.load(file).columns(), new Budget(CAP, clock::nanos))
-          .validity();
-    } catch (MalformedHistoryException e) {
-      throw new IllegalStateException(e);
-    }
+    Linearizability checker = Linearizability.ofRecorded(shape.kind().model()).brief();
+    return checker.check(BenchHistories.read(file), new Budget(CAP, clock::nanos)).validity();
   }
 
-  private static Validity byPeer(String command, Path file)
-      throws IOException, BadArguments, InterruptedException {
-    Process process =
-        LocalProgram.of("sh", "-c", command.replace("{}", "\"$1\""), "sh", file.toString())
-            .builder()
-            .redirectOutput(Redirect.DISCARD)
-            .redirectError(Redirect.DISCARD)
-            .start();
-    try {
-      process.getOutputStream().close();
-      if (!process.waitFor(CAP.toNanos(), TimeUnit.NANOSECONDS)) {
-        return Validity.UNKNOWN;
-      }
-      int code = process.exitValue();
-      BadArguments.unless(!NOT_STARTED.contains(code), "--peer: the shell cannot start " + command);
-      return code == 0 ? Validity.VALID : code == 1 ? Validity.INVALID : Validity.UNKNOWN;
-    } finally {
-      LocalProgram.kill(process);
-    }
+  private static Validity byPeer(String command, Path file) throws BadArguments {
+    String script = "exec 2>/dev/null; " + command.replace("{}", "\"$1\"");
+    CommandResult result =
+        LocalProgram.of("sh", "-c", script, "sh", file.toString())
+            .transfer(CAP, Optional.empty(), Optional.empty());
+    BadArguments.unless(!result.lacksProgram(), "--peer: the shell cannot start " + command);
+    return result.succeeded()
+        ? Validity.VALID
+        : result.exit() == 1 ? Validity.INVALID : Validity.UNKNOWN;
   }
 }

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import minos.cli.BadArguments;
 import minos.cli.Console;
@@ -49,7 +48,7 @@ final class RaftBenchCommand implements Callable<Integer> {
 
   private static final Duration CORE_TIME = Duration.ofSeconds(2);
 
-  private final Console console;
+  private final BenchOutput out;
   private final RealTime clock = new RealTime();
 
   @Option(
@@ -98,7 +97,7 @@ final class RaftBenchCommand implements Callable<Integer> {
   private Path data = Path.of(System.getProperty("java.io.tmpdir"));
 
   RaftBenchCommand(Console console) {
-    this.console = console;
+    this.out = new BenchOutput(console);
   }
 
   @Override
@@ -108,9 +107,7 @@ final class RaftBenchCommand implements Callable<Integer> {
     try {
       double ignored = new RaftCoreBenchmark().run(CORE_TIME, clock::nanos); // warm-up
       double steps = new RaftCoreBenchmark().run(CORE_TIME, clock::nanos);
-      console.say(
-          String.format(
-              Locale.ROOT, "protocol core alone: %,.0f steps per second in one thread", steps));
+      out.say("protocol core alone: %,.0f steps per second in one thread", steps);
       measure(folder);
       return ExitCode.VALID;
     } catch (IOException e) {
@@ -144,25 +141,25 @@ final class RaftBenchCommand implements Callable<Integer> {
   }
 
   private void measure(Path folder) throws IOException {
-    console.say("data in " + folder + " (" + Files.getFileStore(folder).type() + ")");
+    out.say("data in %s (%s)", folder, Files.getFileStore(folder).type());
     try (RaftServers servers = new RaftServers(folder);
-        EtcdBenchCluster other = new EtcdBenchCluster(folder, clock::nanos)) {
+        EtcdBenchCluster other = new EtcdBenchCluster(folder)) {
       List<BenchCluster> systems = new ArrayList<>();
       servers.startAll();
-      systems.add(new RaftBenchCluster(servers, clock::nanos));
+      systems.add(servers);
       if (etcd) {
         other.startAll();
         systems.add(other);
       }
       Duration time = Duration.ofSeconds(seconds);
-      SystemComparisonBenchmark bench = new SystemComparisonBenchmark(systems, console::say);
+      SystemComparisonBenchmark bench = new SystemComparisonBenchmark(systems, out);
       bench.warmUp(time.multipliedBy(WARM_UP_FIGURES));
-      bench.run(outstanding, time, time, rounds);
+      bench.run(outstanding, time, rounds);
       if (keys > 0) {
-        new ManyKeysBenchmark(servers, clock::nanos, console::say).run(keys);
+        new ManyKeysBenchmark(servers, out).run(keys);
       }
       if (failover > 0) {
-        reportFailover(new FailoverBenchmark(servers, clock::nanos).run(failover));
+        reportFailover(new FailoverBenchmark(servers).run(failover));
       }
     }
   }
@@ -170,16 +167,14 @@ final class RaftBenchCommand implements Callable<Integer> {
   private void reportFailover(LatencySamples samples) {
     double median = samples.percentile(50) / NANOS_PER_MILLI;
     double p99 = samples.percentile(99) / NANOS_PER_MILLI;
-    console.say(
-        String.format(
-            Locale.ROOT,
-            "failover, %d kills: median %.0f ms, p99 %.0f ms (%.1f and %.1f election timeouts of %d"
-                + " ms)",
-            samples.size(),
-            median,
-            p99,
-            median / ELECTION_TIMEOUT_MILLIS,
-            p99 / ELECTION_TIMEOUT_MILLIS,
-            ELECTION_TIMEOUT_MILLIS));
+    out.say(
+        "failover, %d kills: median %.0f ms, p99 %.0f ms (%.1f and %.1f election timeouts of %d"
+            + " ms)",
+        samples.size(),
+        median,
+        p99,
+        median / ELECTION_TIMEOUT_MILLIS,
+        p99 / ELECTION_TIMEOUT_MILLIS,
+        ELECTION_TIMEOUT_MILLIS);
   }
 }

@@ -5,26 +5,22 @@ import static minos.json.JsonTrees.JSON;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.URLConnection;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import minos.local.FreePorts;
 import minos.local.LocalProgram;
 import minos.raft.NodeId;
 
 /** Starts three server processes of the reference store, which write with fsync. */
-final class RaftServers implements AutoCloseable {
-  private static final int SERVERS = 3;
+final class RaftServers extends BenchCluster {
 
+  private static final String LOCALHOST = "127.0.0.1";
   static final String MAX_HEAP = "2g";
 
   /**
@@ -33,25 +29,18 @@ final class RaftServers implements AutoCloseable {
   private static final List<String> JAVA_OPTIONS =
       List.of("-XX:+UseG1GC", "-Xms256m", "-Xmx" + MAX_HEAP, "-Xss512k");
 
-  private static final int STATUS_MILLIS = 2000;
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  private final Path folder;
-  private final BenchProcesses processes;
   private final Map<NodeId, InetSocketAddress> addresses = new LinkedHashMap<>();
-  private final Map<NodeId, InetSocketAddress> admin = new LinkedHashMap<>();
+  private final Map<NodeId, String> admin = new LinkedHashMap<>();
 
   RaftServers(Path folder) throws IOException {
-    this.folder = folder;
-    this.processes = new BenchProcesses(folder);
+    super("minos", folder);
     for (int i = 0; i < SERVERS; i++) {
       NodeId server = new NodeId("n" + (i + 1));
-      addresses.put(server, freeAddress());
-      admin.put(server, freeAddress());
+      addresses.put(server, new InetSocketAddress(LOCALHOST, FreePorts.find()));
+      admin.put(server, LOCALHOST + ":" + FreePorts.find());
     }
-  }
-
-  private static InetSocketAddress freeAddress() throws IOException {
-    return new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.find());
   }
 
   void startAll() throws IOException {
@@ -61,14 +50,13 @@ final class RaftServers implements AutoCloseable {
   }
 
   void start(NodeId server) throws IOException {
-    processes.start(
+    start(
         server.name(),
         LocalProgram.java()
             .and(JAVA_OPTIONS)
             .and("-cp", classPath(), "minos.node.NodeMain", "--id", server.name())
             .and("--peers", peers(), "--data", folder.resolve(server.name()).toString())
-            .and("--admin", text(Objects.requireNonNull(admin.get(server))))
-            .words());
+            .and("--admin", Objects.requireNonNull(admin.get(server))));
   }
 
   private static String classPath() {
@@ -80,33 +68,13 @@ final class RaftServers implements AutoCloseable {
 
   private String peers() {
     return addresses.entrySet().stream()
-        .map(entry -> entry.getKey() + "=" + text(entry.getValue()))
+        .map(entry -> entry.getKey() + "=" + LOCALHOST + ":" + entry.getValue().getPort())
         .collect(Collectors.joining(","));
-  }
-
-  private static String text(InetSocketAddress address) {
-    return address.getAddress().getHostAddress() + ":" + address.getPort();
-  }
-
-  void kill(NodeId server) throws IOException {
-    processes.kill(server.name());
-  }
-
-  long peakBytes() throws IOException {
-    return processes.peakBytes();
-  }
-
-  long cpuNanos() {
-    return processes.cpuNanos();
-  }
-
-  InetSocketAddress address(NodeId server) {
-    return Objects.requireNonNull(addresses.get(server));
   }
 
   /** Finds the leader in the status of the servers. */
   NodeId leader() throws IOException {
-    processes.check();
+    requireRunning();
     StringBuilder silent = new StringBuilder();
     for (NodeId server : addresses.keySet()) {
       try {
@@ -136,7 +104,7 @@ final class RaftServers implements AutoCloseable {
    *
    * @throws IOException if it has not caught up yet
    */
-  long requireCaughtUp(NodeId server) throws IOException {
+  private long requireCaughtUp(NodeId server) throws IOException {
     long committed = status(leader()).path("commitIndex").asLong();
     long applied = status(server).path("appliedIndex").asLong();
     if (applied < committed) {
@@ -150,28 +118,37 @@ final class RaftServers implements AutoCloseable {
     return status(server).path("term").asLong();
   }
 
-  /** The status of a server. */
   private JsonNode status(NodeId server) throws IOException {
-    URLConnection connection =
-        URI.create("http://" + text(Objects.requireNonNull(admin.get(server))) + "/status")
-            .toURL()
-            .openConnection();
-    connection.setConnectTimeout(STATUS_MILLIS);
-    connection.setReadTimeout(STATUS_MILLIS);
-    try (InputStream in = connection.getInputStream()) {
-      return JSON.readTree(in);
-    }
-  }
-
-  /** The addresses of the servers, in the form that a client needs. */
-  Map<NodeId, Supplier<InetSocketAddress>> directory() {
-    Map<NodeId, Supplier<InetSocketAddress>> directory = new LinkedHashMap<>();
-    addresses.forEach((server, address) -> directory.put(server, () -> address));
-    return directory;
+    return JSON.readTree(get("http://" + admin.get(server) + "/status"));
   }
 
   @Override
-  public void close() {
-    processes.close();
+  BenchResult measure(BenchLoad load) throws IOException {
+    try (ClosedLoopLoad loop = connect(load, new KeySequence(1))) {
+      // This process is the client.
+      return loop.measure(() -> cpuNanos() + cpuNanos(ProcessHandle.current()));
+    }
+  }
+
+  /** Connects to the leader, as soon as there is one. */
+  ClosedLoopLoad connect(BenchLoad load, KeySequence keys) throws IOException {
+    return Retry.until(
+        "a leader that opens sessions",
+        PATIENCE,
+        () -> {
+          NodeId leader = leader();
+          return new ClosedLoopLoad(
+              leader, Objects.requireNonNull(addresses.get(leader)), load, keys);
+        });
+  }
+
+  /** Starts a killed server, and waits until it has caught up with the leader. */
+  void restart(NodeId server, Duration limit) throws IOException {
+    start(server);
+    long ignored = Retry.until(server + " to catch up", limit, () -> requireCaughtUp(server));
+  }
+
+  Map<NodeId, InetSocketAddress> directory() {
+    return addresses;
   }
 }

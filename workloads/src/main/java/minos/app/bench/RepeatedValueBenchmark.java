@@ -4,14 +4,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import minos.check.Budget;
 import minos.check.Validity;
 import minos.check.hard.HardHistoryGenerator;
 import minos.check.hard.HistoryShape;
 import minos.check.hard.HistoryShape.Kind;
 import minos.check.linear.Linearizability;
-import minos.cli.Console;
 import minos.history.Columns;
 import minos.time.CpuTime;
 
@@ -28,12 +26,12 @@ final class RepeatedValueBenchmark {
   private static final double NANOS_PER_MILLI = 1e6;
   private static final Duration CAP = Duration.ofSeconds(10);
 
-  private final Console console;
+  private final BenchOutput out;
   private final List<Double> millis = new ArrayList<>();
   private int undecided;
 
-  RepeatedValueBenchmark(Console console) {
-    this.console = console;
+  RepeatedValueBenchmark(BenchOutput out) {
+    this.out = out;
   }
 
   /** Checks one history for each seed; the shapes take turns. */
@@ -43,17 +41,15 @@ final class RepeatedValueBenchmark {
     }
     if (!millis.isEmpty()) {
       Collections.sort(millis);
-      console.say(
-          String.format(
-              Locale.ROOT,
-              "%d registers with %d values, 20 to 100 clients, 0.1 to 1 %% crashed: median %.1f ms,"
-                  + " slowest %.1f ms, %d unknown after %d s",
-              millis.size(),
-              VALUES,
-              millis.get(millis.size() / 2),
-              millis.getLast(),
-              undecided,
-              CAP.toSeconds()));
+      out.say(
+          "%d registers with %d values, 20 to 100 clients, 0.1 to 1 %% crashed: median %.1f ms,"
+              + " slowest %.1f ms, %d unknown after %d s",
+          millis.size(),
+          VALUES,
+          millis.get(millis.size() / 2),
+          millis.getLast(),
+          undecided,
+          CAP.toSeconds());
     }
   }
 
@@ -76,7 +72,7 @@ final class RepeatedValueBenchmark {
     millis.add((CpuTime.nanos() - begin) / NANOS_PER_MILLI);
     if (validity == Validity.UNKNOWN) {
       undecided++;
-      console.say("unknown: " + CheckBenchCommand.name(shape) + ", seed " + shape.seed());
+      out.say("unknown: %s, seed %d", BenchHistories.name(shape), shape.seed());
     }
   }
 

@@ -1,15 +1,16 @@
 package minos.app.bench;
 
+import static minos.time.RealTime.systemNanos;
+
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
+import minos.time.Polling;
 
 /** Repeats an attempt until it succeeds or the time limit is reached. */
-record Retry(LongSupplier clock) {
-  private static final long STEP_MILLIS = 20;
+final class Retry {
+  private static final Duration PAUSE = Duration.ofMillis(20);
+
+  private Retry() {}
 
   /** A task that may fail at first. */
   interface Attempt<T> {
@@ -20,34 +21,20 @@ record Retry(LongSupplier clock) {
    * @param what what to wait for: {@code a leader}
    * @throws IOException with the last failure, when the limit is reached
    */
-  <T> T until(String what, Duration limit, Attempt<T> attempt) throws IOException {
-    long end = clock.getAsLong() + limit.toNanos();
+  static <T> T until(String what, Duration limit, Attempt<T> attempt) throws IOException {
+    long end = systemNanos() + limit.toNanos();
     while (true) {
       try {
         return attempt.make();
       } catch (IOException e) {
-        if (clock.getAsLong() > end) {
+        if (systemNanos() > end) {
           throw new IOException(
               "gave up after %s s of waiting for %s: %s"
                   .formatted(limit.toSeconds(), what, e.getMessage()),
               e);
         }
       }
-      step();
+      Polling.pause(PAUSE);
     }
-  }
-
-  private static void step() throws IOException {
-    try {
-      boolean ignored = new CountDownLatch(1).await(STEP_MILLIS, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      throw interrupted();
-    }
-  }
-
-  /** Sets the interrupt flag again, and creates the failure of a wait that was interrupted. */
-  static InterruptedIOException interrupted() {
-    Thread.currentThread().interrupt();
-    return new InterruptedIOException("interrupted");
   }
 }

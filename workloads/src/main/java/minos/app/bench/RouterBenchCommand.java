@@ -2,7 +2,6 @@ package minos.app.bench;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import minos.cli.BadArguments;
 import minos.cli.Console;
@@ -33,7 +32,7 @@ final class RouterBenchCommand implements Callable<Integer> {
   private static final double NANOS_PER_SECOND = 1e9;
   private static final double NANOS_PER_MICRO = 1e3;
 
-  private final Console console;
+  private final BenchOutput out;
 
   @Option(
       names = "--time",
@@ -45,7 +44,7 @@ final class RouterBenchCommand implements Callable<Integer> {
   private Duration time = Duration.ZERO;
 
   RouterBenchCommand(Console console) {
-    this.console = console;
+    this.out = new BenchOutput(console);
   }
 
   @Override
@@ -63,9 +62,9 @@ final class RouterBenchCommand implements Callable<Integer> {
       boolean[] answered = {false};
       ring.sendAndReturn(() -> answered[0] = true);
       clock.runUntil(() -> answered[0]);
-      say(
-          "%d programs answer %s after they were started"
-              .formatted(PROGRAMS, Durations.readable(clock.nanos())));
+      out.say(
+          "router: %d programs answer %s after they were started",
+          PROGRAMS, Durations.readable(clock.nanos()));
       ring.start(MESSAGES);
       clock.await(time, () -> false);
       measure(ring, clock);
@@ -76,24 +75,14 @@ final class RouterBenchCommand implements Callable<Integer> {
   private void measure(EchoRingProtocol ring, RealTime clock) {
     long messages = ring.post().betweenNodes();
     long begun = clock.nanos();
-    Duration busy = busy();
+    long cpuBefore = BenchCluster.cpuNanos(ProcessHandle.current());
     clock.await(time, () -> false);
     long nanos = clock.nanos() - begun;
+    long cpuNanos = BenchCluster.cpuNanos(ProcessHandle.current()) - cpuBefore;
     long carried = ring.post().betweenNodes() - messages;
-    say(
-        String.format(
-            Locale.ROOT,
-            "%,.0f messages per second between programs, each logged; %.1f us of processor time per"
-                + " message in Minos",
-            carried * NANOS_PER_SECOND / nanos,
-            busy().minus(busy).toNanos() / NANOS_PER_MICRO / Math.max(1, carried)));
-  }
-
-  private static Duration busy() {
-    return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
-  }
-
-  private void say(String line) {
-    console.say("router: " + line);
+    out.say(
+        "router: %,.0f messages per second between programs, each logged; %.1f us of processor time"
+            + " per message in Minos",
+        carried * NANOS_PER_SECOND / nanos, cpuNanos / NANOS_PER_MICRO / Math.max(1, carried));
   }
 }

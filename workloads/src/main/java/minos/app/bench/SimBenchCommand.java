@@ -9,10 +9,13 @@ import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import minos.check.Validity;
 import minos.cli.BadArguments;
@@ -24,6 +27,7 @@ import minos.cli.options.RunOptionsMixin;
 import minos.cli.run.RepeatedRuns;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
+import minos.cluster.Traced;
 import minos.cluster.World;
 import minos.execution.RunListener;
 import minos.execution.RunRequest;
@@ -187,13 +191,24 @@ final class SimBenchCommand implements Callable<Integer> {
   /** Runs a seed once to count protocol steps, and once to measure the time. */
   private Repeated repeated(Test test, Workload workload, SystemUnderTest system) {
     try {
-      ReceivedMessageCounter handled = new ReceivedMessageCounter(test.nodeNames());
-      String counted = digest(SimulatedRun.of(test, workload, system, handled));
+      // The messages that nodes receive are a lower bound of their protocol steps.
+      List<String> nodes = test.nodeNames();
+      BitSet toNodes = new BitSet();
+      LongAdder steps = new LongAdder();
+      Consumer<Traced> counter =
+          event -> {
+            if (event instanceof Traced.Sent sent) {
+              toNodes.set((int) sent.message(), nodes.contains(sent.to()));
+            } else if (event instanceof Traced.Received it && toNodes.get((int) it.message())) {
+              steps.increment();
+            }
+          };
+      String counted = digest(SimulatedRun.of(test, workload, system, counter));
       long begun = clock.nanos();
       SimulatedRun run = SimulatedRun.of(test, workload, system);
       long nanos = clock.nanos() - begun;
       Optional<String> digest = Optional.of(digest(run)).filter(counted::equals);
-      return new Repeated(digest, handled.count(), nanos);
+      return new Repeated(digest, steps.sum(), nanos);
     } catch (ClusterFailed e) {
       throw new IllegalStateException(e);
     }

@@ -1,11 +1,12 @@
 package minos.app.bench;
 
-import java.io.IOException;
-import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
+import static minos.time.RealTime.systemNanos;
+
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
+import minos.time.Attempt;
+import minos.time.Polling;
 
 /** Observes on its own thread whether any server is taking a snapshot. */
 final class SnapshotWatch implements AutoCloseable {
@@ -18,23 +19,18 @@ final class SnapshotWatch implements AutoCloseable {
     UNKNOWN
   }
 
-  private static final long STEP_MILLIS = 50;
+  private static final Duration STEP = Duration.ofMillis(50);
   private static final long UNKNOWN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final RaftServers servers;
-  private final LongSupplier clock;
 
   private volatile Moment now = Moment.UNKNOWN;
   private final AtomicLong quietNanos = new AtomicLong();
   private final AtomicLong busyNanos = new AtomicLong();
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private volatile boolean closed;
 
-  SnapshotWatch(RaftServers servers, LongSupplier clock) {
+  SnapshotWatch(RaftServers servers) {
     this.servers = servers;
-    this.clock = clock;
-  }
-
-  void start() {
     Thread.ofPlatform().daemon().name("snapshot-watch").start(this::watch);
   }
 
@@ -42,53 +38,34 @@ final class SnapshotWatch implements AutoCloseable {
     return now;
   }
 
-  /** The total time without a snapshot. */
-  long quietNanos() {
-    return quietNanos.get();
-  }
-
-  /** The total time with a snapshot in progress. */
-  long busyNanos() {
-    return busyNanos.get();
+  /** Whether it has seen so much time with a snapshot in progress, and also without one. */
+  boolean hasSeenBothFor(Duration time) {
+    return Math.min(quietNanos.get(), busyNanos.get()) >= time.toNanos();
   }
 
   private void watch() {
-    long lastBusy = clock.getAsLong() - UNKNOWN_NANOS;
-    long before = clock.getAsLong();
-    try {
-      while (!closed.await(STEP_MILLIS, TimeUnit.MILLISECONDS)) {
-        Optional<Boolean> busy = ask();
-        long time = clock.getAsLong();
-        if (busy.isEmpty()) {
-          now = Moment.UNKNOWN;
-        } else if (busy.get()) {
-          lastBusy = time;
-          busyNanos.addAndGet(time - before);
-          now = Moment.SNAPSHOT;
-        } else if (time - lastBusy < UNKNOWN_NANOS) {
-          now = Moment.UNKNOWN;
-        } else {
-          quietNanos.addAndGet(time - before);
-          now = Moment.QUIET;
-        }
-        before = time;
+    long before = systemNanos();
+    long lastBusy = before - UNKNOWN_NANOS;
+    while (!closed) {
+      Polling.pause(STEP);
+      Attempt<Boolean> answer = Attempt.at(servers::isTakingSnapshot);
+      long time = systemNanos();
+      if (answer instanceof Attempt.Succeeded<Boolean>(Boolean isBusy) && isBusy) {
+        lastBusy = time;
+        busyNanos.addAndGet(time - before);
+        now = Moment.SNAPSHOT;
+      } else if (answer instanceof Attempt.Failed || time - lastBusy < UNKNOWN_NANOS) {
+        now = Moment.UNKNOWN;
+      } else {
+        quietNanos.addAndGet(time - before);
+        now = Moment.QUIET;
       }
-    } catch (InterruptedException e) {
-      now = Moment.UNKNOWN;
-    }
-  }
-
-  /** Whether a server is taking a snapshot; empty if one does not answer. */
-  private Optional<Boolean> ask() {
-    try {
-      return Optional.of(servers.isTakingSnapshot());
-    } catch (IOException e) {
-      return Optional.empty();
+      before = time;
     }
   }
 
   @Override
   public void close() {
-    closed.countDown();
+    closed = true;
   }
 }

@@ -7,14 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Consumer;
 
 /**
  * Runs the same loads on all systems, one after another, and prints the medians of several rounds.
  *
  * @param systems the reference store first
  */
-record SystemComparisonBenchmark(List<BenchCluster> systems, Consumer<String> say) {
+record SystemComparisonBenchmark(List<BenchCluster> systems, BenchOutput out) {
   private static final int WARM_UP_OUTSTANDING = 64;
 
   /** Runs puts and reads before the first measurement, so that the JVMs compile their code. */
@@ -27,11 +26,10 @@ record SystemComparisonBenchmark(List<BenchCluster> systems, Consumer<String> sa
     }
   }
 
-  void run(List<Integer> outstanding, Duration warmUp, Duration time, int rounds)
-      throws IOException {
+  void run(List<Integer> outstanding, Duration time, int rounds) throws IOException {
     for (BenchLoad.Kind kind : BenchLoad.Kind.values()) {
       for (int level : outstanding) {
-        report(new BenchLoad(kind, level, warmUp, time), rounds);
+        report(new BenchLoad(kind, level, time, time), rounds);
       }
     }
   }
@@ -45,25 +43,19 @@ record SystemComparisonBenchmark(List<BenchCluster> systems, Consumer<String> sa
     }
     List<BenchResult> medians = figures.values().stream().map(BenchResult::median).toList();
     for (int i = 0; i < systems.size(); i++) {
-      say.accept(
-          String.format(
-              Locale.ROOT,
-              "%s %4d outstanding  %-6s %s",
-              load.kind().name().toLowerCase(Locale.ROOT),
-              load.outstanding(),
-              systems.get(i).name(),
-              medians.get(i)));
+      out.say(
+          "%s %4d outstanding  %-6s %s",
+          load.kind().name().toLowerCase(Locale.ROOT),
+          load.outstanding(),
+          systems.get(i).name,
+          medians.get(i));
     }
     if (medians.size() > 1) {
       BenchResult ours = medians.getFirst();
       BenchResult theirs = medians.get(1);
-      say.accept(
-          String.format(
-              Locale.ROOT,
-              "%29s %.2f times the throughput at %.2f times the p99 latency",
-              "",
-              ours.opsPerSecond() / theirs.opsPerSecond(),
-              ours.p99() / theirs.p99()));
+      out.say(
+          "%29s %.2f times the throughput at %.2f times the p99 latency",
+          "", ours.opsPerSecond() / theirs.opsPerSecond(), ours.p99() / theirs.p99());
     }
   }
 }

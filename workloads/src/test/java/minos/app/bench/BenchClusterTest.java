@@ -10,16 +10,16 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("Processes under measurement")
 @DisplayNameGeneration(ReplaceUnderscores.class)
-class BenchProcessesTest {
+class BenchClusterTest {
   @Test
   void have_held_as_much_memory_as_linux_says() {
     List<String> status = List.of("Name:\tjava", "VmPeak:\t 9 kB", "VmHWM:\t  191234 kB", "x");
 
-    assertEquals(191_234L * 1024, BenchProcesses.peakBytes(status));
+    assertEquals(191_234L * 1024, BenchCluster.peakBytes(status));
   }
 
   @Test
   void have_held_an_unknown_amount_where_the_system_does_not_say() {
-    assertEquals(0, BenchProcesses.peakBytes(List.of("Name:\tjava")));
+    assertEquals(0, BenchCluster.peakBytes(List.of("Name:\tjava")));
   }
 }

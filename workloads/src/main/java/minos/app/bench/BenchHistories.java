@@ -1,0 +1,61 @@
+package minos.app.bench;
+
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import minos.check.hard.HistoryShape;
+import minos.check.hard.HistoryShape.Kind;
+import minos.history.Columns;
+import minos.history.convert.HistoryConverter;
+import minos.history.convert.NotRepresentableException;
+import minos.history.format.HistoryFormat;
+import minos.history.format.MalformedHistoryException;
+import minos.history.read.HistoryReader;
+
+/** Names, writes and reads the histories of benchmarks. */
+final class BenchHistories {
+  private static final int OPERATIONS_A_KEY = 300;
+
+  private BenchHistories() {}
+
+  /** A history on as many objects as give each a few hundred operations. */
+  static HistoryShape onManyKeys(Kind kind, int operations, int clients) {
+    return HistoryShape.of(kind, operations, clients)
+        .keys(Math.max(1, operations / OPERATIONS_A_KEY));
+  }
+
+  static String words(String constant) {
+    return constant.toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+
+  static String name(HistoryShape shape) {
+    return "%s%s, %,d ops, %d clients%s%s%s"
+        .formatted(
+            words(shape.kind().name()),
+            shape.keys() > 1 ? " x" + shape.keys() : "",
+            shape.operations(),
+            shape.processes(),
+            shape.values() > 0 ? ", " + shape.values() + " values" : "",
+            shape.crashRate() > 0 ? ", " + shape.crashRate() * 100 + " % crashed" : "",
+            shape.isFalsified() ? ", invalid" : "");
+  }
+
+  static void write(Columns history, HistoryFormat format, Path file) throws IOException {
+    try (Writer out = Files.newBufferedWriter(file)) {
+      var unused = HistoryConverter.write(history, format, out);
+    } catch (NotRepresentableException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Reads a file that a benchmark has written. */
+  static Columns read(Path file) throws IOException {
+    try {
+      return HistoryReader.load(file).columns();
+    } catch (MalformedHistoryException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}
