@@ -5,9 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import minos.kv.Command;
 import minos.kv.Reply;
-import minos.kv.StateQuery;
 import minos.raft.Assertion;
 import minos.raft.NodeId;
 import minos.raft.RaftRules;
@@ -30,32 +28,11 @@ public final class ClientCore {
   /** An input of the client. */
   public sealed interface Event {
     /**
-     * The user requests a change.
+     * The user makes a call.
      *
-     * @param call the user's number for the call; exactly one {@link Effect.Finish} returns it
+     * @param number the user's number for the call; exactly one {@link Effect.Finish} returns it
      */
-    record Change(long call, Command.Change change) implements Event {}
-
-    /**
-     * The user requests a read.
-     *
-     * @param call the user's number for the call; exactly one {@link Effect.Finish} returns it
-     * @param anywhere whether any server may answer, after it has asked the leader for a read
-     *     index: just as fresh, with less work for the leader
-     */
-    record Ask(long call, StateQuery query, boolean anywhere) implements Event {
-      /** Creates a read that only the leader may answer. */
-      public Ask(long call, StateQuery query) {
-        this(call, query, false);
-      }
-    }
-
-    /**
-     * An operator sends a request to the cluster.
-     *
-     * @param call the user's number for the call; exactly one {@link Effect.Finish} returns it
-     */
-    record Administer(long call, ClusterAdminRequest wish) implements Event {}
+    record Call(long number, ClientCall call) implements Event {}
 
     /** From now on, reads that any server may answer go to this server first. */
     record ReadFrom(NodeId server) implements Event {}
@@ -144,12 +121,7 @@ public final class ClientCore {
   public void step(Event event, Consumer<? super Effect> consumer) {
     effects = consumer;
     switch (event) {
-      case Event.Change(long call, Command.Change change) ->
-          begin(call, new ClientCall.Change(change));
-      case Event.Ask(long call, StateQuery query, boolean anywhere) ->
-          begin(call, new ClientCall.Ask(query, anywhere));
-      case Event.Administer(long call, ClusterAdminRequest wish) ->
-          begin(call, new ClientCall.Administer(wish));
+      case Event.Call(long number, ClientCall call) -> begin(number, call);
       case Event.ReadFrom(NodeId server) -> routing.readFrom(server);
       case Event.Received(NodeId from, ClientResponse response) ->
           attempts
@@ -165,7 +137,7 @@ public final class ClientCore {
     sendWaiting();
   }
 
-  private void begin(long call, ClientCall wish) {
+  private void begin(long call, ClientCall request) {
     if (calls.containsKey(call)) {
       throw new IllegalStateException("call " + call + " is already in progress");
     }
@@ -175,7 +147,7 @@ public final class ClientCore {
     if (calls.isEmpty()) {
       routing.begin(nowNanos);
     }
-    PendingCall pending = new PendingCall(call, wish, nowNanos + limitNanos);
+    PendingCall pending = new PendingCall(call, request, nowNanos + limitNanos);
     calls.put(call, pending);
     attempts.add(pending);
   }
@@ -226,18 +198,18 @@ public final class ClientCore {
       case ClientResponse.Declined(long id, String why) ->
           finish(pending, rejectedUnless(pending.isUnknown(), why));
       case ClientResponse.Rejected(long id, Optional<NodeId> leader) -> {
-        pending.meets("no leader accepted the request");
+        pending.failedBecause("no leader accepted the request");
         attempts.again(answered);
         routing.turnFrom(from, pending, leader, nowNanos);
       }
       case ClientResponse.NoSpace(long id) -> {
-        pending.meets("the leader's disk is full");
+        pending.failedBecause("the leader's disk is full");
         attempts.again(answered);
         routing.turnFrom(from, pending, Optional.empty(), nowNanos);
       }
       case ClientResponse.Indeterminate(long id, Optional<NodeId> leader) -> {
-        pending.leaveInDoubt();
-        pending.meets("the leader lost its leadership");
+        pending.markInDoubt();
+        pending.failedBecause("the leader lost its leadership");
         attempts.again(answered);
         routing.turnFrom(from, pending, leader, nowNanos);
         endIfNotToBeRepeated(pending);
@@ -248,7 +220,7 @@ public final class ClientCore {
   private void onReply(UnfinishedCalls.Idle answered, Reply reply) {
     PendingCall pending = answered.pending();
     if (reply instanceof Reply.SessionOpened(long id)
-        && pending.wish() instanceof ClientCall.Open) {
+        && pending.kind() instanceof ClientCall.Open) {
       attempts.forgetLate(pending);
       session = Optional.of(new SessionSequence(id));
       opening = Optional.empty();
@@ -262,10 +234,10 @@ public final class ClientCore {
   /** The session has expired: this attempt had no effect, but an earlier one may have had. */
   private void onNoSession(UnfinishedCalls.Idle answered) {
     PendingCall pending = answered.pending();
-    pending.meets("the client's session has expired");
+    pending.failedBecause("the client's session has expired");
     session = session.filter(current -> !pending.isIn(current));
     if (pending.isInDoubt()) {
-      finish(pending, new CallOutcome.Indeterminate(pending.trouble()));
+      finish(pending, new CallOutcome.Indeterminate(pending.lastFailure()));
     } else {
       pending.leaveSession();
       attempts.again(answered);
@@ -276,9 +248,9 @@ public final class ClientCore {
   private void onLost(NodeId server, boolean mayHaveArrived, String why) {
     List<PendingCall> back = attempts.takeBack(server);
     for (PendingCall pending : back) {
-      pending.meets(server + ": " + why);
+      pending.failedBecause(server + ": " + why);
       if (mayHaveArrived) {
-        pending.leaveInDoubt();
+        pending.markInDoubt();
       }
       routing.turnFrom(server, pending, Optional.empty(), nowNanos);
     }
@@ -288,7 +260,7 @@ public final class ClientCore {
   private void endIfNotToBeRepeated(PendingCall pending) {
     if (pending.mustNotBeRepeated()) {
       attempts.drop(pending);
-      finish(pending, new CallOutcome.Indeterminate(pending.trouble()));
+      finish(pending, new CallOutcome.Indeterminate(pending.lastFailure()));
     }
   }
 
@@ -298,7 +270,7 @@ public final class ClientCore {
     while (!calls.isEmpty() && calls.firstEntry().getValue().deadline() <= nowNanos) {
       PendingCall overdue = calls.firstEntry().getValue();
       if (attempts.drop(overdue)) {
-        overdue.leaveInDoubt();
+        overdue.markInDoubt();
       }
       finish(overdue, outcomeAtTheLimit(overdue));
     }
@@ -309,15 +281,15 @@ public final class ClientCore {
 
   private void onLate(UnfinishedCalls.Late late) {
     PendingCall pending = late.pending();
-    pending.leaveInDoubt();
-    pending.meets(late.server() + " did not answer");
+    pending.markInDoubt();
+    pending.failedBecause(late.server() + " did not answer");
     routing.passOver(late.server(), pending);
     endIfNotToBeRepeated(pending);
   }
 
   private CallOutcome outcomeAtTheLimit(PendingCall overdue) {
-    String why = overdue.trouble() + "; gave up after " + limitNanos / 1_000_000 + " ms";
-    boolean isAsk = overdue.wish() instanceof ClientCall.Ask;
+    String why = overdue.lastFailure() + "; gave up after " + limitNanos / 1_000_000 + " ms";
+    boolean isAsk = overdue.kind() instanceof ClientCall.Ask;
     return rejectedUnless(!isAsk && rules.isUnknownAtTheLimit(overdue.isUnknown()), why);
   }
 

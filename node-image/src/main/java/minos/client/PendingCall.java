@@ -10,20 +10,20 @@ import minos.raft.Assertion;
  */
 final class PendingCall {
   private final long call;
-  private final ClientCall wish;
+  private final ClientCall kind;
   private final long deadline;
   private Optional<SessionSequence> session = Optional.empty();
   private long sequence;
   private boolean inDoubt;
-  private String trouble = "no answer";
+  private String lastFailure = "no answer";
 
   /**
    * @param call the user's number for it
    * @param deadline when it must end, on the client's clock
    */
-  PendingCall(long call, ClientCall wish, long deadline) {
+  PendingCall(long call, ClientCall kind, long deadline) {
     this.call = call;
-    this.wish = wish;
+    this.kind = kind;
     this.deadline = deadline;
   }
 
@@ -31,8 +31,8 @@ final class PendingCall {
     return call;
   }
 
-  ClientCall wish() {
-    return wish;
+  ClientCall kind() {
+    return kind;
   }
 
   long deadline() {
@@ -41,11 +41,11 @@ final class PendingCall {
 
   /** Whether any server may answer it. */
   boolean isForAnyServer() {
-    return wish instanceof ClientCall.Ask ask && ask.anywhere();
+    return kind instanceof ClientCall.Ask ask && ask.anywhere();
   }
 
   boolean needsSession() {
-    return wish instanceof ClientCall.Change && session.isEmpty();
+    return kind instanceof ClientCall.Change && session.isEmpty();
   }
 
   /** Assigns a session and a sequence number, which all attempts use. */
@@ -75,9 +75,10 @@ final class PendingCall {
   }
 
   ClientRequest request(long id) {
-    return switch (wish) {
+    return switch (kind) {
       case ClientCall.Ask ask -> new ClientRequest.Read(id, ask.query(), ask.anywhere());
-      case ClientCall.Administer administer -> new ClientRequest.Administer(id, administer.wish());
+      case ClientCall.Administer administer ->
+          new ClientRequest.Administer(id, administer.request());
       case ClientCall.Open() -> new ClientRequest.Propose(id, new Command.OpenSession());
       case ClientCall.Change change -> {
         SessionSequence opened = session.orElseThrow();
@@ -89,7 +90,7 @@ final class PendingCall {
   }
 
   /** Records that an attempt was sent whose result will never be known. */
-  void leaveInDoubt() {
+  void markInDoubt() {
     inDoubt = true;
   }
 
@@ -100,28 +101,28 @@ final class PendingCall {
 
   /** Whether the outcome is unknown to the user, because an attempt may have been executed. */
   boolean isUnknown() {
-    return switch (wish) {
+    return switch (kind) {
       case ClientCall.Ask ask -> false;
       case ClientCall.Open open -> false;
       case ClientCall.Change change -> inDoubt;
-      case ClientCall.Administer(ClusterAdminRequest wish) ->
-          inDoubt && !(wish instanceof ClusterAdminRequest.Members);
+      case ClientCall.Administer(ClusterAdminRequest request) ->
+          inDoubt && !(request instanceof ClusterAdminRequest.Members);
     };
   }
 
   /** Whether a retry could take effect again, as for a leadership transfer without a target. */
   boolean mustNotBeRepeated() {
     return isUnknown()
-        && wish instanceof ClientCall.Administer(ClusterAdminRequest.Transfer transfer)
+        && kind instanceof ClientCall.Administer(ClusterAdminRequest.Transfer transfer)
         && transfer.target().isEmpty();
   }
 
-  void meets(String why) {
-    trouble = why;
+  void failedBecause(String why) {
+    lastFailure = why;
   }
 
   /** Why the call has no result yet, in a few words. */
-  String trouble() {
-    return trouble;
+  String lastFailure() {
+    return lastFailure;
   }
 }

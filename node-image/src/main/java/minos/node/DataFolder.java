@@ -64,8 +64,8 @@ record DataFolder(
     return new MeasuredDisk(
         under.apply(disk),
         System::nanoTime,
-        recorder.meters().appends::record,
-        recorder.meters().fsyncs::record);
+        recorder.counters().appends::record,
+        recorder.counters().fsyncs::record);
   }
 
   private ServerStorage memory(Disk disk, RaftRules rules) throws IOException {

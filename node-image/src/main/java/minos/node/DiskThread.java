@@ -20,17 +20,8 @@ import minos.raft.EntryId;
  */
 final class DiskThread {
   /** A step of the disk thread, which carries out all steps in order. */
-  private sealed interface Step {
-    record Write(Effect.Write write) implements Step {}
-
-    record Compact(EntryId upTo) implements Step {}
-
-    record Reset(EntryId at) implements Step {}
-
-    /** A request to check the disk space again. */
-    record Look() implements Step {}
-
-    record Stop() implements Step {}
+  private interface Step {
+    void run() throws IOException;
   }
 
   private final DurableLog log;
@@ -47,6 +38,8 @@ final class DiskThread {
 
   private volatile DiskSpace space = DiskSpace.ENOUGH;
   private long last;
+  private boolean stopped;
+  private final List<Effect.Write> batch = new ArrayList<>();
 
   private final AtomicLong backlog = new AtomicLong();
 
@@ -59,7 +52,7 @@ final class DiskThread {
     this.persisted = persisted;
     this.failed = failed;
     this.preallocator =
-        new SegmentPreallocator(name + "-spare", log, () -> waiting.add(new Step.Look()), failed);
+        new SegmentPreallocator(name + "-spare", log, () -> waiting.add(this::checkSpace), failed);
     this.thread = Thread.ofPlatform().name(name).daemon().unstarted(this::run);
   }
 
@@ -70,17 +63,23 @@ final class DiskThread {
 
   void write(Effect.Write write) {
     backlog.addAndGet(bytes(write));
-    waiting.add(new Step.Write(write));
+    waiting.add(() -> batch.add(write));
   }
 
   /** Removes the log up to this entry, after all earlier writes. */
   void compact(EntryId upTo) {
-    waiting.add(new Step.Compact(upTo));
+    waiting.add(() -> {
+      commit();
+      log.compact(upTo);
+    });
   }
 
   /** Removes the whole log, after all earlier writes; it continues after this entry. */
   void resetLog(EntryId at) {
-    waiting.add(new Step.Reset(at));
+    waiting.add(() -> {
+      commit();
+      log.reset(at);
+    });
   }
 
   /** The number of bytes that are not durable yet. */
@@ -109,22 +108,21 @@ final class DiskThread {
   /** Makes the waiting writes durable, and then closes the log. */
   void close() throws InterruptedException {
     preallocator.close();
-    waiting.add(new Step.Stop());
+    waiting.add(() -> stopped = true);
     thread.join();
   }
 
   private void run() {
     try (log) {
       List<Step> steps = new ArrayList<>();
-      List<Effect.Write> batch = new ArrayList<>();
-      boolean stopped = false;
+
       while (!stopped) {
         steps.add(waiting.take());
         waiting.drainTo(steps);
         for (Step step : steps) {
-          stopped |= carryOut(step, batch);
+          step.run();
         }
-        commit(batch);
+        commit();
         steps.clear();
         checkSpace();
       }
@@ -133,27 +131,7 @@ final class DiskThread {
     }
   }
 
-  /** Carries out a step, or adds its write to the batch; returns whether this was the last step. */
-  private boolean carryOut(Step step, List<Effect.Write> batch) throws IOException {
-    switch (step) {
-      case Step.Write(Effect.Write write) -> batch.add(write);
-      case Step.Compact(EntryId upTo) -> {
-        commit(batch);
-        log.compact(upTo);
-      }
-      case Step.Reset(EntryId at) -> {
-        commit(batch);
-        log.reset(at);
-      }
-      case Step.Look() -> {}
-      case Step.Stop() -> {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private void commit(List<Effect.Write> batch) throws IOException {
+  private void commit() throws IOException {
     if (batch.isEmpty()) {
       return;
     }

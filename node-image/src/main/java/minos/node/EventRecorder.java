@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import minos.kv.Reply;
@@ -12,7 +13,6 @@ import minos.node.admin.ServerCounters;
 import minos.node.events.EventFile;
 import minos.node.events.NodeEvent;
 import minos.node.events.NodeEvent.Kind;
-import minos.node.events.NodeEventEmitter;
 import minos.node.replica.ReplicaListener;
 import minos.raft.DiskSpace;
 import minos.raft.Effect;
@@ -20,17 +20,31 @@ import minos.raft.Entry;
 import minos.raft.EntryId;
 import minos.raft.Membership;
 import minos.raft.NodeId;
+import minos.raft.Role;
+import minos.raft.TermAndVote;
 
 /**
  * Records a server's events: as metrics, in the event log, and partly as log lines for operators.
  * Used for real and simulated servers, by any thread.
+ *
+ * <p>Commits are frequent, so at most one per second is recorded, and the last one before any other
+ * event.
  */
 public final class EventRecorder implements ReplicaListener, AutoCloseable {
-  private final ServerCounters meters = new ServerCounters();
+  private static final long COMMIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private final NodeId self;
+  private final ServerCounters counters = new ServerCounters();
   private final LongSupplier clock;
   private final Consumer<String> log;
-  private final Optional<EventFile> file;
-  private final NodeEventEmitter emitter;
+  private final Consumer<NodeEvent> out;
+  private Optional<EventFile> file = Optional.empty();
+  private Role role = Role.FOLLOWER;
+  private Optional<NodeId> leader = Optional.empty();
+  private long term;
+  private EntryId applied = EntryId.NONE;
+  private EntryId lastRecorded = EntryId.NONE;
+  private long lastRecordedNanos = Long.MIN_VALUE;
 
   /**
    * @param clock monotonic, in nanoseconds
@@ -39,19 +53,10 @@ public final class EventRecorder implements ReplicaListener, AutoCloseable {
    */
   public EventRecorder(
       NodeId self, LongSupplier clock, Consumer<NodeEvent> events, Consumer<String> log) {
-    this(self, clock, events, log, Optional.empty());
-  }
-
-  private EventRecorder(
-      NodeId self,
-      LongSupplier clock,
-      Consumer<NodeEvent> events,
-      Consumer<String> log,
-      Optional<EventFile> file) {
+    this.self = self;
     this.clock = clock;
     this.log = log;
-    this.file = file;
-    this.emitter = new NodeEventEmitter(self, meters.andThen(events));
+    this.out = counters.andThen(events);
   }
 
   /**
@@ -67,28 +72,63 @@ public final class EventRecorder implements ReplicaListener, AutoCloseable {
     }
     try {
       EventFile file = EventFile.open(events.get(), self, log);
-      return new EventRecorder(self, System::nanoTime, file, log, Optional.of(file));
+      EventRecorder recorder = new EventRecorder(self, System::nanoTime, file, log);
+      recorder.file = Optional.of(file);
+      return recorder;
     } catch (IOException e) {
       throw new IOException("--events " + events.get() + ": cannot be written: " + e, e);
     }
   }
 
-  ServerCounters meters() {
-    return meters;
+  ServerCounters counters() {
+    return counters;
   }
 
   /** Records that the server has started. */
   public void started() {
-    tell(Kind.STARTED, Map.of("version", NodeMain.version()));
+    record(Kind.STARTED, Map.of("version", NodeMain.version()));
   }
 
-  synchronized void tell(Kind kind, Map<String, Object> details) {
-    emitter.tell(kind, details);
+  /** Records an event with the current term and the index of the last applied entry. */
+  synchronized void record(Kind kind, Map<String, Object> details) {
+    record(kind, applied, details);
+  }
+
+  private void record(Kind kind, EntryId entry, Map<String, Object> details) {
+    recordCommit();
+    out.accept(new NodeEvent(kind, term, entry.index(), details));
+  }
+
+  private void recordCommit() {
+    if (!applied.equals(lastRecorded)) {
+      lastRecorded = applied;
+      out.accept(
+          new NodeEvent(
+              Kind.COMMITTED, term, applied.index(), Map.of("entryTerm", applied.term())));
+    }
   }
 
   /** Records a change of the server's role, term or known leader. */
   public synchronized void changed(Effect.Transition change) {
-    emitter.changed(change);
+    recordCommit();
+    if (role == Role.LEADER && change.role() != Role.LEADER) {
+      record(Kind.STEPPED_DOWN, Map.of());
+    } else if (leader.isPresent() && change.leader().isEmpty()) {
+      record(Kind.LEADER_LOST, Map.of("leader", leader.get()));
+    }
+    boolean sameLeader = leader.equals(change.leader()) && term == change.term();
+    role = change.role();
+    leader = change.leader();
+    term = change.term();
+    switch (role) {
+      case CANDIDATE -> record(Kind.ELECTION_STARTED, Map.of());
+      case LEADER -> record(Kind.ELECTION_WON, Map.of());
+      case FOLLOWER -> {
+        if (leader.isPresent() && !sameLeader) {
+          record(Kind.LEADER_KNOWN, Map.of("leader", leader.get()));
+        }
+      }
+    }
     log.accept(
         "term %s: %s%s"
             .formatted(
@@ -99,53 +139,62 @@ public final class EventRecorder implements ReplicaListener, AutoCloseable {
 
   /** Records the vote for another server and the conflict of logs that this write has, if any. */
   public synchronized void persisting(Effect.Write write) {
-    write.ballot().ifPresent(emitter::remembered);
-    write.truncateFrom().ifPresent(emitter::logTruncated);
+    Optional<NodeId> vote = write.ballot().flatMap(TermAndVote::votedFor);
+    // A vote for itself belongs to an election, which is recorded already.
+    if (vote.isPresent() && !vote.get().equals(self)) {
+      term = Math.max(term, write.ballot().orElseThrow().term());
+      record(Kind.VOTED, Map.of("for", vote.get()));
+    }
+    write.truncateFrom().ifPresent(from -> record(Kind.LOG_TRUNCATED, Map.of("from", from)));
   }
 
   /** Records that the server uses another membership from now on. */
   public synchronized void reconfigured(Membership membership) {
-    emitter.membershipChanged(membership);
+    record(Kind.MEMBERSHIP_CHANGED, Map.of("membership", membership));
     log.accept("members: " + membership);
   }
 
   @Override
   public synchronized void applied(Entry entry, Optional<Reply> reply) {
-    emitter.applied(entry, clock.getAsLong());
+    applied = entry.id();
+    term = Math.max(term, entry.term());
+    long now = clock.getAsLong();
+    if (lastRecordedNanos == Long.MIN_VALUE || now - lastRecordedNanos >= COMMIT_NANOS) {
+      lastRecordedNanos = now;
+      recordCommit();
+    }
     if (reply.isPresent() && reply.get() instanceof Reply.SessionOpened(long session)) {
-      emitter.sessionOpened(session);
+      record(Kind.SESSION_OPENED, Map.of("session", session));
     }
   }
 
   @Override
   public synchronized void sessionExpired(long session) {
-    emitter.sessionExpired(session);
+    record(Kind.SESSION_EXPIRED, Map.of("session", session));
   }
 
   @Override
   public synchronized void snapshotTaken(EntryId last) {
-    emitter.snapshotTaken(last);
+    record(Kind.SNAPSHOT_TAKEN, last, Map.of());
   }
 
   @Override
   public synchronized void snapshotGivenUp(EntryId last, String why) {
-    emitter.snapshotGivenUp(last, why);
+    record(Kind.SNAPSHOT_GIVEN_UP, last, Map.of("why", why));
     log.accept("snapshot up to " + last.index() + " could not be written (" + why + ")");
   }
 
   @Override
   public synchronized void snapshotInstalled(EntryId last) {
-    emitter.snapshotInstalled(last);
+    applied = last;
+    lastRecorded = last;
+    record(Kind.SNAPSHOT_INSTALLED, Map.of());
   }
 
   @Override
   public synchronized void spaceChanged(DiskSpace now) {
-    emitter.tell(
-        switch (now) {
-          case ENOUGH -> Kind.DISK_FREE;
-          case LOW, NONE -> Kind.DISK_FULL;
-        },
-        Map.of("room", now.name().toLowerCase(Locale.ROOT)));
+    Kind kind = now == DiskSpace.ENOUGH ? Kind.DISK_FREE : Kind.DISK_FULL;
+    record(kind, Map.of("room", now.name().toLowerCase(Locale.ROOT)));
   }
 
   @Override

@@ -23,7 +23,7 @@ record InboundDispatcher(
     PeerLinks peers,
     ReplicaLoop loop,
     ServerAdminRequestHandler administration,
-    ServerCounters meters,
+    ServerCounters counters,
     BooleanSupplier shuttingDown)
     implements InboundHandler {
   @Override
@@ -47,7 +47,7 @@ record InboundDispatcher(
     long start = System.nanoTime();
     Consumer<ClientResponse> counted =
         response -> {
-          meters.answered(request, response, System.nanoTime() - start);
+          counters.answered(request, response, System.nanoTime() - start);
           answer.accept(response);
         };
     Optional<String> objection = PeerLinks.invalidAddressIn(request);

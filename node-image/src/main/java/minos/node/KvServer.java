@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import minos.disk.Disk;
@@ -18,11 +19,12 @@ import minos.node.events.NodeEvent.Kind;
 import minos.node.net.ConnectionAcceptor;
 import minos.node.net.FlushBatcher;
 import minos.node.net.HostPort;
-import minos.node.net.NetworkIsolationSwitch;
 import minos.node.net.NetworkResources;
 import minos.node.net.PeerLinks;
 import minos.node.net.Reactor;
+import minos.node.replica.QueuedSnapshotOperations;
 import minos.node.replica.Replica;
+import minos.node.replica.SnapshotOperations;
 import minos.raft.RaftConfig;
 import minos.raft.RaftCore;
 import minos.raft.RaftRules;
@@ -113,11 +115,7 @@ public final class KvServer implements AutoCloseable {
         opened.add(new Reactor(options.id().name(), this::settle, why -> fail(why, fatal)));
     NetworkResources network =
         new NetworkResources(
-            new NetworkIsolationSwitch(),
-            credentials,
-            new TrafficCounters(),
-            reactor,
-            new FlushBatcher());
+            new AtomicBoolean(), credentials, new TrafficCounters(), reactor, new FlushBatcher());
     this.peers =
         new PeerLinks(
             new Frame.Caller(options.id(), stored.incarnation(), options.address().toString()),
@@ -140,18 +138,18 @@ public final class KvServer implements AutoCloseable {
             new InboundDispatcher(
                 peers,
                 loop,
-                new ServerAdminRequestHandler(peers, loop, network.isolation()),
-                recorder.meters(),
+                new ServerAdminRequestHandler(peers, loop, network.detached()),
+                recorder.counters(),
                 () -> shuttingDown),
             network,
             log);
     ServerMetrics metrics =
-        new ServerMetrics(recorder.meters(), network.traffic(), loop, peers, listener);
+        new ServerMetrics(recorder.counters(), network.traffic(), loop, peers, listener);
     this.report = new StatusReport(options, loop, peers, metrics);
   }
 
   private void fail(Throwable why, Consumer<Throwable> fatal) {
-    recorder.tell(Kind.FATAL, Map.of("why", why.toString()));
+    recorder.record(Kind.FATAL, Map.of("why", why.toString()));
     recorder.close();
     fatal.accept(why);
   }
@@ -201,10 +199,17 @@ public final class KvServer implements AutoCloseable {
             rules,
             now);
     peers.membershipChanged(core.status().membership());
+    SnapshotOperations snapshots =
+        new QueuedSnapshotOperations(
+            stored.memory().snapshots(),
+            rules,
+            loop.snapshots()::add,
+            peers::send,
+            loop::postUrgent);
     return new Replica(
         core,
         stored.machine(),
-        new RealReplicaEnvironment(loop, peers, recorder, stored.memory().snapshots(), rules));
+        new RealReplicaEnvironment(loop.disk(), peers, recorder, snapshots));
   }
 
   /** The address of the admin endpoint, if there is one. */
@@ -240,7 +245,7 @@ public final class KvServer implements AutoCloseable {
     stop(() -> {
       new GracefulShutdown(loop, listener, log).await();
       loop.close();
-      recorder.tell(Kind.STOPPED, Map.of());
+      recorder.record(Kind.STOPPED, Map.of());
     });
   }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.security.Security;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
 import minos.node.config.ServerOptions;
@@ -23,60 +24,32 @@ public final class NodeMain {
   private NodeMain() {}
 
   /** Starts the server; {@code --help} lists the options. */
-  public static void main(String[] arguments) throws InterruptedException {
-    if (List.of(arguments).contains("--help")) {
-      System.out.print(ServerOptions.HELP);
-      return;
-    }
-    if (List.of(arguments).contains("--version")) {
-      System.out.println("minos-node " + version());
-      return;
-    }
-    if (List.of(arguments).contains(CourseOptions.FLAG)) {
-      runForCourse(List.of(arguments));
-      return;
-    }
-    if (List.of(arguments).contains(MaelstromProcess.FLAG)) {
-      runForMaelstrom(List.of(arguments));
-      return;
-    }
-    ServerOptions options;
-    RaftRules rules;
+  public static void main(String[] words) throws InterruptedException {
+    List<String> arguments = List.of(words);
     try {
-      options = ServerOptions.parse(List.of(arguments));
-      rules = rules(options.raft().flaws());
-    } catch (IllegalArgumentException e) {
-      System.err.println("minos-node: " + e.getMessage());
-      System.exit(BAD_ARGUMENTS);
-      return;
-    }
-    run(options, rules);
-  }
-
-  private static void runForCourse(List<String> arguments) {
-    try {
-      CourseOptions options = CourseOptions.parse(arguments);
-      RaftRules rules = rules(options.server().flaw().stream().toList());
-      CourseServer.run(options, rules, line -> System.err.println("minos-node: " + line));
-    } catch (IllegalArgumentException e) {
-      System.err.println("minos-node: " + e.getMessage());
-      System.exit(BAD_ARGUMENTS);
-    } catch (IOException e) {
-      System.err.println("minos-node: " + e.getMessage());
-      System.exit(FAILED);
+      if (arguments.contains("--help")) {
+        System.out.print(ServerOptions.HELP);
+      } else if (arguments.contains("--version")) {
+        System.out.println("minos-node " + version());
+      } else if (arguments.contains(CourseOptions.FLAG)) {
+        CourseOptions options = CourseOptions.parse(arguments);
+        CourseServer.run(options, rules(options.server().flaw()), NodeMain::complain);
+      } else if (arguments.contains(MaelstromProcess.FLAG)) {
+        InMemoryServerOptions options = MaelstromProcess.parse(arguments);
+        MaelstromProcess.run(
+            options, rules(options.flaw()), System.in, System.out, NodeMain::complain);
+      } else {
+        ServerOptions options = ServerOptions.parse(arguments);
+        run(options, rules(options.raft().flaws().stream().findFirst()));
+      }
+    } catch (IllegalArgumentException | IOException e) {
+      complain(String.valueOf(e.getMessage()));
+      System.exit(e instanceof IOException ? FAILED : BAD_ARGUMENTS);
     }
   }
 
-  private static void runForMaelstrom(List<String> arguments) throws InterruptedException {
-    try {
-      InMemoryServerOptions options = MaelstromProcess.parse(arguments);
-      RaftRules rules = rules(options.flaw().stream().toList());
-      MaelstromProcess.run(
-          options, rules, System.in, System.out, line -> System.err.println("minos-node: " + line));
-    } catch (IllegalArgumentException e) {
-      System.err.println("minos-node: " + e.getMessage());
-      System.exit(BAD_ARGUMENTS);
-    }
+  private static void complain(String line) {
+    System.err.println("minos-node: " + line);
   }
 
   /** The version of this jar; {@code development} outside of a jar. */
@@ -85,20 +58,18 @@ public final class NodeMain {
     return version == null ? "development" : version;
   }
 
-  private static RaftRules rules(List<String> flaws) {
-    if (flaws.isEmpty()) {
+  private static RaftRules rules(Optional<String> id) {
+    if (id.isEmpty()) {
       return RaftRules.OF_THE_PAPER;
     }
-    String id = flaws.getFirst();
-    return Flaws.named(id)
-        .orElseThrow(() -> {
-          String known =
-              Flaws.all().stream().map(flaw -> flaw.card().id()).collect(Collectors.joining(", "));
-          return new IllegalArgumentException("--flaw " + id + ": known are " + known);
-        });
+    String known = Flaws.all().stream().map(it -> it.card().id()).collect(Collectors.joining(", "));
+    return Flaws.named(id.get())
+        .orElseThrow(
+            () -> new IllegalArgumentException("--flaw " + id.get() + ": known are " + known));
   }
 
-  private static void run(ServerOptions options, RaftRules rules) throws InterruptedException {
+  private static void run(ServerOptions options, RaftRules rules)
+      throws IOException, InterruptedException {
     // The address of a restarted peer may have changed, so do not cache lookups.
     Security.setProperty("networkaddress.cache.ttl", "0");
     Security.setProperty("networkaddress.cache.negative.ttl", "0");
@@ -107,14 +78,9 @@ public final class NodeMain {
     if (!options.raft().flaws().isEmpty()) {
       log.accept("*** FLAW PLANTED: this server breaks a rule of Raft on purpose *** " + rules);
     }
-    try {
-      KvServer server = KvServer.start(options, rules, log, why -> die(log, why));
-      Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, log), "stop"));
-      log.accept("listening on " + options.listensAt());
-    } catch (IOException e) {
-      System.err.println("minos-node: " + e.getMessage());
-      System.exit(FAILED);
-    }
+    KvServer server = KvServer.start(options, rules, log, why -> die(log, why));
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, log), "stop"));
+    log.accept("listening on " + options.listensAt());
     new CountDownLatch(1).await(); // until a signal ends the process
   }
 

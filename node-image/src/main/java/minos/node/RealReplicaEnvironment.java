@@ -1,38 +1,18 @@
 package minos.node;
 
 import minos.node.net.PeerLinks;
-import minos.node.replica.QueuedSnapshotOperations;
 import minos.node.replica.ReplicaEnvironment;
-import minos.node.replica.ReplicaListener;
 import minos.node.replica.SnapshotOperations;
-import minos.node.storage.SnapshotStore;
 import minos.raft.Effect;
 import minos.raft.EntryId;
 import minos.raft.Membership;
 import minos.raft.Message;
 import minos.raft.NodeId;
-import minos.raft.RaftRules;
 
 /** Connects the replica of a real server with its connections, disk threads and event log. */
-final class RealReplicaEnvironment implements ReplicaEnvironment {
-  private final DiskThread disk;
-  private final PeerLinks peers;
-  private final EventRecorder recorder;
-  private final SnapshotOperations snapshots;
-
-  RealReplicaEnvironment(
-      ReplicaLoop loop,
-      PeerLinks peers,
-      EventRecorder recorder,
-      SnapshotStore store,
-      RaftRules rules) {
-    this.disk = loop.disk();
-    this.peers = peers;
-    this.recorder = recorder;
-    this.snapshots =
-        new QueuedSnapshotOperations(
-            store, rules, loop.snapshots()::add, peers::send, loop::postUrgent);
-  }
+record RealReplicaEnvironment(
+    DiskThread disk, PeerLinks peers, EventRecorder listener, SnapshotOperations snapshots)
+    implements ReplicaEnvironment {
 
   @Override
   public void send(NodeId to, Message message) {
@@ -41,7 +21,7 @@ final class RealReplicaEnvironment implements ReplicaEnvironment {
 
   @Override
   public void persist(Effect.Write write) {
-    recorder.persisting(write);
+    listener.persisting(write);
     disk.write(write);
   }
 
@@ -56,23 +36,13 @@ final class RealReplicaEnvironment implements ReplicaEnvironment {
   }
 
   @Override
-  public SnapshotOperations snapshots() {
-    return snapshots;
-  }
-
-  @Override
   public void membershipChanged(Membership membership) {
     peers.membershipChanged(membership);
-    recorder.reconfigured(membership);
-  }
-
-  @Override
-  public ReplicaListener listener() {
-    return recorder;
+    listener.reconfigured(membership);
   }
 
   @Override
   public void roleChanged(Effect.Transition change) {
-    recorder.changed(change);
+    listener.changed(change);
   }
 }

@@ -120,14 +120,7 @@ final class ReplicaLoop {
    * @return false if the server is overloaded; the task is then dropped
    */
   boolean offer(Consumer<Replica> task) {
-    return offer(0, task);
-  }
-
-  /**
-   * @param bytes memory that the task uses
-   */
-  boolean offer(long bytes, Consumer<Replica> task) {
-    boolean taken = post(bytes, task);
+    boolean taken = post(0, task);
     runAsGuest();
     return taken;
   }
@@ -135,6 +128,8 @@ final class ReplicaLoop {
   /**
    * Like {@link #offer}, but only queues the task, which may wait until the next {@link
    * #runAsGuest}.
+   *
+   * @param bytes memory that the task uses
    */
   boolean post(long bytes, Consumer<Replica> task) {
     if (stopping || disk.backlogBytes() + inboxBytes.get() >= MAX_BACKLOG_BYTES) {
@@ -257,10 +252,8 @@ final class ReplicaLoop {
   }
 
   private void runUrgent() {
-    Consumer<Replica> next = urgent.poll();
-    while (next != null) {
+    for (Consumer<Replica> next = urgent.poll(); next != null; next = urgent.poll()) {
       next.accept(replica);
-      next = urgent.poll();
     }
   }
 

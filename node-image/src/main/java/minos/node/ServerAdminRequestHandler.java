@@ -2,19 +2,18 @@ package minos.node;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import minos.client.ServerAdminRequest;
 import minos.client.ServerAdminResponse;
 import minos.node.net.HostPort;
-import minos.node.net.NetworkIsolationSwitch;
 import minos.node.net.PeerLinks;
 import minos.node.replica.Replica;
 import minos.raft.NodeId;
 import minos.raft.RaftCore;
 
 /** Answers {@link ServerAdminRequest}s about this server. */
-record ServerAdminRequestHandler(
-    PeerLinks peers, ReplicaLoop loop, NetworkIsolationSwitch isolation) {
+record ServerAdminRequestHandler(PeerLinks peers, ReplicaLoop loop, AtomicBoolean detached) {
   /**
    * Handles a request on the event loop of the server, so that an answer proves that the loop is
    * running.
@@ -32,11 +31,11 @@ record ServerAdminRequestHandler(
           new ServerAdminResponse.LogEntries(
               replica.status().commitIndex(), replica.entries(from, max));
       case ServerAdminRequest.Detach() -> {
-        isolation.detach();
+        detached.set(true);
         yield new ServerAdminResponse.Done();
       }
       case ServerAdminRequest.Attach() -> {
-        isolation.attach();
+        detached.set(false);
         yield new ServerAdminResponse.Done();
       }
     };
@@ -58,7 +57,7 @@ record ServerAdminRequestHandler(
             core.commitIndex(),
             replica.appliedIndex(),
             core.log().lastIndex()),
-        isolation.isDetached(),
+        detached.get(),
         servers,
         core.membership().learners());
   }

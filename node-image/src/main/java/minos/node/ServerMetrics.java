@@ -17,7 +17,7 @@ import minos.wire.TrafficCounters;
 
 /** The metrics of a server, for Prometheus. */
 record ServerMetrics(
-    ServerCounters meters,
+    ServerCounters counters,
     TrafficCounters traffic,
     ReplicaLoop loop,
     PeerLinks peers,
@@ -60,12 +60,12 @@ record ServerMetrics(
                 "client_bytes",
                 "Memory used by requests and responses of clients.",
                 listener.clientBytes())
-            .counter("sent_bytes_total", "Bytes sent to peers and clients.", traffic.bytesSent())
+            .counter("sent_bytes_total", "Bytes sent to peers and clients.", traffic.sent().sum())
             .counter(
                 "received_bytes_total",
                 "Bytes received from peers and clients.",
-                traffic.bytesReceived());
-    meters.addTo(metrics);
+                traffic.received().sum());
+    counters.addTo(metrics);
     return metrics.toString();
   }
 

@@ -89,7 +89,7 @@ public final class FrameAssembler {
   }
 
   private void hand(byte[] whole, Sink sink) throws IOException {
-    traffic.received(Integer.BYTES + whole.length);
+    traffic.received().add(Integer.BYTES + whole.length);
     sink.take(FrameCodec.decode(whole));
   }
 

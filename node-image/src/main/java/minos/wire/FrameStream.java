@@ -96,7 +96,7 @@ public final class FrameStream {
     if (bytes.length < length) {
       throw new EOFException("connection ended inside a frame");
     }
-    traffic.received(Integer.BYTES + length);
+    traffic.received().add(Integer.BYTES + length);
     return FrameCodec.decode(bytes);
   }
 
@@ -135,7 +135,7 @@ public final class FrameStream {
       throw new MalformedBytesException(
           "a frame of " + bytes.length + " bytes is too long; the limit is " + Frame.MAX_BYTES);
     }
-    traffic.sent(Integer.BYTES + bytes.length);
+    traffic.sent().add(Integer.BYTES + bytes.length);
     return bytes;
   }
 

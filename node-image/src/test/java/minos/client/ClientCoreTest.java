@@ -323,17 +323,19 @@ class ClientCoreTest {
 
   private void change() {
     begun = now;
-    step(new ClientCore.Event.Change(0, PUT));
+    step(new ClientCore.Event.Call(0, new ClientCall.Change(PUT)));
   }
 
   private void ask() {
     begun = now;
-    step(new ClientCore.Event.Ask(0, GET));
+    step(new ClientCore.Event.Call(0, new ClientCall.Ask(GET, false)));
   }
 
   private void add(String server) {
     MembershipChange change = MembershipChange.add(new NodeId(server), "");
-    step(new ClientCore.Event.Administer(0, new ClusterAdminRequest.Change(change)));
+    step(
+        new ClientCore.Event.Call(
+            0, new ClientCall.Administer(new ClusterAdminRequest.Change(change))));
   }
 
   private void answer(Reply reply) {

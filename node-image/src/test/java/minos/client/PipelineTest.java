@@ -220,11 +220,12 @@ class PipelineTest {
   }
 
   private void change(long call) {
-    step(new ClientCore.Event.Change(call, new Change.Put("k" + call, "v")));
+    step(new ClientCore.Event.Call(call, new ClientCall.Change(new Change.Put("k" + call, "v"))));
   }
 
   private void ask(long call) {
-    step(new ClientCore.Event.Ask(call, new StateQuery.Get("k" + call)));
+    step(
+        new ClientCore.Event.Call(call, new ClientCall.Ask(new StateQuery.Get("k" + call), false)));
   }
 
   /** Answers the request that was sent at this place, counted from 0. */

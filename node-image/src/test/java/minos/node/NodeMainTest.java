@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import minos.client.ClientCall;
 import minos.kv.Command;
 import minos.node.net.HostPort;
 import minos.raft.EntryId;
@@ -91,8 +92,8 @@ class NodeMainTest {
         for (int i = 0; i < 500; i++) {
           String key = round + "-" + i;
           anna.client()
-              .change(
-                  new Command.Change.Put(key, "v".repeat(2000)),
+              .call(
+                  new ClientCall.Change(new Command.Change.Put(key, "v".repeat(2000))),
                   outcome -> {
                     if (outcome.equals(done())) {
                       acknowledged.add(key);

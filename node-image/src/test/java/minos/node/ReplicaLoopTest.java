@@ -75,12 +75,12 @@ class ReplicaLoopTest {
   void rejects_events_beyond_its_memory_limit() throws Exception {
     ReplicaLoop loop = loop(DurableLog.open(new MemoryDisk(), SETTINGS, line -> {}));
     int taken = 0;
-    while (taken < 1000 && loop.offer(1 << 20, replica -> {})) { // not started: all of it waits
+    while (taken < 1000 && loop.post(1 << 20, replica -> {})) { // not started: all of it waits
       taken++;
     }
 
     loop.start();
-    TestCluster.eventually("room again", () -> loop.offer(1, replica -> {}));
+    TestCluster.eventually("room again", () -> loop.offer(replica -> {}));
     loop.close();
 
     assertEquals(64, taken);

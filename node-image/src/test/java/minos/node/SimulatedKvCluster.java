@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import minos.client.CallOutcome;
+import minos.client.ClientCall;
 import minos.client.ClientCore;
 import minos.kv.Command.Change;
 import minos.kv.StateMachine;
@@ -283,7 +284,7 @@ final class SimulatedKvCluster {
     long begin(Change change) {
       long call = ++lastCall;
       step(new ClientCore.Event.Tick(now));
-      step(new ClientCore.Event.Change(call, change));
+      step(new ClientCore.Event.Call(call, new ClientCall.Change(change)));
       return call;
     }
 
@@ -300,7 +301,7 @@ final class SimulatedKvCluster {
     CallOutcome ask(StateQuery query) {
       long call = ++lastCall;
       step(new ClientCore.Event.Tick(now));
-      step(new ClientCore.Event.Ask(call, query));
+      step(new ClientCore.Event.Call(call, new ClientCall.Ask(query, false)));
       until("an outcome", () -> outcome(call).isPresent());
       return outcome(call).orElseThrow();
     }

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import minos.client.CallOutcome;
+import minos.client.ClientCall;
 import minos.kv.Reply;
 import minos.kv.StateQuery;
 import minos.kv.StoredCounter;
@@ -110,7 +111,7 @@ class StoredDataTest {
 
   private static CallOutcome ask(TestCluster.Caller client, StateQuery query) {
     CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
-    client.client().ask(query, outcome::complete);
+    client.client().call(new ClientCall.Ask(query, false), outcome::complete);
     return outcome.orTimeout(15, TimeUnit.SECONDS).join();
   }
 }

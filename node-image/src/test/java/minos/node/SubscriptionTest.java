@@ -1,21 +1,16 @@
 package minos.node;
 
 import static minos.node.TestCluster.done;
-import static minos.node.TestCluster.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
-import java.util.stream.LongStream;
+import java.util.Optional;
 import minos.client.socket.DecodedLogEntry;
 import minos.client.socket.Subscription;
 import minos.kv.Command;
@@ -34,45 +29,27 @@ import org.junit.jupiter.api.io.TempDir;
 class SubscriptionTest {
   @TempDir private Path folder;
 
-  /** Records the events of a subscription. */
-  private static final class Heard implements Subscription.Listener {
-    final List<DecodedLogEntry> entries = new CopyOnWriteArrayList<>();
-    final List<Subscription.End> ends = new CopyOnWriteArrayList<>();
-
-    @Override
-    public void committed(DecodedLogEntry entry) {
-      entries.add(entry);
-    }
-
-    @Override
-    public void ended(Subscription.End why) {
-      ends.add(why);
-    }
-
-    List<Long> numbers() {
-      return entries.stream().map(DecodedLogEntry::lsn).toList();
-    }
-
-    List<Change> changes() {
-      List<Change> changes = new ArrayList<>();
-      for (DecodedLogEntry entry : entries) {
-        if (entry.command().orElse(null) instanceof Command.InSession command) {
-          changes.add(command.change());
-        }
+  /** Takes entries until so many are changes; checks that none is missing from this index on. */
+  private static List<Change> changes(Subscription subscription, long from, int count)
+      throws IOException {
+    List<Change> changes = new ArrayList<>();
+    for (long index = from; changes.size() < count; index++) {
+      DecodedLogEntry entry = subscription.take();
+      assertEquals(index, entry.lsn());
+      if (entry.command().orElse(null) instanceof Command.InSession command) {
+        changes.add(command.change());
       }
-      return changes;
     }
+    return changes;
   }
 
   @Test
   void delivers_every_entry_once_in_order_from_each_server() throws IOException {
     try (TestCluster cluster = new TestCluster(folder, 3).startAll()) {
-      List<Heard> all = new ArrayList<>();
+
       List<Subscription> subscriptions = new ArrayList<>();
       for (NodeId node : cluster.addresses.keySet()) {
-        Heard heard = new Heard();
-        all.add(heard);
-        subscriptions.add(Subscription.open(at(cluster, node), Credentials.NONE, 1, heard));
+        subscriptions.add(open(cluster, node, 1));
       }
       var anna = cluster.client();
       List<Change> puts = new ArrayList<>();
@@ -81,13 +58,11 @@ class SubscriptionTest {
         assertEquals(done(), anna.put("x", "" + i));
       }
 
-      for (Heard heard : all) {
-        eventually("all fifty", () -> heard.changes().size() >= 50);
-        assertEquals(puts, heard.changes());
-        assertEquals(upTo(heard.entries.size()), heard.numbers());
-        assertEquals(Entry.Kind.MEMBERSHIP, heard.entries.getFirst().kind());
-        assertTrue(heard.entries.getFirst().term() >= 1);
-        assertEquals(List.of(), heard.ends);
+      for (Subscription subscription : subscriptions) {
+        DecodedLogEntry first = subscription.take();
+        assertEquals(Entry.Kind.MEMBERSHIP, first.kind());
+        assertTrue(first.term() >= 1);
+        assertEquals(puts, changes(subscription, 2, 50));
       }
       subscriptions.forEach(Subscription::close);
     }
@@ -99,20 +74,25 @@ class SubscriptionTest {
       var anna = cluster.client();
       assertEquals(done(), anna.put("x", "before"));
       NodeId leader = cluster.leader();
-      Heard heard = new Heard();
-      Subscription first = Subscription.open(at(cluster, leader), Credentials.NONE, 1, heard);
-      eventually("the first", () -> heard.changes().size() == 1);
-
-      cluster.stop(leader);
-      eventually("the end", () -> heard.ends.size() == 1);
+      long next = 1;
+      try (Subscription first = open(cluster, leader, 1)) {
+        while (!(first.take().command().orElse(null) instanceof Command.InSession)) {
+          next++;
+        }
+        cluster.stop(leader);
+        assertThrows(
+            IOException.class,
+            () -> {
+              while (true) {
+                assertEquals(Optional.empty(), first.take().command());
+              }
+            });
+      }
       assertEquals(done(), anna.put("x", "after"));
-      Subscription second =
-          Subscription.open(at(cluster, cluster.leader()), Credentials.NONE, first.next(), heard);
 
-      eventually("the second", () -> heard.changes().size() == 2);
-      assertInstanceOf(Subscription.End.Lost.class, heard.ends.getFirst());
-      assertEquals(upTo(heard.entries.size()), heard.numbers());
-      second.close();
+      try (Subscription second = open(cluster, cluster.leader(), next + 1)) {
+        assertEquals(List.of(new Change.Put("x", "after")), changes(second, next + 1, 1));
+      }
     }
   }
 
@@ -120,16 +100,14 @@ class SubscriptionTest {
   void waits_for_an_entry_that_is_yet_to_come() throws IOException {
     try (TestCluster cluster = new TestCluster(folder, 1).startAll()) {
       NodeId leader = cluster.leader();
-      Heard heard = new Heard();
-      Subscription subscription =
-          Subscription.open(at(cluster, leader), Credentials.NONE, 5, heard);
+      Subscription subscription = open(cluster, leader, 5);
       var anna = cluster.client();
       for (String value : List.of("a", "b", "c")) {
         assertEquals(done(), anna.put("x", value)); // entries 4, 5 and 6: no-op, members, session
       }
 
-      eventually("two", () -> heard.entries.size() == 2);
-      assertEquals(List.of(5L, 6L), heard.numbers());
+      assertEquals(
+          List.of(new Change.Put("x", "b"), new Change.Put("x", "c")), changes(subscription, 5, 2));
       subscription.close();
     }
   }
@@ -138,62 +116,37 @@ class SubscriptionTest {
   void of_a_subscriber_that_does_not_read_blocks_nobody() throws Exception {
     try (TestCluster cluster = new TestCluster(folder, 1).startAll()) {
       NodeId leader = cluster.leader();
-      CountDownLatch goOn = new CountDownLatch(1);
-      Heard heard = new Heard();
-      Subscription stuck =
-          Subscription.open(
-              at(cluster, leader),
-              Credentials.NONE,
-              1,
-              new Subscription.Listener() {
-                @Override
-                public void committed(DecodedLogEntry entry) {
-                  try {
-                    goOn.await();
-                  } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                  }
-                  heard.committed(entry);
-                }
-
-                @Override
-                public void ended(Subscription.End why) {
-                  heard.ended(why);
-                }
-              });
+      Subscription stuck = open(cluster, leader, 1);
       var anna = cluster.client();
       String large = "v".repeat(1 << 20);
       for (int i = 0; i < 40; i++) {
         assertEquals(done(), anna.put("x", large)); // far more than the sockets hold
       }
-      goOn.countDown();
-
-      eventually("all of them, late", () -> heard.changes().size() == 40);
-      assertEquals(upTo(43), heard.numbers());
+      assertEquals(40, changes(stuck, 1, 40).size());
       stuck.close();
     }
   }
 
   @Test
-  void that_nobody_listens_for_says_so_and_closed_says_nothing() throws IOException {
+  void that_nobody_listens_for_says_so() throws IOException {
     try (TestCluster cluster = new TestCluster(folder, 1)) {
-      Heard heard = new Heard();
-      Subscription nowhere =
-          Subscription.open(at(cluster, new NodeId("n1")), Credentials.NONE, 1, heard);
-      eventually("the end", () -> heard.ends.size() == 1);
-      assertInstanceOf(Subscription.End.Lost.class, heard.ends.getFirst());
-      assertEquals(1, nowhere.next());
-      assertThrows(
-          IllegalArgumentException.class,
-          () -> Subscription.open(at(cluster, new NodeId("n1")), Credentials.NONE, 0, heard));
+      assertThrows(IOException.class, () -> open(cluster, new NodeId("n1"), 1));
+      assertThrows(IllegalArgumentException.class, () -> open(cluster, new NodeId("n1"), 0));
     }
   }
 
-  private static List<Long> upTo(long last) {
-    return LongStream.rangeClosed(1, last).boxed().toList();
+  @Test
+  void ends_when_its_reader_is_interrupted() throws IOException {
+    try (TestCluster cluster = new TestCluster(folder, 1).startAll();
+        Subscription waiting = open(cluster, cluster.leader(), 1000)) {
+      Thread.currentThread().interrupt();
+      assertThrows(IOException.class, waiting::take);
+      assertTrue(Thread.interrupted());
+    }
   }
 
-  private static InetSocketAddress at(TestCluster cluster, NodeId node) {
-    return Objects.requireNonNull(cluster.addresses.get(node)).resolve();
+  private static Subscription open(TestCluster cluster, NodeId node, long from) throws IOException {
+    return Subscription.open(
+        Objects.requireNonNull(cluster.addresses.get(node)).resolve(), Credentials.NONE, from);
   }
 }

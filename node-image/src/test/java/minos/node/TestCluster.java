@@ -22,9 +22,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import minos.client.CallOutcome;
+import minos.client.ClientCall;
+import minos.client.ClusterAdminRequest;
 import minos.client.socket.SocketClient;
 import minos.disk.Disk;
 import minos.kv.Command.Change;
@@ -197,8 +198,8 @@ public final class TestCluster implements AutoCloseable {
 
   /** A client with this time limit for each call. */
   Caller client(Duration limit) {
-    Map<NodeId, Supplier<InetSocketAddress>> servers = new LinkedHashMap<>();
-    addresses.forEach((node, address) -> servers.put(node, address::resolve));
+    Map<NodeId, InetSocketAddress> servers = new LinkedHashMap<>();
+    addresses.forEach((node, address) -> servers.put(node, address.resolve()));
     SocketClient client =
         new SocketClient(servers, credentials, limit, clients.size(), System::nanoTime);
     clients.add(client);
@@ -232,19 +233,21 @@ public final class TestCluster implements AutoCloseable {
   record Caller(SocketClient client) {
     CallOutcome members() {
       CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
-      client.members(outcome::complete);
+      client.call(new ClientCall.Administer(new ClusterAdminRequest.Members()), outcome::complete);
       return outcome.orTimeout(15, TimeUnit.SECONDS).join();
     }
 
     CallOutcome change(MembershipChange change) {
       CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
-      client.change(change, outcome::complete);
+      client.call(
+          new ClientCall.Administer(new ClusterAdminRequest.Change(change)), outcome::complete);
       return outcome.orTimeout(15, TimeUnit.SECONDS).join();
     }
 
     CallOutcome transfer(Optional<NodeId> target) {
       CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
-      client.transfer(target, outcome::complete);
+      client.call(
+          new ClientCall.Administer(new ClusterAdminRequest.Transfer(target)), outcome::complete);
       return outcome.orTimeout(15, TimeUnit.SECONDS).join();
     }
 
@@ -254,13 +257,13 @@ public final class TestCluster implements AutoCloseable {
 
     CallOutcome change(Change change) {
       CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
-      client.change(change, outcome::complete);
+      client.call(new ClientCall.Change(change), outcome::complete);
       return outcome.orTimeout(15, TimeUnit.SECONDS).join();
     }
 
     CallOutcome get(String key) {
       CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
-      client.ask(new StateQuery.Get(key), outcome::complete);
+      client.call(new ClientCall.Ask(new StateQuery.Get(key), false), outcome::complete);
       return outcome.orTimeout(15, TimeUnit.SECONDS).join();
     }
   }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import minos.client.CallOutcome;
+import minos.client.ClientCall;
 import minos.client.ClientCore;
 import minos.client.ClientRequest;
 import minos.client.ClientResponse;
@@ -218,7 +219,11 @@ final class ServiceFlawScenarios {
     List<CallOutcome> outcomes = new ArrayList<>();
     List<Long> ids = new ArrayList<>();
     ClientCore client = new ClientCore(List.of(ME), Duration.ofSeconds(1), rules, 1, 0);
-    step(client, new ClientCore.Event.Change(1, new Change.Put("k", "v")), ids, outcomes);
+    step(
+        client,
+        new ClientCore.Event.Call(1, new ClientCall.Change(new Change.Put("k", "v"))),
+        ids,
+        outcomes);
     ClientResponse opened = new ClientResponse.Answered(ids.getLast(), new Reply.SessionOpened(5));
     step(client, new ClientCore.Event.Received(ME, opened), ids, outcomes);
     step(client, new ClientCore.Event.Tick(1_000_000_000L), ids, outcomes);

@@ -53,7 +53,7 @@ class FrameAssemblerTest {
     }
 
     assertEquals(FRAMES, taken);
-    assertEquals(bytes.length, traffic.bytesReceived());
+    assertEquals(bytes.length, traffic.received().sum());
     assertEquals(0, room.taken);
   }
 

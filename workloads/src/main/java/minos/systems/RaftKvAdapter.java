@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import minos.client.socket.SocketClient;
 import minos.cluster.Capability;
 import minos.cluster.Client;
@@ -100,11 +99,10 @@ final class RaftKvAdapter implements ContainerCluster.Service {
   @Override
   public Client open(int process) {
     List<String> nodes = setup.nodes();
-    Map<NodeId, Supplier<InetSocketAddress>> addresses = new LinkedHashMap<>();
+    Map<NodeId, InetSocketAddress> addresses = new LinkedHashMap<>();
     for (int i = 0; i < nodes.size(); i++) {
       String name = nodes.get((process + i) % nodes.size());
-      InetSocketAddress address = Objects.requireNonNull(clients.get(name));
-      addresses.put(new NodeId(name), () -> address);
+      addresses.put(new NodeId(name), Objects.requireNonNull(clients.get(name)));
     }
     return new SocketKvClient(
         new SocketClient(

@@ -11,42 +11,28 @@ import minos.client.ServerAdminResponse;
 import minos.secure.Credentials;
 import minos.wire.Frame;
 import minos.wire.FrameStream;
-import minos.wire.TrafficCounters;
 
-/** Sends {@link ServerAdminRequest}s to a particular server, each over a new connection. */
-public final class ServerAdminClient {
-  private static final int BUFFER_BYTES = 8 << 10;
-
-  private final Credentials credentials;
-  private final int patienceMillis;
-
-  /**
-   * @param credentials of this client
-   * @param patience time limit for the connection, and again for the answer
-   */
-  public ServerAdminClient(Credentials credentials, Duration patience) {
-    this.credentials = credentials;
-    this.patienceMillis = Math.toIntExact(patience.toMillis());
-  }
-
+/**
+ * Sends {@link ServerAdminRequest}s to a particular server, each over a new connection.
+ *
+ * @param credentials of this client
+ * @param timeout for the connection, and again for the answer
+ */
+public record ServerAdminClient(Credentials credentials, Duration timeout) {
   /**
    * Sends a request and waits for the answer.
    *
-   * @param server its address
    * @throws IOException if there is no answer, with the reason in a few words
    */
   public ServerAdminResponse ask(InetSocketAddress server, ServerAdminRequest request)
       throws IOException {
+    if (server.isUnresolved()) {
+      throw new IOException("host not found: " + server.getHostString());
+    }
     try (Socket socket = new Socket()) {
-      socket.setTcpNoDelay(true);
-      if (server.isUnresolved()) {
-        throw new IOException("host not found: " + server.getHostString());
-      }
-      socket.connect(server, patienceMillis);
-      socket.setSoTimeout(patienceMillis);
-      Socket trusted = credentials.toServer(socket, Optional.empty());
-      FrameStream stream = new FrameStream(trusted, socket, BUFFER_BYTES, new TrafficCounters());
-      stream.write(new Frame.Hello(Optional.empty(), Optional.empty(), credentials.token()));
+      socket.connect(server, (int) timeout.toMillis());
+      socket.setSoTimeout((int) timeout.toMillis());
+      FrameStream stream = ClientSockets.greet(socket, Optional.empty(), credentials);
       stream.write(new Frame.Admin(request));
       stream.flush();
       if (stream.read(Frame.MAX_BYTES) instanceof Frame.AdminAnswer(ServerAdminResponse response)) {

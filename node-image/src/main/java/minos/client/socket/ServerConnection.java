@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.BiConsumer;
+import minos.client.ClientCore;
 import minos.client.ClientRequest;
 import minos.client.ClientResponse;
 import minos.raft.NodeId;
@@ -13,52 +13,30 @@ import minos.secure.Credentials;
 import minos.wire.Frame;
 import minos.wire.FrameStream;
 import minos.wire.Outbox;
-import minos.wire.TrafficCounters;
 
 /** A client's connection to one server, opened with the first request. */
 final class ServerConnection {
-  /** Receives the events of a connection, on its threads. */
-  interface Listener {
-    void received(ServerConnection from, ClientResponse response);
-
-    /**
-     * Called if the connection could not be made, so that no request has arrived. The last call.
-     */
-    void unreachable(ServerConnection to, String why);
-
-    /** Called when the connection breaks; requests may have arrived. The last call. */
-    void broken(ServerConnection from, String why);
-  }
-
-  private static final int CONNECT_MILLIS = 1000;
-  private static final int BUFFER_BYTES = 64 << 10;
-
-  /**
-   * The time after which an idle client sends a ping, since servers close a connection that is
-   * silent for half a minute.
-   */
-  private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(5);
-
-  /** Servers answer pings, so a connection that is silent for this long is dead. */
-  private static final int SILENCE_MILLIS = 12_000;
 
   private final NodeId server;
-  private final Supplier<InetSocketAddress> address;
+  private final InetSocketAddress address;
   private final Credentials credentials;
-  private final Listener listener;
+  private final BiConsumer<ServerConnection, ClientCore.Event> listener;
   private final Outbox outbox = new Outbox(1024, 32L << 20);
   private final Thread thread;
 
+  /**
+   * @param listener receives the responses and at last the end, on the threads of the connection
+   */
   ServerConnection(
       NodeId server,
-      Supplier<InetSocketAddress> address,
+      InetSocketAddress address,
       Credentials credentials,
-      Listener listener) {
+      BiConsumer<ServerConnection, ClientCore.Event> listener) {
     this.server = server;
     this.address = address;
     this.credentials = credentials;
     this.listener = listener;
-    this.thread = SocketThreads.named("to-" + server).unstarted(this::run);
+    this.thread = ClientSockets.thread("to-" + server).unstarted(this::run);
   }
 
   NodeId server() {
@@ -82,14 +60,9 @@ final class ServerConnection {
   private void run() {
     boolean connected = false;
     try (Socket socket = new Socket()) {
-      socket.setTcpNoDelay(true);
-      socket.connect(address.get(), CONNECT_MILLIS);
-      socket.setSoTimeout(SILENCE_MILLIS);
-      Socket trusted = credentials.toServer(socket, Optional.of(server.name()));
-      FrameStream stream = new FrameStream(trusted, socket, BUFFER_BYTES, new TrafficCounters());
-      stream.write(new Frame.Hello(Optional.empty(), Optional.of(server), credentials.token()));
+      FrameStream stream = ClientSockets.connect(socket, address, Optional.of(server), credentials);
       connected = true;
-      Thread reader = SocketThreads.named("from-" + server).start(() -> read(stream));
+      Thread reader = ClientSockets.thread("from-" + server).start(() -> read(stream));
       try {
         pump(stream);
       } finally {
@@ -97,17 +70,17 @@ final class ServerConnection {
         reader.join();
       }
     } catch (IOException | InterruptedException e) {
-      if (connected) {
-        listener.broken(this, "connection lost");
-      } else {
-        listener.unreachable(this, String.valueOf(e.getMessage()));
-      }
+      listener.accept(
+          this,
+          connected
+              ? new ClientCore.Event.Disconnected(server, "connection lost")
+              : new ClientCore.Event.Unreachable(server, String.valueOf(e.getMessage())));
     }
   }
 
   private void pump(FrameStream stream) throws IOException, InterruptedException {
     while (true) {
-      var frames = outbox.takeAll(PING_NANOS);
+      var frames = outbox.takeAll(ClientSockets.PING_INTERVAL.toNanos());
       if (frames.isEmpty()) {
         stream.write(new Frame.Ping());
       }
@@ -123,7 +96,7 @@ final class ServerConnection {
       while (true) {
         Frame frame = stream.read(Frame.MAX_BYTES);
         if (frame instanceof Frame.Answer(ClientResponse response)) {
-          listener.received(this, response);
+          listener.accept(this, new ClientCore.Event.Received(server, response));
         } else if (!(frame instanceof Frame.Pong)) {
           throw frame.unexpected();
         }

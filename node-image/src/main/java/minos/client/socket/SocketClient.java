@@ -8,23 +8,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import minos.client.CallOutcome;
+import minos.client.ClientCall;
 import minos.client.ClientCore;
-import minos.client.ClientResponse;
-import minos.client.ClusterAdminRequest;
-import minos.kv.Command;
-import minos.kv.StateQuery;
-import minos.raft.MembershipChange;
 import minos.raft.NodeId;
 import minos.raft.RaftRules;
 import minos.secure.Credentials;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The client of the reference store over sockets. Up to {@link ClientCore#CALLS_MAX} calls may be
@@ -33,7 +27,7 @@ import minos.secure.Credentials;
  *
  * <pre>{@code
  * for (String key : keys) { // sends all changes at once, over one connection
- *   client.change(new Change.Put(key, "v"), outcome -> ...); // called once for each
+ *   client.call(new ClientCall.Change(new Change.Put(key, "v")), outcome -> ...);
  * }
  * }</pre>
  *
@@ -42,7 +36,7 @@ import minos.secure.Credentials;
  * lock. They must not block, but may start the next call. All methods are thread-safe.
  */
 public final class SocketClient implements AutoCloseable {
-  private final Map<NodeId, Supplier<InetSocketAddress>> servers;
+  private final Map<NodeId, InetSocketAddress> servers;
   private final Credentials credentials;
   private final LongSupplier clock;
   private final ClientCore core;
@@ -54,14 +48,13 @@ public final class SocketClient implements AutoCloseable {
   private boolean closed;
 
   /**
-   * @param servers with their addresses, the first in iteration order first; an address is looked
-   *     up at each connect
+   * @param servers with their addresses, the first in iteration order first
    * @param credentials of this client
    * @param limit time limit of a call
    * @param clock monotonic, in nanoseconds
    */
   public SocketClient(
-      Map<NodeId, Supplier<InetSocketAddress>> servers,
+      Map<NodeId, InetSocketAddress> servers,
       Credentials credentials,
       Duration limit,
       long seed,
@@ -75,13 +68,13 @@ public final class SocketClient implements AutoCloseable {
    * @param rules of which only those for clients are used
    */
   public SocketClient(
-      Map<NodeId, Supplier<InetSocketAddress>> servers,
+      Map<NodeId, InetSocketAddress> servers,
       Credentials credentials,
       Duration limit,
       RaftRules rules,
       long seed,
       LongSupplier clock) {
-    this.servers = servers;
+    this.servers = Map.copyOf(servers);
     this.credentials = credentials;
     this.clock = clock;
     this.core =
@@ -90,72 +83,29 @@ public final class SocketClient implements AutoCloseable {
   }
 
   /**
-   * Requests a change; {@code outcome} is called once.
+   * Makes a call; {@code outcome} is called once. A request of an operator succeeds with {@link
+   * CallOutcome.Administered}.
    *
    * @throws IllegalStateException if the client is closed, or {@link ClientCore#CALLS_MAX} calls
    *     are in progress
    */
-  public void change(Command.Change change, Consumer<CallOutcome> outcome) {
-    begin(call -> new ClientCore.Event.Change(call, change), outcome);
-  }
-
-  /**
-   * Reads from the leader; {@code outcome} is called once.
-   *
-   * @throws IllegalStateException if the client is closed, or {@link ClientCore#CALLS_MAX} calls
-   *     are in progress
-   */
-  public void ask(StateQuery query, Consumer<CallOutcome> outcome) {
-    ask(query, false, outcome);
-  }
-
-  /**
-   * Reads; {@code outcome} is called once.
-   *
-   * @param anywhere whether any server may answer, after it has asked the leader for a read index
-   * @throws IllegalStateException if the client is closed, or {@link ClientCore#CALLS_MAX} calls
-   *     are in progress
-   */
-  public void ask(StateQuery query, boolean anywhere, Consumer<CallOutcome> outcome) {
-    begin(call -> new ClientCore.Event.Ask(call, query, anywhere), outcome);
+  public void call(ClientCall call, Consumer<CallOutcome> outcome) {
+    step(() -> {
+      if (closed) {
+        throw new IllegalStateException("the client is closed");
+      }
+      if (callbacks.size() >= ClientCore.CALLS_MAX) {
+        throw new IllegalStateException(
+            callbacks.size() + " calls are in progress; wait for one to end");
+      }
+      callbacks.put(++lastCall, outcome);
+      return new ClientCore.Event.Call(lastCall, call);
+    });
   }
 
   /** From now on, reads that any server may answer go to this server first. */
   public void readFrom(NodeId server) {
-    step(new ClientCore.Event.ReadFrom(server));
-  }
-
-  /**
-   * Asks for members and leader of the cluster; succeeds with {@link CallOutcome.Administered}.
-   * {@code outcome} is called once.
-   */
-  public void members(Consumer<CallOutcome> outcome) {
-    administer(new ClusterAdminRequest.Members(), outcome);
-  }
-
-  /**
-   * Changes the members of the cluster. Ends with {@link CallOutcome.Administered} once the change
-   * is complete, or with {@link CallOutcome.Rejected} and the reason if the cluster refused it and
-   * no earlier attempt may still take effect. After {@link CallOutcome.Indeterminate}, request it
-   * again: the same change twice has no further effect. {@code outcome} is called once.
-   */
-  public void change(MembershipChange change, Consumer<CallOutcome> outcome) {
-    administer(new ClusterAdminRequest.Change(change), outcome);
-  }
-
-  /**
-   * Transfers the leadership; ends with {@link CallOutcome.Administered} once the target leads.
-   * {@code outcome} is called once.
-   *
-   * @param target the next leader; if empty, the most up-to-date voter
-   */
-  public void transfer(Optional<NodeId> target, Consumer<CallOutcome> outcome) {
-    administer(new ClusterAdminRequest.Transfer(target), outcome);
-  }
-
-  /** Sends any request of an operator to the cluster; {@code outcome} is called once. */
-  public void administer(ClusterAdminRequest wish, Consumer<CallOutcome> outcome) {
-    begin(call -> new ClientCore.Event.Administer(call, wish), outcome);
+    step(() -> new ClientCore.Event.ReadFrom(server));
   }
 
   /** Closes all connections. Calls in progress end as indeterminate. */
@@ -175,55 +125,31 @@ public final class SocketClient implements AutoCloseable {
     last.forEach(outcome -> outcome.accept(new CallOutcome.Indeterminate("the client was closed")));
   }
 
-  private void begin(LongFunction<ClientCore.Event> event, Consumer<CallOutcome> outcome) {
-    List<Runnable> finished = new ArrayList<>(1);
-    lock.lock();
-    try {
-      if (closed) {
-        throw new IllegalStateException("the client is closed");
-      }
-      if (callbacks.size() >= ClientCore.CALLS_MAX) {
-        throw new IllegalStateException(
-            callbacks.size() + " calls are in progress; wait for one to end");
-      }
-      callbacks.put(++lastCall, outcome);
-      stepLocked(event.apply(lastCall), finished);
-    } finally {
-      lock.unlock();
-    }
-    finished.forEach(Runnable::run);
-  }
-
-  private void step(ClientCore.Event event) {
-    step(event, () -> true);
-  }
-
   /**
-   * @param stillMatters checked under the same lock as the step, so that the end of an old
-   *     connection is not taken for that of its successor
+   * Runs a step of the core, and then the callbacks of the calls that have ended.
+   *
+   * @param next called under the same lock as the step; returns null if there is nothing to do
    */
-  private void step(ClientCore.Event event, BooleanSupplier stillMatters) {
+  private void step(Supplier<ClientCore.@Nullable Event> next) {
     List<Runnable> finished = new ArrayList<>(1);
     lock.lock();
     try {
-      if (!closed && stillMatters.getAsBoolean()) {
-        stepLocked(event, finished);
+      ClientCore.Event event = next.get();
+      if (event != null && !closed) {
+        core.step(new ClientCore.Event.Tick(clock.getAsLong()), e -> carryOut(e, finished));
+        core.step(event, effect -> carryOut(effect, finished));
+        alarm.setFor(core.nextDeadlineNanos());
       }
     } finally {
       lock.unlock();
     }
     finished.forEach(Runnable::run);
-  }
-
-  private void stepLocked(ClientCore.Event event, List<Runnable> finished) {
-    core.step(new ClientCore.Event.Tick(clock.getAsLong()), e -> carryOut(e, finished));
-    core.step(event, effect -> carryOut(effect, finished));
-    alarm.setFor(core.nextDeadlineNanos());
   }
 
   private void carryOut(ClientCore.Effect effect, List<Runnable> finished) {
     switch (effect) {
-      case ClientCore.Effect.Send send -> connection(send.to()).send(send.request());
+      case ClientCore.Effect.Send send ->
+          connections.computeIfAbsent(send.to(), this::connect).send(send.request());
       case ClientCore.Effect.Finish(long call, CallOutcome outcome) -> {
         Consumer<CallOutcome> callback = Objects.requireNonNull(callbacks.remove(call));
         finished.add(() -> callback.accept(outcome));
@@ -231,49 +157,29 @@ public final class SocketClient implements AutoCloseable {
     }
   }
 
-  private ServerConnection connection(NodeId server) {
-    return connections.computeIfAbsent(
-        server,
-        name -> {
-          Supplier<InetSocketAddress> address = servers.get(name);
-          if (address == null) {
-            throw new IllegalStateException(
-                "redirected to " + name + ", whose address this client does not know");
-          }
-          ServerConnection fresh = new ServerConnection(name, address, credentials, new Events());
-          fresh.start();
-          return fresh;
-        });
+  private ServerConnection connect(NodeId server) {
+    InetSocketAddress address = servers.get(server);
+    if (address == null) {
+      throw new IllegalStateException(
+          "redirected to " + server + ", whose address this client does not know");
+    }
+    ServerConnection connection = new ServerConnection(server, address, credentials, this::onEvent);
+    connection.start();
+    return connection;
   }
 
   private void onAlarm() {
-    lock.lock();
-    try {
+    step(() -> {
       alarm.hasRung();
-    } finally {
-      lock.unlock();
-    }
-    step(new ClientCore.Event.Tick(clock.getAsLong()));
+      return new ClientCore.Event.Tick(clock.getAsLong());
+    });
   }
 
-  private final class Events implements ServerConnection.Listener {
-    @Override
-    public void received(ServerConnection from, ClientResponse response) {
-      step(new ClientCore.Event.Received(from.server(), response));
-    }
-
-    @Override
-    public void unreachable(ServerConnection to, String why) {
-      step(new ClientCore.Event.Unreachable(to.server(), why), () -> forget(to));
-    }
-
-    @Override
-    public void broken(ServerConnection from, String why) {
-      step(new ClientCore.Event.Disconnected(from.server(), why), () -> forget(from));
-    }
-
-    private boolean forget(ServerConnection connection) {
-      return connections.remove(connection.server(), connection);
-    }
+  /** Ignores the end of an old connection, which must not be taken for that of its successor. */
+  private void onEvent(ServerConnection from, ClientCore.Event event) {
+    step(() ->
+        event instanceof ClientCore.Event.Received || connections.remove(from.server(), from)
+            ? event
+            : null);
   }
 }

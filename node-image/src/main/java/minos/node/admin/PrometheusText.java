@@ -48,11 +48,7 @@ public final class PrometheusText {
     text.append("# TYPE ").append(PREFIX).append(name).append(' ').append(type).append('\n');
   }
 
-  void sample(String nameAndLabels, long value) {
-    text.append(PREFIX).append(nameAndLabels).append(' ').append(value).append('\n');
-  }
-
-  void sample(String nameAndLabels, double value) {
+  void sample(String nameAndLabels, Number value) {
     text.append(PREFIX).append(nameAndLabels).append(' ').append(value).append('\n');
   }
 

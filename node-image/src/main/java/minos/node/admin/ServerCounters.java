@@ -3,6 +3,7 @@ package minos.node.admin;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import minos.client.ClientRequest;
@@ -110,10 +111,6 @@ public final class ServerCounters implements Consumer<NodeEvent> {
   }
 
   private LongAdder count(Kind kind) {
-    LongAdder count = events.get(kind);
-    if (count == null) {
-      throw new IllegalStateException("no counter for events of kind: " + kind);
-    }
-    return count;
+    return Objects.requireNonNull(events.get(kind));
   }
 }

@@ -10,6 +10,9 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import minos.node.net.HostPort;
 import minos.node.storage.DurableLog;
 import minos.raft.Member;
@@ -135,30 +138,13 @@ public record ServerOptions(
       Exit codes: 0 stopped on request (143 after SIGTERM), 254 bad arguments, 255 failed.
       """;
 
+  /** The options with a value: all that the help names, but those that start something else. */
   private static final Set<String> KNOWN =
-      Set.of(
-          "--id",
-          "--peers",
-          "--cluster",
-          "--data",
-          "--admin",
-          "--election-timeout-ms",
-          "--heartbeat-ms",
-          "--seed",
-          "--disk",
-          "--snapshot-after",
-          "--keep-log",
-          "--listen",
-          "--lease-reads",
-          "--flaw",
-          "--sabotage",
-          "--segment",
-          "--config",
-          "--events",
-          "--tls-cert",
-          "--tls-key",
-          "--tls-ca",
-          "--client-token-file");
+      Pattern.compile("--(?!cs3700|maelstrom|version|help)[a-z-]+")
+          .matcher(HELP)
+          .results()
+          .map(MatchResult::group)
+          .collect(Collectors.toSet());
 
   /**
    * @throws IllegalArgumentException with one line for the user

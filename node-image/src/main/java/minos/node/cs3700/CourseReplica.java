@@ -75,7 +75,7 @@ final class CourseReplica implements InMemoryServer.Callbacks {
    *
    * @throws IllegalArgumentException with one line if it is invalid
    */
-  void hear(String text) {
+  void receive(String text) {
     JsonFields message = JsonFields.of(text);
     switch (message.text("type")) {
       case "get" -> {

@@ -86,15 +86,15 @@ public final class CourseServer {
     replica.tick(System.nanoTime());
     buffer.clear();
     while (channel.receive(buffer) != null) {
-      hear(new String(buffer.array(), 0, buffer.position(), StandardCharsets.UTF_8));
+      receive(new String(buffer.array(), 0, buffer.position(), StandardCharsets.UTF_8));
       buffer.clear();
       replica.tick(System.nanoTime());
     }
   }
 
-  private void hear(String message) {
+  private void receive(String message) {
     try {
-      replica.hear(message);
+      replica.receive(message);
     } catch (IllegalArgumentException e) {
       log.accept("ignored an invalid message: " + e.getMessage());
     }

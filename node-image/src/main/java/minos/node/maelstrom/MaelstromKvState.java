@@ -23,14 +23,13 @@ final class MaelstromKvState {
       }
       case "cas" -> swap(request.json("key"), request);
       default ->
-          new MaelstromReply.Refused(
-              NOT_SUPPORTED, "unknown type of request: " + request.text("type"));
+          MaelstromReply.error(NOT_SUPPORTED, "unknown type of request: " + request.text("type"));
     };
   }
 
   private MaelstromReply read(String key) {
     String held = values.get(key);
-    return held == null ? noSuch(key) : new MaelstromReply.Done("read", held);
+    return held == null ? noSuch(key) : MaelstromReply.read(held);
   }
 
   private MaelstromReply swap(String key, JsonFields request) {
@@ -40,14 +39,13 @@ final class MaelstromKvState {
     }
     String from = request.json("from");
     if (held != null && !held.equals(from)) {
-      return new MaelstromReply.Refused(
-          PRECONDITION_FAILED, "expected " + from + ", found " + held);
+      return MaelstromReply.error(PRECONDITION_FAILED, "expected " + from + ", found " + held);
     }
     values.put(key, request.json("to"));
     return MaelstromReply.ok("cas");
   }
 
   private static MaelstromReply noSuch(String key) {
-    return new MaelstromReply.Refused(KEY_DOES_NOT_EXIST, "key does not exist: " + key);
+    return MaelstromReply.error(KEY_DOES_NOT_EXIST, "key does not exist: " + key);
   }
 }

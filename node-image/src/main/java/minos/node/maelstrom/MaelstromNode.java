@@ -75,7 +75,7 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
    *
    * @throws IllegalArgumentException with one line if it is invalid
    */
-  void hear(JsonFields message) {
+  void receive(JsonFields message) {
     String source = message.text("src");
     JsonFields body = message.object("body");
     switch (body.text("type")) {
@@ -135,7 +135,7 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
     if (leader.isPresent() && !leader.get().equals(self)) {
       say(leader.get().name(), body(PROPOSE, Base64.getEncoder().encodeToString(command.bytes())));
     } else {
-      answer(asked, new MaelstromReply.Refused(TEMPORARILY_UNAVAILABLE, "there is no leader"));
+      answer(asked, MaelstromReply.error(TEMPORARILY_UNAVAILABLE, "there is no leader"));
     }
   }
 

@@ -111,14 +111,14 @@ public final class MaelstromProcess {
         return;
       }
       if (line != null) {
-        hear(node, line.get());
+        receive(node, line.get());
       }
     }
   }
 
-  private void hear(MaelstromNode node, String line) {
+  private void receive(MaelstromNode node, String line) {
     try {
-      node.hear(JsonFields.of(line));
+      node.receive(JsonFields.of(line));
     } catch (IllegalArgumentException e) {
       log.accept("ignored an invalid message: " + e.getMessage());
     }

@@ -2,38 +2,33 @@ package minos.node.maelstrom;
 
 import minos.node.json.JsonFormatter;
 
-/** A node's answer to a client. */
-sealed interface MaelstromReply {
-  /**
-   * The body of the message as JSON.
-   *
-   * @param requestId of the request
-   */
-  String body(String requestId);
-
-  /**
-   * @param value the value that was read, as JSON; empty for other requests
-   */
-  record Done(String type, String value) implements MaelstromReply {
-    @Override
-    public String body(String requestId) {
-      String read = value.isEmpty() ? "" : ",\"value\":" + value;
-      return "{\"type\":\"%s_ok\",\"in_reply_to\":%s%s}".formatted(type, requestId, read);
-    }
+/**
+ * A node's answer to a client.
+ *
+ * @param fields those besides the type and the id, as JSON, each after a comma
+ */
+record MaelstromReply(String type, String fields) {
+  static MaelstromReply ok(String type) {
+    return new MaelstromReply(type + "_ok", "");
   }
 
-  static MaelstromReply ok(String type) {
-    return new Done(type, "");
+  /**
+   * @param value as JSON
+   */
+  static MaelstromReply read(String value) {
+    return new MaelstromReply("read_ok", ",\"value\":" + value);
   }
 
   /**
    * @param code error code of Maelstrom's protocol
    */
-  record Refused(int code, String text) implements MaelstromReply {
-    @Override
-    public String body(String requestId) {
-      return "{\"type\":\"error\",\"in_reply_to\":%s,\"code\":%d,\"text\":%s}"
-          .formatted(requestId, code, JsonFormatter.text(text));
-    }
+  static MaelstromReply error(int code, String text) {
+    return new MaelstromReply(
+        "error", ",\"code\":" + code + ",\"text\":" + JsonFormatter.text(text));
+  }
+
+  /** The body of the message as JSON. */
+  String body(String requestId) {
+    return "{\"type\":\"%s\",\"in_reply_to\":%s%s}".formatted(type, requestId, fields);
   }
 }

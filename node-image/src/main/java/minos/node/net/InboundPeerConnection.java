@@ -1,6 +1,7 @@
 package minos.node.net;
 
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import minos.bytes.MalformedBytesException;
 import minos.raft.NodeId;
@@ -15,7 +16,7 @@ final class InboundPeerConnection implements Transport.Receiver {
 
   private final Frame.Caller peer;
   private final InboundHandler inbound;
-  private final NetworkIsolationSwitch isolation;
+  private final AtomicBoolean detached;
   private final Consumer<String> log;
   private final Consumer<InboundPeerConnection> left;
   private final Outbox pongs = new Outbox(1, 1);
@@ -31,7 +32,7 @@ final class InboundPeerConnection implements Transport.Receiver {
       throws IOException {
     this.peer = peer;
     this.inbound = inbound;
-    this.isolation = network.isolation();
+    this.detached = network.detached();
     this.log = log;
     this.left = left;
     this.transport =
@@ -48,7 +49,7 @@ final class InboundPeerConnection implements Transport.Receiver {
 
   @Override
   public void received(Frame next) throws IOException {
-    if (isolation.isDetached()) {
+    if (detached.get()) {
       throw new IOException("detached");
     }
     if (next instanceof Frame.Peer frame) {

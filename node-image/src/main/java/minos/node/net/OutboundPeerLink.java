@@ -75,7 +75,7 @@ public final class OutboundPeerLink {
   /** Sends a message without blocking. */
   public void send(Message message) {
     Connection now = connection;
-    if (!network.isolation().isDetached() && now != null) {
+    if (!network.detached().get() && now != null) {
       outbox.addNewest(new Frame.Peer(message));
       network.flushes().frameAdded(now.transport);
     }
@@ -111,7 +111,7 @@ public final class OutboundPeerLink {
   private void run() {
     try {
       while (!closed) {
-        String why = network.isolation().isDetached() ? "detached" : connectAndSend();
+        String why = network.detached().get() ? "detached" : connectAndSend();
         if (!closed) {
           reportLost(why);
           outbox.clear();
@@ -165,7 +165,7 @@ public final class OutboundPeerLink {
     /** Sends pings until the connection fails, and returns the reason. */
     String ping() throws InterruptedException {
       transport.start();
-      while (!closed && !network.isolation().isDetached()) {
+      while (!closed && !network.detached().get()) {
         outbox.addNewest(new Frame.Ping());
         transport.flush();
         try {

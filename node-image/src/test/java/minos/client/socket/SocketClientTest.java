@@ -17,6 +17,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import minos.client.CallOutcome;
+import minos.client.ClientCall;
 import minos.client.ClientRequest;
 import minos.client.ClientResponse;
 import minos.kv.Command;
@@ -58,7 +59,7 @@ class SocketClientTest {
         new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getLocalPort());
     client =
         new SocketClient(
-            Map.of(N1, () -> address),
+            Map.of(N1, address),
             Credentials.NONE,
             LIMIT,
             1,
@@ -73,13 +74,13 @@ class SocketClientTest {
 
   @Test
   void keeps_one_connection_for_all_its_calls() throws Exception {
-    client.ask(new StateQuery.Get("x"), outcomes::add);
+    client.call(new ClientCall.Ask(new StateQuery.Get("x"), false), outcomes::add);
     try (Socket socket = server.accept()) {
       FrameStream stream = new FrameStream(socket, socket, 64 << 10, new TrafficCounters());
       Frame hello = stream.read(Frame.MAX_HELLO_BYTES);
       answer(stream, new Reply.Value(Optional.of("a")));
       CallOutcome first = outcome();
-      client.ask(new StateQuery.Get("x"), outcomes::add);
+      client.call(new ClientCall.Ask(new StateQuery.Get("x"), false), outcomes::add);
       answer(stream, new Reply.Value(Optional.of("b")));
       CallOutcome second = outcome();
 
@@ -93,7 +94,7 @@ class SocketClientTest {
   void says_rejected_when_nobody_could_be_reached() throws Exception {
     server.close();
 
-    client.change(PUT, outcomes::add);
+    client.call(new ClientCall.Change(PUT), outcomes::add);
     passLimit();
 
     assertInstanceOf(CallOutcome.Rejected.class, outcome());
@@ -101,7 +102,7 @@ class SocketClientTest {
 
   @Test
   void says_indeterminate_when_a_change_left_and_no_answer_came() throws Exception {
-    client.change(PUT, outcomes::add);
+    client.call(new ClientCall.Change(PUT), outcomes::add);
     try (Socket socket = server.accept()) {
       FrameStream stream = new FrameStream(socket, socket, 64 << 10, new TrafficCounters());
       assertInstanceOf(Frame.Hello.class, stream.read(Frame.MAX_HELLO_BYTES));
@@ -116,7 +117,7 @@ class SocketClientTest {
 
   @Test
   void retries_under_the_same_number_when_its_connection_breaks() throws Exception {
-    client.change(PUT, outcomes::add);
+    client.call(new ClientCall.Change(PUT), outcomes::add);
     try (Socket first = server.accept()) {
       FrameStream stream = new FrameStream(first, first, 64 << 10, new TrafficCounters());
       assertInstanceOf(Frame.Hello.class, stream.read(Frame.MAX_HELLO_BYTES));
@@ -135,17 +136,18 @@ class SocketClientTest {
 
   @Test
   void ends_its_call_when_it_is_closed_and_takes_no_more() throws Exception {
-    client.change(PUT, outcomes::add);
+    client.call(new ClientCall.Change(PUT), outcomes::add);
 
     client.close();
 
     assertEquals(new CallOutcome.Indeterminate("the client was closed"), outcome());
-    assertThrows(IllegalStateException.class, () -> client.change(PUT, outcomes::add));
+    assertThrows(
+        IllegalStateException.class, () -> client.call(new ClientCall.Change(PUT), outcomes::add));
   }
 
   @Test
   void calls_back_once_even_if_the_answer_comes_after_it_was_closed() throws Exception {
-    client.ask(new StateQuery.Get("x"), outcomes::add);
+    client.call(new ClientCall.Ask(new StateQuery.Get("x"), false), outcomes::add);
     try (Socket socket = server.accept()) {
       FrameStream stream = new FrameStream(socket, socket, 64 << 10, new TrafficCounters());
       assertInstanceOf(Frame.Hello.class, stream.read(Frame.MAX_HELLO_BYTES));
@@ -163,8 +165,8 @@ class SocketClientTest {
 
   @Test
   void has_many_calls_under_way_on_one_connection() throws Exception {
-    client.ask(new StateQuery.Get("x"), outcomes::add);
-    client.ask(new StateQuery.Get("y"), outcomes::add);
+    client.call(new ClientCall.Ask(new StateQuery.Get("x"), false), outcomes::add);
+    client.call(new ClientCall.Ask(new StateQuery.Get("y"), false), outcomes::add);
     try (Socket socket = server.accept()) {
       FrameStream stream = new FrameStream(socket, socket, 64 << 10, new TrafficCounters());
       assertInstanceOf(Frame.Hello.class, stream.read(Frame.MAX_HELLO_BYTES));
@@ -181,8 +183,9 @@ class SocketClientTest {
   @Test
   void takes_the_next_call_from_within_the_callback() throws Exception {
     CompletableFuture<CallOutcome> second = new CompletableFuture<>();
-    client.ask(
-        new StateQuery.Get("x"), first -> client.ask(new StateQuery.Get("y"), second::complete));
+    client.call(
+        new ClientCall.Ask(new StateQuery.Get("x"), false),
+        first -> client.call(new ClientCall.Ask(new StateQuery.Get("y"), false), second::complete));
     try (Socket socket = server.accept()) {
       FrameStream stream = new FrameStream(socket, socket, 64 << 10, new TrafficCounters());
       assertInstanceOf(Frame.Hello.class, stream.read(Frame.MAX_HELLO_BYTES));
@@ -197,7 +200,7 @@ class SocketClientTest {
   /** A client looks at its clock whenever it is called. */
   private void passLimit() {
     skippedNanos.set(LIMIT.toNanos());
-    client.ask(new StateQuery.Get("x"), later -> {});
+    client.call(new ClientCall.Ask(new StateQuery.Get("x"), false), later -> {});
   }
 
   private CallOutcome outcome() throws InterruptedException {

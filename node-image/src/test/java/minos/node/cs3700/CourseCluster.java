@@ -97,7 +97,7 @@ final class CourseCluster {
         Letter letter = letters.remove();
         CourseReplica target = replicas.get(letter.target());
         if (target != null) {
-          target.hear(letter.text());
+          target.receive(letter.text());
         }
       }
     }
@@ -109,7 +109,7 @@ final class CourseCluster {
     asked.put(mid, now);
     String target = leader();
     Objects.requireNonNull(replicas.get(target))
-        .hear(
+        .receive(
             "{\"src\":\"1000\",\"dst\":\"%s\",\"leader\":\"FFFF\",\"type\":\"%s\",\"MID\":\"%s\",\"key\":\"%032d\",\"value\":\"%032d\"}"
                 .formatted(target, get ? "get" : "put", mid, number, number));
   }

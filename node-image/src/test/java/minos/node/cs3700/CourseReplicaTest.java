@@ -152,7 +152,7 @@ class CourseReplicaTest {
     for (String text :
         List.of(
             "", "[]", "{\"type\":\"get\"}", "{\"type\":\"x\",\"src\":\"0002\",\"data\":\"?\"}")) {
-      assertThrows(IllegalArgumentException.class, () -> replica.hear(text), text);
+      assertThrows(IllegalArgumentException.class, () -> replica.receive(text), text);
     }
   }
 
@@ -185,7 +185,7 @@ class CourseReplicaTest {
           && replicas.containsKey(target)
           && !unreachable.contains(target)
           && !unreachable.contains(message.get("src"))) {
-        replica(target).hear(text);
+        replica(target).receive(text);
       }
     }
   }
@@ -203,7 +203,7 @@ class CourseReplicaTest {
     message.put("src", "1000");
     message.put("dst", replica);
     message.put("leader", "FFFF");
-    replica(replica).hear(JsonFormatter.of(message));
+    replica(replica).receive(JsonFormatter.of(message));
   }
 
   private static Map<String, String> answered(String leader, String mid, String value) {

@@ -116,13 +116,13 @@ class MaelstromNodeTest {
     MaelstromNode node = Objects.requireNonNull(nodes.get("n1"));
 
     for (String text : List.of("{}", "{\"src\":\"c1\"}", "{\"src\":\"c1\",\"body\":{}}")) {
-      assertThrows(IllegalArgumentException.class, () -> node.hear(JsonFields.of(text)), text);
+      assertThrows(IllegalArgumentException.class, () -> node.receive(JsonFields.of(text)), text);
     }
   }
 
   private void ask(String node, int id, String body) {
     String message = "{\"src\":\"c1\",\"body\":{\"msg_id\":" + id + "," + body + "}}";
-    Objects.requireNonNull(nodes.get(node)).hear(JsonFields.of(message));
+    Objects.requireNonNull(nodes.get(node)).receive(JsonFields.of(message));
   }
 
   /** A millisecond at a time. */
@@ -143,7 +143,7 @@ class MaelstromNodeTest {
       answers.add(message.text("src") + " " + message.object("body"));
     } else if (!unreachable.contains(message.text("src"))) {
       for (int copy = 0; copy < copies; copy++) {
-        target.hear(message);
+        target.receive(message);
       }
     }
   }

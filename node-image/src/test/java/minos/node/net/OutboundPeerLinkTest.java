@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import minos.raft.Entry;
 import minos.raft.EntryId;
 import minos.raft.Message;
@@ -48,7 +49,7 @@ class OutboundPeerLinkTest {
           0);
 
   private final ConcurrentLinkedQueue<String> log = new ConcurrentLinkedQueue<>();
-  private final NetworkIsolationSwitch isolation = new NetworkIsolationSwitch();
+  private final AtomicBoolean detached = new AtomicBoolean();
   private ServerSocket peer;
   private Reactor reactor;
   private OutboundPeerLink link;
@@ -64,7 +65,7 @@ class OutboundPeerLinkTest {
             N2,
             () -> new HostPort("127.0.0.1", peer.getLocalPort()),
             new NetworkResources(
-                isolation, Credentials.NONE, new TrafficCounters(), reactor, new FlushBatcher()),
+                detached, Credentials.NONE, new TrafficCounters(), reactor, new FlushBatcher()),
             log::add);
     reactor.start();
     link.start();
@@ -133,14 +134,14 @@ class OutboundPeerLinkTest {
       FrameStream stream = new FrameStream(socket, socket, 64 << 10, new TrafficCounters());
       assertTrue(stream.read(Frame.MAX_HELLO_BYTES) instanceof Frame.Hello);
 
-      isolation.detach();
+      detached.set(true);
       assertThrows(IOException.class, () -> readToTheEnd(stream));
       link.send(SMALL);
       peer.setSoTimeout(500);
       assertThrows(SocketTimeoutException.class, () -> peer.accept());
     }
     peer.setSoTimeout(5000);
-    isolation.attach();
+    detached.set(false);
     try (Socket again = peer.accept()) {
       FrameStream stream = new FrameStream(again, again, 64 << 10, new TrafficCounters());
       assertTrue(stream.read(Frame.MAX_HELLO_BYTES) instanceof Frame.Hello);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import minos.client.CallOutcome;
+import minos.client.ClientCall;
 import minos.client.ClientCore;
 import minos.client.ClientRequest;
 import minos.client.ClientResponse;
@@ -102,7 +103,9 @@ final class RandomClient implements ServerCaller {
     long call = ++lastCall;
     step(
         switch (random.nextInt(onlyReads ? 2 : 9)) {
-          case 0, 1 -> new ClientCore.Event.Ask(call, new StateQuery.Get(key), number % 2 == 1);
+          case 0, 1 ->
+              new ClientCore.Event.Call(
+                  call, new ClientCall.Ask(new StateQuery.Get(key), number % 2 == 1));
           case 2, 3 -> change(call, new Change.Put(key, value()));
           case 4 -> change(call, new Change.CompareAndSet(key, value(), value()));
           case 5 -> change(call, new StoredQueue.Create("q"));
@@ -114,7 +117,7 @@ final class RandomClient implements ServerCaller {
 
   private ClientCore.Event change(long call, Change change) {
     wanted.put(change, call);
-    return new ClientCore.Event.Change(call, change);
+    return new ClientCore.Event.Call(call, new ClientCall.Change(change));
   }
 
   private String value() {

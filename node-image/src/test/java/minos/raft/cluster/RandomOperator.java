@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import minos.client.CallOutcome;
+import minos.client.ClientCall;
 import minos.client.ClientCore;
 import minos.client.ClientRequest;
 import minos.client.ClientResponse;
@@ -68,7 +69,7 @@ final class RandomOperator implements ServerCaller {
         () -> {
           if (cluster.conditions().operators().number() > 0) {
             tick(cluster.now());
-            step(new ClientCore.Event.Administer(++lastCall, wish()));
+            step(new ClientCore.Event.Call(++lastCall, new ClientCall.Administer(wish())));
           }
         });
   }

@@ -4,10 +4,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import minos.client.CallOutcome;
-import minos.client.ClientCore;
+import minos.client.ClientCall;
 import minos.cluster.Client.Completion;
 import minos.history.Op;
-import minos.kv.StateQuery;
 import minos.systems.kv.KvRequest.Answer;
 
 /**
@@ -18,7 +17,7 @@ import minos.systems.kv.KvRequest.Answer;
  * set}, {@code list}, {@code queue} {@code lock}, or {@code cluster} for membership changes.
  * Without the field it is a register. Pure, and the same in every world.
  */
-public record KvOperationTranslator(Op invocation, KvRequest exchange) {
+public record KvOperationTranslator(Op invocation, KvRequest request) {
   /** Field of an operation: the kind of object. */
   private static final String OBJECT = "object";
 
@@ -38,12 +37,12 @@ public record KvOperationTranslator(Op invocation, KvRequest exchange) {
     Object object = op.extra().getOrDefault(OBJECT, "register");
     KvRequest first =
         switch (object.toString()) {
-          case "register" -> ObjectOperationTranslator.ofRegister(op);
-          case "counter" -> ObjectOperationTranslator.ofCounter(op);
-          case "set" -> ObjectOperationTranslator.ofSet(op);
-          case "list" -> ObjectOperationTranslator.ofList(op);
-          case "queue" -> QueueOperationTranslator.of(op);
-          case "lock" -> ObjectOperationTranslator.ofLock(op);
+          case "register" -> new ObjectOperationTranslator(op).onRegister();
+          case "counter" -> new ObjectOperationTranslator(op).onCounter();
+          case "set" -> new ObjectOperationTranslator(op).onSet();
+          case "list" -> new ObjectOperationTranslator(op).onList();
+          case "queue" -> new ObjectOperationTranslator(op).onQueue();
+          case "lock" -> new ObjectOperationTranslator(op).onLock();
           case "cluster" -> MembershipOperationTranslator.of(op);
           default ->
               throw new IllegalArgumentException(
@@ -53,21 +52,12 @@ public record KvOperationTranslator(Op invocation, KvRequest exchange) {
   }
 
   /**
-   * The request as an input for the client of the store.
-   *
-   * @param call number of the call
    * @param readsAnywhere whether any server may answer a read, instead of only the leader
    */
-  public ClientCore.Event event(long call, boolean readsAnywhere) {
-    return switch (exchange.event()) {
-      case ClientCore.Event.Ask(long any, StateQuery query, boolean anywhere) ->
-          new ClientCore.Event.Ask(call, query, anywhere || readsAnywhere);
-      case ClientCore.Event.Change(long any, var change) ->
-          new ClientCore.Event.Change(call, change);
-      case ClientCore.Event.Administer(long any, var wish) ->
-          new ClientCore.Event.Administer(call, wish);
-      case ClientCore.Event other -> throw new IllegalStateException("not a request: " + other);
-    };
+  public ClientCall call(boolean readsAnywhere) {
+    return request.call() instanceof ClientCall.Ask ask
+        ? new ClientCall.Ask(ask.query(), readsAnywhere)
+        : request.call();
   }
 
   /**
@@ -78,7 +68,7 @@ public record KvOperationTranslator(Op invocation, KvRequest exchange) {
   public Step after(CallOutcome outcome, Optional<String> node) {
     return switch (outcome) {
       case CallOutcome.Ok(var reply) ->
-          switch (exchange.meaning().apply(reply)) {
+          switch (request.meaning().apply(reply)) {
             case Answer.Ok(var value) ->
                 new Step.End(new Completion(Op.Type.OK, value, extra(node)));
             case Answer.Fail(String why) -> failed(Op.Type.FAIL, why, node);
@@ -90,7 +80,7 @@ public record KvOperationTranslator(Op invocation, KvRequest exchange) {
               new Completion(Op.Type.OK, MembershipOperationTranslator.voters(view), extra(node)));
       case CallOutcome.Rejected(String why) -> failed(Op.Type.FAIL, why, node);
       case CallOutcome.Indeterminate(String why) ->
-          failed(exchange.mayTakeEffect() ? Op.Type.INFO : Op.Type.FAIL, why, node);
+          failed(request.mayTakeEffect() ? Op.Type.INFO : Op.Type.FAIL, why, node);
     };
   }
 

@@ -2,7 +2,7 @@ package minos.systems.kv;
 
 import java.util.Locale;
 import java.util.function.Function;
-import minos.client.ClientCore;
+import minos.client.ClientCall;
 import minos.cluster.UnexpectedReplyException;
 import minos.kv.Command.Change;
 import minos.kv.Reply;
@@ -14,10 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param mayTakeEffect whether the operation may take effect once this request is sent
  */
-record KvRequest(ClientCore.Event event, boolean mayTakeEffect, Function<Reply, Answer> meaning) {
-  /** The id of every call; ids need not differ, because a process has one call at a time. */
-  static final long THE_CALL = 1;
-
+record KvRequest(ClientCall call, boolean mayTakeEffect, Function<Reply, Answer> meaning) {
   /** How a reply is interpreted. */
   sealed interface Answer {
     /** The operation succeeded. */
@@ -33,41 +30,33 @@ record KvRequest(ClientCore.Event event, boolean mayTakeEffect, Function<Reply, 
   /** Creates a read. */
   static <R extends Reply> KvRequest ask(
       StateQuery query, Class<R> expected, Function<R, Answer> meaning) {
-    return new KvRequest(
-        new ClientCore.Event.Ask(THE_CALL, query),
-        false,
-        reply -> meaning(reply, expected, meaning));
+    return new KvRequest(new ClientCall.Ask(query, false), false, expecting(expected, meaning));
   }
 
   /** Creates the change that the operation requests. */
   static <R extends Reply> KvRequest change(
       Change change, Class<R> expected, Function<R, Answer> meaning) {
-    return new KvRequest(
-        new ClientCore.Event.Change(THE_CALL, change),
-        true,
-        reply -> meaning(reply, expected, meaning));
+    return new KvRequest(new ClientCall.Change(change), true, expecting(expected, meaning));
   }
 
-  /** Creates a change that must come before the operation, such as creating a queue. */
-  static <R extends Reply> KvRequest prepare(
-      Change change, Class<R> expected, Function<R, Answer> meaning) {
-    return new KvRequest(
-        new ClientCore.Event.Change(THE_CALL, change),
-        false,
-        reply -> meaning(reply, expected, meaning));
+  /** A copy for a change that must come before the operation, such as creating a queue. */
+  KvRequest asPreparation() {
+    return new KvRequest(call, false, meaning);
   }
 
-  private static <R extends Reply> Answer meaning(
-      Reply reply, Class<R> expected, Function<R, Answer> meaning) {
-    if (expected.isInstance(reply)) {
-      return meaning.apply(expected.cast(reply));
-    }
-    if (reply instanceof Reply.WrongKind(var name, var found)) {
-      return new Answer.Fail(name + " is a " + found.name().toLowerCase(Locale.ROOT));
-    }
-    if (reply instanceof Reply.Held(var owner)) {
-      return new Answer.Fail("held by " + owner);
-    }
-    throw new UnexpectedReplyException("a reply that does not fit its request: " + reply);
+  private static <R extends Reply> Function<Reply, Answer> expecting(
+      Class<R> expected, Function<R, Answer> meaning) {
+    return reply -> {
+      if (expected.isInstance(reply)) {
+        return meaning.apply(expected.cast(reply));
+      }
+      if (reply instanceof Reply.WrongKind(var name, var found)) {
+        return new Answer.Fail(name + " is a " + found.name().toLowerCase(Locale.ROOT));
+      }
+      if (reply instanceof Reply.Held(var owner)) {
+        return new Answer.Fail("held by " + owner);
+      }
+      throw new UnexpectedReplyException("a reply that does not fit its request: " + reply);
+    };
   }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import minos.client.ClientCore;
+import minos.client.ClientCall;
 import minos.client.ClusterAdminRequest;
 import minos.client.ClusterView;
 import minos.cluster.UnexpectedReplyException;
@@ -61,10 +61,10 @@ final class MembershipOperationTranslator {
     return view.membership().voters().stream().map(NodeId::name).toList();
   }
 
-  private static KvRequest asking(ClusterAdminRequest wish, boolean decides) {
+  private static KvRequest asking(ClusterAdminRequest request, boolean mayTakeEffect) {
     return new KvRequest(
-        new ClientCore.Event.Administer(KvRequest.THE_CALL, wish),
-        decides,
+        new ClientCall.Administer(request),
+        mayTakeEffect,
         reply -> {
           throw new UnexpectedReplyException(
               "a reply that does not fit a membership request: " + reply);

@@ -1,6 +1,11 @@
 package minos.systems.kv;
 
+import static minos.systems.kv.KvRequest.ask;
+import static minos.systems.kv.KvRequest.change;
+
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.LongFunction;
 import minos.cluster.OperationArguments;
 import minos.history.Op;
 import minos.kv.Command.Change;
@@ -9,145 +14,148 @@ import minos.kv.StateQuery;
 import minos.kv.StoredCounter;
 import minos.kv.StoredList;
 import minos.kv.StoredLock;
+import minos.kv.StoredQueue;
 import minos.kv.StoredSet;
 import minos.systems.OpArguments;
 import minos.systems.kv.KvRequest.Answer;
+import minos.systems.kv.KvRequest.Answer.Fail;
+import minos.systems.kv.KvRequest.Answer.Ok;
+import minos.systems.kv.KvRequest.Answer.Then;
 
-/** Translates operations on objects that need a single request. */
-final class ObjectOperationTranslator {
-
+/**
+ * Translates an operation on an object, whose values are whole numbers.
+ *
+ * @param name of the object
+ */
+record ObjectOperationTranslator(Op op, String name) {
   /** Field of an operation: the owner of the lock (default: the process). */
   private static final String OWNER = "owner";
 
-  private ObjectOperationTranslator() {}
+  ObjectOperationTranslator(Op op) {
+    this(op, OpArguments.key(op));
+  }
 
-  /**
-   * Translates operations on registers: {@code read} or {@code get}, {@code write} or {@code put}
-   * (a whole number), {@code cas} ({@code [old, new]}), {@code delete}.
-   */
-  static KvRequest ofRegister(Op op) {
-    String key = OpArguments.key(op);
+  KvRequest onRegister() {
     return switch (op.f()) {
-      case "read", "get" ->
-          KvRequest.ask(
-              new StateQuery.Get(key),
-              Reply.Value.class,
-              reply -> new Answer.Ok(reply.value().map(Long::valueOf).orElse(null)));
-      case "write", "put" -> done(op, new Change.Put(key, OpArguments.text(op)));
-      case "delete" -> done(op, new Change.Delete(key));
-      case "cas" -> compareAndSet(op, key);
+      case "read", "get" -> ask(new StateQuery.Get(name), Reply.Value.class, this::element);
+      case "write", "put" -> write(new Change.Put(name, text()), Reply.Done.class);
+      case "delete" -> write(new Change.Delete(name), Reply.Done.class);
+      case "cas" -> compareAndSet(OperationArguments.pair(op));
       default -> throw OpArguments.unknown(op, "registers", "read, write, cas, delete, get, put");
     };
   }
 
-  private static KvRequest done(Op op, Change change) {
-    return KvRequest.change(change, Reply.Done.class, reply -> new Answer.Ok(op.value()));
-  }
-
-  private static KvRequest compareAndSet(Op op, String key) {
-    List<?> pair = OperationArguments.pair(op);
+  private KvRequest compareAndSet(List<?> pair) {
     String expected = Long.toString(OpArguments.number(op, pair.getFirst()));
     String next = Long.toString(OpArguments.number(op, pair.getLast()));
-    return KvRequest.change(
-        new Change.CompareAndSet(key, expected, next),
+    return change(
+        new Change.CompareAndSet(name, expected, next),
         Reply.Swapped.class,
-        reply -> reply.matched() ? new Answer.Ok(op.value()) : new Answer.Fail("value differed"));
+        reply -> reply.matched() ? new Ok(op.value()) : new Fail("value differed"));
   }
 
-  /** Translates operations on counters: {@code add} (a whole number) and {@code read}. */
-  static KvRequest ofCounter(Op op) {
-    String name = OpArguments.key(op);
+  KvRequest onCounter() {
     return switch (op.f()) {
       case "add" ->
-          KvRequest.change(
-              new StoredCounter.Add(name, OpArguments.number(op, op.value())),
-              Reply.Amount.class,
-              reply -> new Answer.Ok(op.value()));
+          write(
+              new StoredCounter.Add(name, OpArguments.number(op, op.value())), Reply.Amount.class);
       case "read" ->
-          KvRequest.ask(
-              new StoredCounter.Read(name),
-              Reply.Amount.class,
-              reply -> new Answer.Ok(reply.amount()));
+          ask(new StoredCounter.Read(name), Reply.Amount.class, it -> new Ok(it.amount()));
       default -> throw OpArguments.unknown(op, "counters", "add, read");
     };
   }
 
-  /**
-   * Translates operations on sets of whole numbers: {@code add}, {@code remove}, {@code contains}
-   * ({@code true} or {@code false}) and {@code read} (all elements).
-   */
-  static KvRequest ofSet(Op op) {
-    String name = OpArguments.key(op);
+  /** {@code contains} returns {@code true} or {@code false}, and {@code read} all elements. */
+  KvRequest onSet() {
     return switch (op.f()) {
-      case "add" -> changed(op, new StoredSet.Add(name, OpArguments.text(op)));
-      case "remove" -> changed(op, new StoredSet.Remove(name, OpArguments.text(op)));
+      case "add" -> write(new StoredSet.Add(name, text()), Reply.Changed.class);
+      case "remove" -> write(new StoredSet.Remove(name, text()), Reply.Changed.class);
       case "contains" ->
-          KvRequest.ask(
-              new StoredSet.Contains(name, OpArguments.text(op)),
-              Reply.Found.class,
-              reply -> new Answer.Ok(reply.found()));
+          ask(new StoredSet.Contains(name, text()), Reply.Found.class, it -> new Ok(it.found()));
       case "read" ->
-          KvRequest.ask(
+          ask(
               new StoredSet.Read(name),
               Reply.Values.class,
-              reply ->
-                  new Answer.Ok(OpArguments.numbers(reply.values()).stream().sorted().toList()));
+              it -> new Ok(OpArguments.numbers(it.values()).stream().sorted().toList()));
       default -> throw OpArguments.unknown(op, "sets", "add, remove, contains, read");
     };
   }
 
-  private static KvRequest changed(Op op, StoredSet.Change change) {
-    return KvRequest.change(change, Reply.Changed.class, reply -> new Answer.Ok(op.value()));
-  }
-
-  /**
-   * Translates operations on lists: {@code append} (a whole number) and {@code read} (all
-   * elements).
-   */
-  static KvRequest ofList(Op op) {
-    String name = OpArguments.key(op);
+  /** {@code read} returns all elements. */
+  KvRequest onList() {
     return switch (op.f()) {
-      case "append" ->
-          KvRequest.change(
-              new StoredList.Append(name, OpArguments.text(op)),
-              Reply.Amount.class,
-              reply -> new Answer.Ok(op.value()));
+      case "append" -> write(new StoredList.Append(name, text()), Reply.Amount.class);
       case "read" ->
-          KvRequest.ask(
+          ask(
               new StoredList.Read(name),
               Reply.Values.class,
-              reply -> new Answer.Ok(OpArguments.numbers(reply.values())));
+              it -> new Ok(OpArguments.numbers(it.values())));
       default -> throw OpArguments.unknown(op, "lists", "append, read");
     };
   }
 
   /**
-   * Translates operations on locks.
-   *
-   * <p>{@code acquire} returns the fencing token, and fails if the lock is held. {@code release}
-   * fails if this owner does not hold it. {@code read} returns the token of the holder, null if the
-   * lock is free.
+   * {@code acquire} returns the fencing token, and fails if the lock is held. {@code release} fails
+   * if this owner does not hold it. {@code read} returns the token of the holder, null if the lock
+   * is free.
    */
-  static KvRequest ofLock(Op op) {
-    String name = OpArguments.key(op);
-    Object owner = op.extra().getOrDefault(OWNER, "process " + op.process());
+  KvRequest onLock() {
+    String owner = op.extra().getOrDefault(OWNER, "process " + op.process()).toString();
     return switch (op.f()) {
       case "acquire" ->
-          KvRequest.change(
-              new StoredLock.Acquire(name, owner.toString()),
-              Reply.Acquired.class,
-              reply -> new Answer.Ok(reply.token()));
+          change(
+              new StoredLock.Acquire(name, owner), Reply.Acquired.class, it -> new Ok(it.token()));
       case "release" ->
-          KvRequest.change(
-              new StoredLock.Release(name, owner.toString()),
+          change(
+              new StoredLock.Release(name, owner),
               Reply.Changed.class,
-              reply -> reply.changed() ? new Answer.Ok(op.value()) : new Answer.Fail("not held"));
+              it -> it.changed() ? new Ok(op.value()) : new Fail("not held"));
       case "read" ->
-          KvRequest.ask(
+          ask(
               new StoredLock.Read(name),
               Reply.Holder.class,
-              reply -> new Answer.Ok(reply.owner().isPresent() ? reply.token() : null));
+              it -> new Ok(it.owner().isPresent() ? it.token() : null));
       default -> throw OpArguments.unknown(op, "locks", "acquire, release, read");
     };
+  }
+
+  /** {@code dequeue} and {@code peek} return an element, null if the queue is empty. */
+  KvRequest onQueue() {
+    return switch (op.f()) {
+      case "enqueue" -> {
+        String element = text();
+        yield withId(id -> write(new StoredQueue.Push(id, element), Reply.Done.class));
+      }
+      case "dequeue" ->
+          withId(id -> change(new StoredQueue.Pop(id), Reply.Value.class, this::element));
+      case "peek" -> withId(id -> ask(new StoredQueue.Top(id), Reply.Value.class, this::element));
+      case "size" ->
+          withId(
+              id -> ask(new StoredQueue.Size(id), Reply.Amount.class, it -> new Ok(it.amount())));
+      default -> throw OpArguments.unknown(op, "queues", "enqueue, dequeue, peek, size");
+    };
+  }
+
+  /** A first request looks up the id of the queue, and a second one creates it if there is none. */
+  private KvRequest withId(LongFunction<KvRequest> request) {
+    Function<Reply.QueueId, Answer> proceed = it -> new Then(request.apply(it.id().orElseThrow()));
+    KvRequest create = change(new StoredQueue.Create(name), Reply.QueueId.class, proceed);
+    return ask(
+        new StoredQueue.IdOf(name),
+        Reply.QueueId.class,
+        it -> it.id().isPresent() ? proceed.apply(it) : new Then(create.asPreparation()));
+  }
+
+  /** A change that returns its own argument. */
+  private KvRequest write(Change change, Class<? extends Reply> expected) {
+    return change(change, expected, reply -> new Ok(op.value()));
+  }
+
+  private Answer element(Reply.Value reply) {
+    return new Ok(reply.value().map(Long::valueOf).orElse(null));
+  }
+
+  private String text() {
+    return OpArguments.text(op);
   }
 }

@@ -3,7 +3,6 @@ package minos.systems.kv;
 import java.util.Optional;
 import java.util.function.Consumer;
 import minos.client.CallOutcome;
-import minos.client.ClientCore;
 import minos.client.socket.SocketClient;
 import minos.cluster.Client;
 import minos.history.Op;
@@ -26,17 +25,12 @@ public record SocketKvClient(SocketClient client, boolean readsAnywhere, Time ti
   }
 
   private void ask(KvOperationTranslator call, Consumer<Completion> done) {
-    Consumer<CallOutcome> onLoop = outcome -> time.after(0, () -> goOn(call, outcome, done));
-    switch (call.event(0, readsAnywhere)) {
-      case ClientCore.Event.Change(long ignored, var change) -> client.change(change, onLoop);
-      case ClientCore.Event.Ask(long ignored, var query, boolean anywhere) ->
-          client.ask(query, anywhere, onLoop);
-      case ClientCore.Event.Administer(long ignored, var wish) -> client.administer(wish, onLoop);
-      case ClientCore.Event other -> throw new IllegalStateException("not a request: " + other);
-    }
+    client.call(
+        call.call(readsAnywhere), outcome -> time.after(0, () -> onOutcome(call, outcome, done)));
   }
 
-  private void goOn(KvOperationTranslator call, CallOutcome outcome, Consumer<Completion> done) {
+  private void onOutcome(
+      KvOperationTranslator call, CallOutcome outcome, Consumer<Completion> done) {
     switch (call.after(outcome, Optional.empty())) {
       case KvOperationTranslator.Step.More(KvOperationTranslator next) -> ask(next, done);
       case KvOperationTranslator.Step.End(Completion completion) -> done.accept(completion);

@@ -62,7 +62,7 @@ final class SimulatedKvClient implements SimClient {
     answeredBy = Optional.empty();
     long number = ++lastCall;
     open.put(number, new Open(call, done));
-    step(call.event(number, readsAnywhere));
+    step(new ClientCore.Event.Call(number, call.call(readsAnywhere)));
   }
 
   @Override

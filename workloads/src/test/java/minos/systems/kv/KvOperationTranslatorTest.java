@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import minos.client.CallOutcome;
-import minos.client.ClientCore;
+import minos.client.ClientCall;
 import minos.cluster.Client.Completion;
 import minos.history.Op;
 import minos.kv.Command.Change;
@@ -47,19 +47,14 @@ class KvOperationTranslatorTest {
 
   @Test
   void asks_for_what_the_operation_says() {
-    assertEquals(new ClientCore.Event.Ask(1, new StateQuery.Get("x")), READ.exchange().event());
+    assertEquals(new ClientCall.Ask(new StateQuery.Get("x"), false), READ.call(false));
+    assertEquals(new ClientCall.Change(new Change.Put("x", "3")), WRITE.call(false));
+    assertEquals(new ClientCall.Change(new Change.CompareAndSet("x", "3", "4")), CAS.call(false));
     assertEquals(
-        new ClientCore.Event.Change(1, new Change.Put("x", "3")), WRITE.exchange().event());
-    assertEquals(
-        new ClientCore.Event.Change(1, new Change.CompareAndSet("x", "3", "4")),
-        CAS.exchange().event());
-    assertEquals(
-        new ClientCore.Event.Change(1, new Change.Delete("x")),
-        KvOperationTranslator.of(op("delete", "x", null)).exchange().event());
-    assertEquals(
-        READ.exchange().event(), KvOperationTranslator.of(op("get", "x", null)).exchange().event());
-    assertEquals(
-        WRITE.exchange().event(), KvOperationTranslator.of(op("put", "x", 3L)).exchange().event());
+        new ClientCall.Change(new Change.Delete("x")),
+        KvOperationTranslator.of(op("delete", "x", null)).call(false));
+    assertEquals(READ.call(false), KvOperationTranslator.of(op("get", "x", null)).call(false));
+    assertEquals(WRITE.call(false), KvOperationTranslator.of(op("put", "x", 3L)).call(false));
   }
 
   @Test
@@ -84,11 +79,11 @@ class KvOperationTranslatorTest {
   @Test
   void keeps_objects_apart_by_their_keys_and_has_one_for_operations_without() {
     assertEquals(
-        new ClientCore.Event.Ask(1, new StateQuery.Get("7")),
-        KvOperationTranslator.of(op("read", 7L, null)).exchange().event());
+        new ClientCall.Ask(new StateQuery.Get("7"), false),
+        KvOperationTranslator.of(op("read", 7L, null)).call(false));
     assertEquals(
-        KvOperationTranslator.of(op("read", null, null)).exchange().event(),
-        KvOperationTranslator.of(op("read", null, null)).exchange().event());
+        KvOperationTranslator.of(op("read", null, null)).call(false),
+        KvOperationTranslator.of(op("read", null, null)).call(false));
   }
 
   @Test
@@ -135,25 +130,19 @@ class KvOperationTranslatorTest {
 
   @Test
   void means_the_object_that_the_operation_names() {
+    assertEquals(change(new StoredCounter.Add("x", -2)), of("counter", "add", -2L).call(false));
+    assertEquals(ask(new StoredCounter.Read("x")), of("counter", "read", null).call(false));
+    assertEquals(change(new StoredSet.Add("x", "2")), of("set", "add", 2L).call(false));
+    assertEquals(change(new StoredSet.Remove("x", "2")), of("set", "remove", 2L).call(false));
+    assertEquals(ask(new StoredSet.Contains("x", "2")), of("set", "contains", 2L).call(false));
+    assertEquals(ask(new StoredSet.Read("x")), of("set", "read", null).call(false));
+    assertEquals(change(new StoredList.Append("x", "2")), of("list", "append", 2L).call(false));
+    assertEquals(ask(new StoredList.Read("x")), of("list", "read", null).call(false));
     assertEquals(
-        change(new StoredCounter.Add("x", -2)), of("counter", "add", -2L).exchange().event());
-    assertEquals(ask(new StoredCounter.Read("x")), of("counter", "read", null).exchange().event());
-    assertEquals(change(new StoredSet.Add("x", "2")), of("set", "add", 2L).exchange().event());
+        change(new StoredLock.Acquire("x", "process 0")), of("lock", "acquire", null).call(false));
     assertEquals(
-        change(new StoredSet.Remove("x", "2")), of("set", "remove", 2L).exchange().event());
-    assertEquals(
-        ask(new StoredSet.Contains("x", "2")), of("set", "contains", 2L).exchange().event());
-    assertEquals(ask(new StoredSet.Read("x")), of("set", "read", null).exchange().event());
-    assertEquals(
-        change(new StoredList.Append("x", "2")), of("list", "append", 2L).exchange().event());
-    assertEquals(ask(new StoredList.Read("x")), of("list", "read", null).exchange().event());
-    assertEquals(
-        change(new StoredLock.Acquire("x", "process 0")),
-        of("lock", "acquire", null).exchange().event());
-    assertEquals(
-        change(new StoredLock.Release("x", "process 0")),
-        of("lock", "release", null).exchange().event());
-    assertEquals(ask(new StoredLock.Read("x")), of("lock", "read", null).exchange().event());
+        change(new StoredLock.Release("x", "process 0")), of("lock", "release", null).call(false));
+    assertEquals(ask(new StoredLock.Read("x")), of("lock", "read", null).call(false));
   }
 
   @Test
@@ -170,8 +159,7 @@ class KvOperationTranslatorTest {
             Map.of("object", "lock", "owner", "anna"));
 
     assertEquals(
-        change(new StoredLock.Acquire("x", "anna")),
-        KvOperationTranslator.of(acquire).exchange().event());
+        change(new StoredLock.Acquire("x", "anna")), KvOperationTranslator.of(acquire).call(false));
   }
 
   @Test
@@ -219,10 +207,10 @@ class KvOperationTranslatorTest {
     KvOperationTranslator push = next(create, new Reply.QueueId(OptionalLong.of(4)));
     KvOperationTranslator known = next(enqueue, new Reply.QueueId(OptionalLong.of(4)));
 
-    assertEquals(ask(new StoredQueue.IdOf("x")), enqueue.exchange().event());
-    assertEquals(change(new StoredQueue.Create("x")), create.exchange().event());
-    assertEquals(change(new StoredQueue.Push(4, "3")), push.exchange().event());
-    assertEquals(push.exchange().event(), known.exchange().event());
+    assertEquals(ask(new StoredQueue.IdOf("x")), enqueue.call(false));
+    assertEquals(change(new StoredQueue.Create("x")), create.call(false));
+    assertEquals(change(new StoredQueue.Push(4, "3")), push.call(false));
+    assertEquals(push.call(false), known.call(false));
     assertEquals(ok(3L), completion(push, answer(new Reply.Done()), N2));
   }
 
@@ -233,9 +221,9 @@ class KvOperationTranslatorTest {
     KvOperationTranslator peek = next(of("queue", "peek", null), four);
     KvOperationTranslator size = next(of("queue", "size", null), four);
 
-    assertEquals(change(new StoredQueue.Pop(4)), dequeue.exchange().event());
-    assertEquals(ask(new StoredQueue.Top(4)), peek.exchange().event());
-    assertEquals(ask(new StoredQueue.Size(4)), size.exchange().event());
+    assertEquals(change(new StoredQueue.Pop(4)), dequeue.call(false));
+    assertEquals(ask(new StoredQueue.Top(4)), peek.call(false));
+    assertEquals(ask(new StoredQueue.Size(4)), size.call(false));
     assertEquals(ok(8L), completion(dequeue, answer(new Reply.Value(Optional.of("8"))), N2));
     assertEquals(ok(null), completion(peek, answer(new Reply.Value(Optional.empty())), N2));
     assertEquals(ok(2L), completion(size, answer(new Reply.Amount(2)), N2));
@@ -276,12 +264,12 @@ class KvOperationTranslatorTest {
         assertThrows(IllegalArgumentException.class, () -> of(object, f, null)).getMessage());
   }
 
-  private static ClientCore.Event ask(StateQuery query) {
-    return new ClientCore.Event.Ask(1, query);
+  private static ClientCall ask(StateQuery query) {
+    return new ClientCall.Ask(query, false);
   }
 
-  private static ClientCore.Event change(Change change) {
-    return new ClientCore.Event.Change(1, change);
+  private static ClientCall change(Change change) {
+    return new ClientCall.Change(change);
   }
 
   private static KvOperationTranslator next(KvOperationTranslator call, Reply reply) {

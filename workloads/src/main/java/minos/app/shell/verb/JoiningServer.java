@@ -4,8 +4,8 @@ import java.util.Optional;
 import minos.app.shell.cluster.ConnectedCluster;
 import minos.app.shell.cluster.EmbeddedCluster;
 import minos.client.CallOutcome;
+import minos.client.ClusterAdminRequest;
 import minos.client.ClusterView;
-import minos.client.socket.SocketClient;
 import minos.cluster.ClusterFailed;
 import minos.node.net.HostPort;
 import minos.raft.Member;
@@ -59,7 +59,7 @@ record JoiningServer(NodeId node, Optional<HostPort> address) {
 
   /** The address of a server that is already a member, such as a learner. */
   private Optional<String> knownAddress(ShellSession session) {
-    return session.administer(SocketClient::members)
+    return session.administer(new ClusterAdminRequest.Members())
             instanceof CallOutcome.Administered(ClusterView now)
         ? Optional.ofNullable(now.membership().members().get(node)).map(Member::address)
         : Optional.empty();

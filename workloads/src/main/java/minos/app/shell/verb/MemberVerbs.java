@@ -14,8 +14,8 @@ import minos.app.shell.cluster.ClusterStatus;
 import minos.app.shell.cluster.ConnectedCluster;
 import minos.app.shell.cluster.EmbeddedCluster;
 import minos.client.CallOutcome;
+import minos.client.ClusterAdminRequest;
 import minos.client.ClusterView;
-import minos.client.socket.SocketClient;
 import minos.cluster.ClusterFailed;
 import minos.raft.Membership;
 import minos.raft.MembershipChange;
@@ -47,7 +47,7 @@ final class MemberVerbs {
 
   private static VerbResult transfer(ShellSession session, List<String> arguments) {
     Optional<NodeId> target = arguments.stream().findFirst().map(NodeId::new);
-    CallOutcome outcome = session.administer((client, done) -> client.transfer(target, done));
+    CallOutcome outcome = session.administer(new ClusterAdminRequest.Transfer(target));
     return outcome instanceof CallOutcome.Administered(ClusterView view)
         ? VerbResult.ok(leader(view))
         : ReplyText.result(outcome);
@@ -56,7 +56,7 @@ final class MemberVerbs {
   private static VerbResult members(ShellSession session, List<String> arguments)
       throws ClusterFailed {
     if (arguments.isEmpty()) {
-      return look(session);
+      return show(session);
     }
     List<String> nodes = arguments.subList(1, arguments.size());
     return switch (arguments.getFirst().toLowerCase(Locale.ROOT)) {
@@ -104,8 +104,8 @@ final class MemberVerbs {
     }
   }
 
-  private static VerbResult look(ShellSession session) throws ClusterFailed {
-    CallOutcome outcome = session.administer(SocketClient::members);
+  private static VerbResult show(ShellSession session) throws ClusterFailed {
+    CallOutcome outcome = session.administer(new ClusterAdminRequest.Members());
     if (!(outcome instanceof CallOutcome.Administered(ClusterView view))) {
       return ReplyText.result(outcome);
     }
@@ -137,8 +137,8 @@ final class MemberVerbs {
         }
         change = change.and(joining.apply(one.node(), address));
       }
-      MembershipChange whole = change;
-      CallOutcome outcome = session.administer((client, done) -> client.change(whole, done));
+
+      CallOutcome outcome = session.administer(new ClusterAdminRequest.Change(change));
       taken = !(outcome instanceof CallOutcome.Rejected);
       return afterChange(session, before, outcome);
     } finally {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import minos.client.ClientCall;
 import minos.kv.Command.Change;
 import minos.kv.ListTransaction;
 import minos.kv.StateQuery;
@@ -129,24 +130,21 @@ final class ObjectVerbs {
   }
 
   private static Verb change(String usage, String help, Function<List<String>, Change> change) {
-    return Verb.of(
-        usage,
-        help,
-        (session, arguments) -> {
-          Change wanted = change.apply(arguments);
-          session.remember(arguments.getFirst());
-          return ReplyText.result(session.change(wanted));
-        });
+    return verb(usage, help, change.andThen(ClientCall.Change::new));
   }
 
   private static Verb query(String usage, String help, Function<List<String>, StateQuery> query) {
+    return verb(usage, help, a -> new ClientCall.Ask(query.apply(a), false));
+  }
+
+  private static Verb verb(String usage, String help, Function<List<String>, ClientCall> parser) {
     return Verb.of(
         usage,
         help,
         (session, arguments) -> {
-          StateQuery wanted = query.apply(arguments);
+          ClientCall call = parser.apply(arguments);
           session.remember(arguments.getFirst());
-          return ReplyText.result(session.ask(wanted));
+          return ReplyText.result(session.call(call));
         });
   }
 }

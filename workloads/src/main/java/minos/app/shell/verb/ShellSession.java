@@ -6,17 +6,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.function.BiConsumer;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import minos.app.shell.cluster.ShellCluster;
 import minos.client.CallOutcome;
+import minos.client.ClientCall;
+import minos.client.ClusterAdminRequest;
 import minos.client.socket.SocketClient;
 import minos.cluster.ClusterFailed;
-import minos.kv.Command;
-import minos.kv.StateQuery;
 import minos.raft.Membership;
 import minos.raft.NodeId;
 import minos.time.RealTime;
@@ -50,10 +48,8 @@ public final class ShellSession implements AutoCloseable {
   }
 
   private SocketClient client(Map<NodeId, InetSocketAddress> addresses) {
-    Map<NodeId, Supplier<InetSocketAddress>> servers = new LinkedHashMap<>();
-    addresses.forEach((node, address) -> servers.put(node, () -> address));
     return new SocketClient(
-        servers, cluster.credentials(), LIMIT, System.identityHashCode(this), clock::nanos);
+        addresses, cluster.credentials(), LIMIT, System.identityHashCode(this), clock::nanos);
   }
 
   /** The time of a monotonic clock. */
@@ -85,19 +81,21 @@ public final class ShellSession implements AutoCloseable {
     }
   }
 
-  CallOutcome change(Command.Change change) {
-    return call(done -> client.change(change, done), new CallOutcome.Indeterminate("interrupted"));
+  /** Makes a call, and waits for its outcome or for Ctrl-C. */
+  CallOutcome call(ClientCall call) {
+    BlockingQueue<CallOutcome> outcome = new ArrayBlockingQueue<>(1);
+    client.call(call, outcome::add);
+    try {
+      return outcome.take();
+    } catch (InterruptedException e) {
+      return call instanceof ClientCall.Ask
+          ? new CallOutcome.Rejected("interrupted")
+          : new CallOutcome.Indeterminate("interrupted");
+    }
   }
 
-  CallOutcome ask(StateQuery query) {
-    return call(done -> client.ask(query, done), new CallOutcome.Rejected("interrupted"));
-  }
-
-  /**
-   * Sends an operator's request, for example to change the membership, and waits for the outcome.
-   */
-  CallOutcome administer(BiConsumer<SocketClient, Consumer<CallOutcome>> request) {
-    return call(done -> request.accept(client, done), new CallOutcome.Indeterminate("interrupted"));
+  CallOutcome administer(ClusterAdminRequest request) {
+    return call(new ClientCall.Administer(request));
   }
 
   /**
@@ -112,19 +110,6 @@ public final class ShellSession implements AutoCloseable {
       client.close();
       asked = new LinkedHashMap<>(known);
       client = client(asked);
-    }
-  }
-
-  private static CallOutcome call(
-      Consumer<Consumer<CallOutcome>> request, CallOutcome interrupted) {
-    CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
-    request.accept(outcome::complete);
-    try {
-      return outcome.get();
-    } catch (InterruptedException e) {
-      return interrupted; // by Ctrl-C
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("internal error: a call ended without an outcome", e);
     }
   }
 

@@ -1,14 +1,11 @@
 package minos.app.shell.verb;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.SynchronousQueue;
 import minos.app.shell.cluster.ClusterStatus;
 import minos.client.ServerAdminResponse.ServerStatus;
-import minos.client.socket.DecodedLogEntry;
 import minos.client.socket.Subscription;
 import minos.cluster.ClusterFailed;
 import minos.raft.NodeId;
@@ -39,34 +36,6 @@ final class WatchVerb {
         WatchVerb::watch);
   }
 
-  /** An event of a subscription. */
-  private sealed interface WatchEvent {
-    record Committed(DecodedLogEntry entry) implements WatchEvent {}
-
-    record Ended(Subscription.End why) implements WatchEvent {}
-  }
-
-  /** Passes events on one by one, so that none pile up if the terminal is slow. */
-  private record EventQueue(BlockingQueue<WatchEvent> queue) implements Subscription.Listener {
-    @Override
-    public void committed(DecodedLogEntry entry) {
-      put(new WatchEvent.Committed(entry));
-    }
-
-    @Override
-    public void ended(Subscription.End why) {
-      put(new WatchEvent.Ended(why));
-    }
-
-    private void put(WatchEvent events) {
-      try {
-        queue.put(events);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
-    }
-  }
-
   private static VerbResult watch(ShellSession session, List<String> arguments)
       throws ClusterFailed {
     if (!session.isInteractive() && arguments.size() < 2) {
@@ -94,55 +63,26 @@ final class WatchVerb {
 
   private VerbResult follow(NodeId first) throws ClusterFailed {
     NodeId server = first;
-    try {
-      while (printed < count) {
-        BlockingQueue<WatchEvent> events = new SynchronousQueue<>();
-        Subscription subscription =
-            Subscription.open(
-                address(server), session.cluster().credentials(), next, new EventQueue(events));
-        try {
-          Optional<Subscription.End> end = print(events);
-          if (end.isPresent()) {
-            server = after(server, end.get());
-          }
-        } finally {
-          subscription.close();
+    while (printed < count) {
+      try (Subscription entries =
+          Subscription.open(address(server), session.cluster().credentials(), next)) {
+        for (; printed < count; printed++, next++) {
+          session.say(LogEntryText.line(entries.take()));
         }
+      } catch (Subscription.CompactedException e) {
+        throw new ClusterFailed(String.valueOf(e.getMessage()), e);
+      } catch (IOException e) {
+        if (Thread.interrupted()) {
+          break; // by Ctrl-C
+        }
+        server = successor(server, String.valueOf(e.getMessage()));
       }
-    } catch (InterruptedException e) {
-      // by Ctrl-C
     }
     return VerbResult.ok(printed + " entries; the next index is " + next);
   }
 
-  /** Prints entries until the count is reached or the subscription ends. */
-  private Optional<Subscription.End> print(BlockingQueue<WatchEvent> events)
-      throws InterruptedException {
-    while (printed < count) {
-      switch (events.take()) {
-        case WatchEvent.Committed(DecodedLogEntry entry) -> {
-          session.say(LogEntryText.line(entry));
-          next = entry.lsn() + 1;
-          printed++;
-        }
-        case WatchEvent.Ended(Subscription.End why) -> {
-          return Optional.of(why);
-        }
-      }
-    }
-    return Optional.empty();
-  }
-
-  /** The server to continue with. Fails if the next entry no longer exists. */
-  private NodeId after(NodeId lost, Subscription.End why) throws ClusterFailed {
-    String reason =
-        switch (why) {
-          case Subscription.End.Compacted(long first) ->
-              throw new ClusterFailed(
-                  "entry " + next + " is no longer in the log, which begins at " + first);
-          case Subscription.End.TooSlow() -> "this client was too slow";
-          case Subscription.End.Lost(String what) -> what;
-        };
+  /** The server to continue with. */
+  private NodeId successor(NodeId lost, String reason) throws ClusterFailed {
     Map<NodeId, ServerStatus> known = ClusterStatus.of(session.cluster()).known();
     NodeId other =
         known.keySet().stream()

@@ -1,4 +1,4 @@
-package minos.node.events;
+package minos.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import minos.kv.Reply;
 import minos.node.events.NodeEvent.Kind;
 import minos.raft.Effect;
 import minos.raft.Entry;
@@ -21,16 +23,18 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("The event log of a server")
 @DisplayNameGeneration(ReplaceUnderscores.class)
-class NodeEventEmitterTest {
+class EventRecorderTest {
   private static final NodeId N1 = new NodeId("n1");
   private static final NodeId N2 = new NodeId("n2");
   private static final NodeId N3 = new NodeId("n3");
   private static final long SECOND = 1_000_000_000L;
 
   private final List<String> told = new ArrayList<>();
-  private final NodeEventEmitter chronicle =
-      new NodeEventEmitter(
+  private long now;
+  private final EventRecorder recorder =
+      new EventRecorder(
           N1,
+          () -> now,
           event ->
               told.add(
                   event.kind().word()
@@ -38,7 +42,8 @@ class NodeEventEmitterTest {
                       + event.term()
                       + " "
                       + event.index()
-                      + (event.details().isEmpty() ? "" : " " + event.details())));
+                      + (event.details().isEmpty() ? "" : " " + event.details())),
+          line -> {});
 
   @Test
   void reports_an_election_won_and_a_leader_deposed() {
@@ -64,9 +69,15 @@ class NodeEventEmitterTest {
 
   @Test
   void reports_votes_for_others_only() {
-    chronicle.remembered(new TermAndVote(3, Optional.of(N1)));
-    chronicle.remembered(new TermAndVote(4, Optional.empty()));
-    chronicle.remembered(new TermAndVote(4, Optional.of(N2)));
+    recorder.persisting(
+        new Effect.Write(
+            1, Optional.of(new TermAndVote(3, Optional.of(N1))), OptionalLong.empty(), List.of()));
+    recorder.persisting(
+        new Effect.Write(
+            1, Optional.of(new TermAndVote(4, Optional.empty())), OptionalLong.empty(), List.of()));
+    recorder.persisting(
+        new Effect.Write(
+            1, Optional.of(new TermAndVote(4, Optional.of(N2))), OptionalLong.empty(), List.of()));
 
     assertEquals(List.of("voted 4 0 {for=n2}"), told);
   }
@@ -74,7 +85,7 @@ class NodeEventEmitterTest {
   @Test
   void reports_one_commit_a_second_and_the_last_one_before_any_other_event() {
     for (int i = 1; i <= 10; i++) {
-      chronicle.applied(entry(i), i * SECOND / 4);
+      apply(entry(i), i * SECOND / 4);
     }
     changed(Role.CANDIDATE, 2, Optional.empty());
     changed(Role.CANDIDATE, 3, Optional.empty());
@@ -92,20 +103,19 @@ class NodeEventEmitterTest {
 
   @Test
   void reports_from_where_a_conflicting_log_is_removed() {
-    chronicle.applied(entry(1), 0);
-    chronicle.logTruncated(3);
+    apply(entry(1), 0);
+    recorder.persisting(new Effect.Write(1, Optional.empty(), OptionalLong.of(3), List.of()));
 
     assertEquals(List.of("committed 1 1 {entryTerm=1}", "log-truncated 1 1 {from=3}"), told);
   }
 
   @Test
   void reports_sessions_and_snapshots_in_order() {
-    chronicle.applied(entry(1), 0);
-    chronicle.applied(entry(2), 1);
-    chronicle.sessionOpened(2);
-    chronicle.snapshotTaken(new EntryId(1, 1));
-    chronicle.snapshotInstalled(new EntryId(1, 9));
-    chronicle.tell(Kind.STOPPED, Map.of());
+    apply(entry(1), 0);
+    recorder.applied(entry(2), Optional.of(new Reply.SessionOpened(2)));
+    recorder.snapshotTaken(new EntryId(1, 1));
+    recorder.snapshotInstalled(new EntryId(1, 9));
+    recorder.record(Kind.STOPPED, Map.of());
 
     assertEquals(
         List.of(
@@ -119,10 +129,15 @@ class NodeEventEmitterTest {
   }
 
   private void changed(Role role, long term, Optional<NodeId> leader) {
-    chronicle.changed(new Effect.Transition(role, term, leader));
+    recorder.changed(new Effect.Transition(role, term, leader));
   }
 
   private static Entry entry(long index) {
     return new Entry(new EntryId(1, index), Entry.Kind.COMMAND, new Payload(new byte[0]));
+  }
+
+  private void apply(Entry entry, long nanos) {
+    now = nanos;
+    recorder.applied(entry, Optional.empty());
   }
 }

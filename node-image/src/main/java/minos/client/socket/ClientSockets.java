@@ -1,0 +1,65 @@
+package minos.client.socket;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Optional;
+import minos.raft.NodeId;
+import minos.secure.Credentials;
+import minos.wire.Frame;
+import minos.wire.FrameStream;
+import minos.wire.TrafficCounters;
+
+/** Connects clients to servers, and creates the threads that wait for their sockets. */
+final class ClientSockets {
+  /**
+   * How often an idle client pings, since servers close a connection that is silent for half a
+   * minute.
+   */
+  static final Duration PING_INTERVAL = Duration.ofSeconds(5);
+
+  private static final int CONNECT_MILLIS = 1000;
+
+  /** Servers answer pings, so a connection that is silent for this long is dead. */
+  private static final int SILENCE_MILLIS = 12_000;
+
+  private static final int BUFFER_BYTES = 64 << 10;
+
+  /**
+   * The first Java version in which a virtual thread that waits for a monitor does not block its
+   * carrier thread.
+   */
+  private static final int FIRST_WITHOUT_PINNING = 24;
+
+  private ClientSockets() {}
+
+  /** Opens a connection that will last, and writes the hello; see {@link #greet}. */
+  static FrameStream connect(
+      Socket socket, InetSocketAddress address, Optional<NodeId> server, Credentials credentials)
+      throws IOException {
+    socket.connect(address, CONNECT_MILLIS);
+    socket.setSoTimeout(SILENCE_MILLIS);
+    return greet(socket, server, credentials);
+  }
+
+  /**
+   * Starts TLS if the credentials have it, and writes the hello, which the next flush sends.
+   *
+   * @param server that must answer; empty for any
+   */
+  static FrameStream greet(Socket socket, Optional<NodeId> server, Credentials credentials)
+      throws IOException {
+    socket.setTcpNoDelay(true);
+    Socket trusted = credentials.toServer(socket, server.map(NodeId::name));
+    FrameStream stream = new FrameStream(trusted, socket, BUFFER_BYTES, new TrafficCounters());
+    stream.write(new Frame.Hello(Optional.empty(), server, credentials.token()));
+    return stream;
+  }
+
+  static Thread.Builder thread(String name) {
+    return Runtime.version().feature() < FIRST_WITHOUT_PINNING
+        ? Thread.ofPlatform().daemon().name(name)
+        : Thread.ofVirtual().name(name);
+  }
+}
