@@ -2,9 +2,9 @@ package minos.kubernetes;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import minos.cluster.FaultNotInjected;
@@ -81,10 +81,15 @@ public record Kubectl(String context, String namespace) {
     }
   }
 
+  /** An object for {@link #create}, with only its type so far. */
+  static ObjectNode object(String apiVersion, String kind) {
+    return JsonTrees.object().put("apiVersion", apiVersion).put("kind", kind);
+  }
+
   /** Creates objects in their order. */
   public String create(List<?> objects, String... options) throws FaultNotInjected {
     return run(
-        JsonTrees.tree(Map.of("apiVersion", "v1", "kind", "List", "items", objects)).toString(),
+        JsonTrees.tree(object("v1", "List").putPOJO("items", objects)).toString(),
         Stream.concat(Stream.of("create", "--validate=false", "--filename=-"), Stream.of(options))
             .toArray(String[]::new));
   }

@@ -147,13 +147,8 @@ public record KubernetesRights(Map<String, List<String>> verbs) {
   private static Object review(String namespace, String resource, String verb) {
     Map<String, String> attributes = new TreeMap<>(attributes(resource));
     attributes.putAll(Map.of("namespace", namespace, "verb", verb));
-    return Map.of(
-        "apiVersion",
-        "authorization.k8s.io/v1",
-        "kind",
-        "SelfSubjectAccessReview",
-        "spec",
-        Map.of("resourceAttributes", attributes));
+    return Kubectl.object("authorization.k8s.io/v1", "SelfSubjectAccessReview")
+        .putPOJO("spec", Map.of("resourceAttributes", attributes));
   }
 
   private static Map<String, String> attributes(String resource) {

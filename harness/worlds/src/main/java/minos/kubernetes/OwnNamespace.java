@@ -1,6 +1,7 @@
 package minos.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,30 +25,15 @@ public record OwnNamespace(Kubectl kubectl) implements AutoCloseable {
   /** Network faults need the capability NET_ADMIN, which only the level "privileged" allows. */
   public static OwnNamespace create(Kubectl cluster) throws FaultNotInjected {
     String name = "minos-" + UniqueNumber.next();
-    cluster.create(
-        List.of(
-            Map.of(
-                "apiVersion",
-                "v1",
-                "kind",
-                "Namespace",
-                "metadata",
-                Map.of(
-                    "name",
-                    name,
-                    "labels",
-                    Map.of(MANAGED_BY, "minos", "pod-security.kubernetes.io/enforce", "privileged"),
-                    "annotations",
-                    Map.of(OWNER, OwnerProcess.self().label()),
-                    "ownerReferences",
-                    owners(System.getenv().getOrDefault(PARENT_VARIABLE, "")))),
-            Map.of(
-                "apiVersion",
-                "v1",
-                "kind",
-                "ServiceAccount",
-                "metadata",
-                Map.of("name", ACCOUNT, "namespace", name))));
+    ObjectNode namespace = Kubectl.object("v1", "Namespace");
+    ObjectNode metadata = namespace.putObject("metadata").put("name", name);
+    metadata.putPOJO(
+        "labels", Map.of(MANAGED_BY, "minos", "pod-security.kubernetes.io/enforce", "privileged"));
+    metadata.putPOJO("annotations", Map.of(OWNER, OwnerProcess.self().label()));
+    metadata.putPOJO("ownerReferences", owners(System.getenv().getOrDefault(PARENT_VARIABLE, "")));
+    ObjectNode account = Kubectl.object("v1", "ServiceAccount");
+    account.putObject("metadata").put("name", ACCOUNT).put("namespace", name);
+    cluster.create(List.of(namespace, account));
     return new OwnNamespace(cluster.in(name));
   }
 
@@ -65,8 +51,7 @@ public record OwnNamespace(Kubectl kubectl) implements AutoCloseable {
     String[] parts = reference.split("/", 2);
     return parts.length < 2
         ? List.of()
-        : List.of(
-            Map.of("apiVersion", "v1", "kind", "Namespace", "name", parts[0], "uid", parts[1]));
+        : List.of(Kubectl.object("v1", "Namespace").put("name", parts[0]).put("uid", parts[1]));
   }
 
   /**

@@ -44,19 +44,13 @@ final class PodManifests {
   private PodManifests() {}
 
   static Object claim(PodSpec spec) {
-    return Map.of(
-        "apiVersion",
-        "v1",
-        "kind",
-        "PersistentVolumeClaim",
-        "metadata",
-        Map.of("name", spec.node()),
-        "spec",
-        Map.of(
-            "accessModes",
-            List.of("ReadWriteOnce"),
-            "resources",
-            Map.of("requests", Map.of("storage", "2Gi"))));
+    ObjectNode claim = Kubectl.object("v1", "PersistentVolumeClaim");
+    claim.putObject("metadata").put("name", spec.node());
+    claim
+        .putObject("spec")
+        .putPOJO("accessModes", List.of("ReadWriteOnce"))
+        .putPOJO("resources", Map.of("requests", Map.of("storage", "2Gi")));
+    return claim;
   }
 
   /**
@@ -72,14 +66,11 @@ final class PodManifests {
     ArrayNode mounts = server.putArray("volumeMounts").addPOJO(shared);
     spec.data()
         .forEach(folder ->
-            mounts.addPOJO(
-                Map.of(
-                    "name",
-                    "data",
-                    "mountPath",
-                    folder,
-                    "subPath",
-                    String.valueOf(spec.data().indexOf(folder)))));
+            mounts
+                .addObject()
+                .put("name", "data")
+                .put("mountPath", folder)
+                .put("subPath", String.valueOf(spec.data().indexOf(folder))));
     server.put("workingDir", spec.workingFolder());
     List<String> ids = spec.user().isEmpty() ? List.of() : List.of(spec.user().split(":", 2));
     for (int at = 0; at < ids.size(); at++) {
@@ -120,8 +111,9 @@ final class PodManifests {
                             "persistentVolumeClaim",
                             Map.of("claimName", spec.node()))
                         : Map.of("name", "data", "emptyDir", Map.of())));
-    return Map.of(
-        "apiVersion", "v1", "kind", "Pod", "metadata", Map.of("name", spec.node()), "spec", pod);
+    return Kubectl.object("v1", "Pod")
+        .putPOJO("metadata", Map.of("name", spec.node()))
+        .set("spec", pod);
   }
 
   /** SYS_PTRACE lets it see the files and sockets of a server with another user. */

@@ -148,28 +148,16 @@ public final class SubmittedJob {
     String group = "rbac.authorization.k8s.io";
     Map<String, Object> metadata =
         Map.of("name", name, "ownerReferences", OwnNamespace.owners(reference));
+    Object account =
+        Map.of("kind", "ServiceAccount", "name", OwnNamespace.ACCOUNT, "namespace", name);
     return List.of(
-        Map.of(
-            "apiVersion",
-            group + "/v1",
-            "kind",
-            "ClusterRole",
-            "metadata",
-            metadata,
-            "rules",
-            KubernetesRights.OWN_PODS.rules()),
-        Map.of(
-            "apiVersion",
-            group + "/v1",
-            "kind",
-            "ClusterRoleBinding",
-            "metadata",
-            metadata,
-            "roleRef",
-            Map.of("apiGroup", group, "kind", "ClusterRole", "name", name),
-            "subjects",
-            List.of(
-                Map.of("kind", "ServiceAccount", "name", OwnNamespace.ACCOUNT, "namespace", name))),
+        Kubectl.object(group + "/v1", "ClusterRole")
+            .putPOJO("metadata", metadata)
+            .putPOJO("rules", KubernetesRights.OWN_PODS.rules()),
+        Kubectl.object(group + "/v1", "ClusterRoleBinding")
+            .putPOJO("metadata", metadata)
+            .putPOJO("roleRef", Map.of("apiGroup", group, "kind", "ClusterRole", "name", name))
+            .putPOJO("subjects", List.of(account)),
         job);
   }
 
