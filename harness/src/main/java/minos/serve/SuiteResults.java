@@ -6,12 +6,12 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import minos.results.FileAccessException;
+import minos.results.RunFolder;
 import minos.results.runs.RunSummary;
 import minos.schema.StoredJsonFormat;
 import minos.schema.UnreadableJsonException;
@@ -75,11 +75,12 @@ record SuiteResults(Map<String, List<SuiteRun>> bySuite) {
     }
   }
 
-  static SuiteResults of(Path results) throws IOException {
+  static SuiteResults of(Path results) throws IOException, FileAccessException {
     Map<String, List<SuiteRun>> suites = new TreeMap<>();
-    for (Path suite : folders(results.resolve("suites"))) {
+    Path root = results.resolve("suites");
+    for (Path suite : Files.isSymbolicLink(root) ? List.<Path>of() : RunFolder.foldersIn(root)) {
       List<SuiteRun> runs = new ArrayList<>();
-      for (Path run : folders(suite).reversed().stream().limit(RUNS_MAX).toList()) {
+      for (Path run : RunFolder.foldersIn(suite).reversed().stream().limit(RUNS_MAX).toList()) {
         Path file = run.resolve(StoredJsonFormat.SUITE.file());
         if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
           runs.add(read(run, Files.readString(file)));
@@ -120,17 +121,5 @@ record SuiteResults(Map<String, List<SuiteRun>> bySuite) {
     return "%s %s %s"
         .formatted(one.option(SuiteCase.SYSTEM), one.option(SuiteCase.WORKLOAD), one.group())
         .strip();
-  }
-
-  /** The folders in a folder, sorted by name, without symbolic links. */
-  private static List<Path> folders(Path parent) throws IOException {
-    if (!Files.isDirectory(parent, LinkOption.NOFOLLOW_LINKS)) {
-      return List.of();
-    }
-    try (Stream<Path> all = Files.list(parent)) {
-      return all.filter(each -> Files.isDirectory(each, LinkOption.NOFOLLOW_LINKS))
-          .sorted(Comparator.comparing(each -> each.getFileName().toString()))
-          .toList();
-    }
   }
 }

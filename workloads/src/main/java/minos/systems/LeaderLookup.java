@@ -2,14 +2,9 @@ package minos.systems;
 
 import static minos.json.JsonTrees.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -19,20 +14,15 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import minos.cluster.FaultNotInjected;
-import minos.host.cluster.Servers;
-import minos.host.net.HostHttp;
+import minos.time.BlockingWork;
 
 /** Finds the leader by asking all nodes for their status over HTTP. */
 public final class LeaderLookup implements AutoCloseable {
   /** A node that takes longer is down or paused. */
   private static final Duration PATIENCE = Duration.ofMillis(400);
 
-  private final Map<String, InetSocketAddress> endpoints;
+  private final NodeHttp http;
   private final StatusRequest status;
-  private final Servers servers;
-  private final int port;
-  private final HttpClient http =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(PATIENCE).build();
 
   /**
    * @param endpoints HTTP address of each node, by its name
@@ -40,18 +30,15 @@ public final class LeaderLookup implements AutoCloseable {
    */
   public LeaderLookup(
       Map<String, InetSocketAddress> endpoints, StatusRequest status, ContainerHttp within) {
-    this(endpoints, status, within.containers(), within.port());
+    this(new NodeHttp(endpoints, within.containers(), within.port()), status);
   }
 
   /**
-   * @param port of the endpoint on the host of a node
+   * @param http closed with this object
    */
-  LeaderLookup(
-      Map<String, InetSocketAddress> endpoints, StatusRequest status, Servers servers, int port) {
-    this.endpoints = Map.copyOf(endpoints);
+  LeaderLookup(NodeHttp http, StatusRequest status) {
+    this.http = http;
     this.status = status;
-    this.servers = servers;
-    this.port = port;
   }
 
   /**
@@ -89,7 +76,9 @@ public final class LeaderLookup implements AutoCloseable {
   /** The nodes that claim to be leader; the one with the highest term first. */
   public List<String> claimedLeaders() {
     List<CompletableFuture<Optional<Claim>>> asked =
-        endpoints.entrySet().stream().map(node -> ask(node.getKey(), node.getValue())).toList();
+        http.endpoints().keySet().stream()
+            .map(node -> CompletableFuture.supplyAsync(() -> claim(node), BlockingWork::start))
+            .toList();
     return asked.stream()
         .map(CompletableFuture::join)
         .flatMap(Optional::stream)
@@ -98,51 +87,19 @@ public final class LeaderLookup implements AutoCloseable {
         .toList();
   }
 
-  private CompletableFuture<Optional<Claim>> ask(String node, InetSocketAddress address) {
-    return servers.keepsClientsFrom(node)
-        ? CompletableFuture.supplyAsync(() -> askFromHost(node), Thread::startVirtualThread)
-        : askDirectly(node, address);
-  }
-
-  private Optional<Claim> askFromHost(String node) {
+  /** Empty if the node does not lead, or does not answer. */
+  private Optional<Claim> claim(String node) {
     try {
-      return claim(
-          node,
-          new HostHttp(servers.host(node).orElseThrow(), port)
-              .ask(status.method(), status.path(), Map.of(), status.body(), PATIENCE)
-              .body());
-    } catch (FaultNotInjected e) {
-      return Optional.empty();
-    }
-  }
-
-  private CompletableFuture<Optional<Claim>> askDirectly(String node, InetSocketAddress address) {
-    URI uri =
-        URI.create(
-            "http://%s:%d%s"
-                .formatted(
-                    address.getAddress().getHostAddress(), address.getPort(), status.path()));
-    HttpRequest request =
-        HttpRequest.newBuilder(uri)
-            .method(status.method(), BodyPublishers.ofString(status.body()))
-            .timeout(PATIENCE)
-            .build();
-    return http.sendAsync(request, BodyHandlers.ofString())
-        .thenApply(response -> claim(node, response.body()))
-        .exceptionally(silent -> Optional.empty());
-  }
-
-  private Optional<Claim> claim(String node, String body) {
-    try {
+      String body = http.ask(node, status.method(), status.path(), status.body(), PATIENCE).body();
       OptionalLong term = status.leaderTerm().apply(JSON.readTree(body));
       return term.isPresent() ? Optional.of(new Claim(node, term.getAsLong())) : Optional.empty();
-    } catch (JsonProcessingException e) {
+    } catch (FaultNotInjected | IOException | InterruptedException | RuntimeException e) {
       return Optional.empty();
     }
   }
 
   @Override
   public void close() {
-    http.shutdownNow();
+    http.client().shutdownNow();
   }
 }

@@ -74,7 +74,7 @@ public final class RaftKv implements SystemUnderTest {
   @Override
   public Map<String, Set<String>> sights() {
     return Flaws.all().stream()
-        .map(flaw -> flaw.card())
+        .map(Flaw::card)
         .collect(
             Collectors.toMap(
                 Flaw.Card::id,

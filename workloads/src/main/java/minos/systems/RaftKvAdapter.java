@@ -1,8 +1,6 @@
 package minos.systems;
 
 import java.net.InetSocketAddress;
-import java.net.http.HttpClient;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,15 +33,12 @@ final class RaftKvAdapter implements ContainerCluster.Service {
   static final int PORT = 7000;
   static final int ADMIN_PORT = 7001;
 
-  private static final Duration CONNECT_LIMIT = Duration.ofSeconds(1);
-
   private final HostServers<?> servers;
   private final Map<String, InetSocketAddress> clients;
   private final LeaderLookup leadership;
   private final Time time;
   private final Setup setup;
   private final RaftRules rules;
-  private final HttpClient http = HttpClient.newBuilder().connectTimeout(CONNECT_LIMIT).build();
 
   /**
    * @param clients where clients reach each node
@@ -57,8 +52,8 @@ final class RaftKvAdapter implements ContainerCluster.Service {
       Setup setup) {
     this.servers = servers;
     this.clients = clients;
-    this.leadership =
-        new LeaderLookup(admins, LeaderLookup.StatusRequest.RAFT_KV, servers, ADMIN_PORT);
+    NodeHttp http = new NodeHttp(admins, servers, ADMIN_PORT);
+    this.leadership = new LeaderLookup(http, LeaderLookup.StatusRequest.RAFT_KV);
     this.time = time;
     this.setup = setup;
     this.rules =
@@ -68,9 +63,7 @@ final class RaftKvAdapter implements ContainerCluster.Service {
             .<RaftRules>map(flaw -> flaw)
             .orElse(RaftRules.OF_THE_PAPER);
     if (obeys(setup)) {
-      Function<String, NodeControl> control =
-          node ->
-              new HttpNodeControl(node, Objects.requireNonNull(admins.get(node)), http, servers);
+      Function<String, NodeControl> control = node -> new HttpNodeControl(node, http);
       if (servers instanceof Containers containers) {
         containers.control(control, setsClocks(setup));
       } else {
@@ -146,6 +139,5 @@ final class RaftKvAdapter implements ContainerCluster.Service {
   @Override
   public void close() {
     leadership.close();
-    http.shutdownNow();
   }
 }

@@ -34,7 +34,6 @@ import minos.node.image.HostJavaRuntime;
 import minos.node.image.ImageBuildContext;
 import minos.ssh.MachineInstallation;
 import minos.ssh.Machines;
-import minos.systems.kv.RaftKvFileClassifier;
 import minos.systems.simulated.RaftKvSimulation;
 import minos.time.Time;
 
@@ -215,7 +214,10 @@ record RaftKvWorlds(Setup setup, Time time) {
   }
 
   private static boolean isOfKind(StoredFiles.Kind kind, String file) {
-    return RaftKvFileClassifier.of(kind).test(file);
+    return switch (kind) {
+      case LOG -> file.startsWith("log-");
+      case SNAPSHOT -> file.equals("raft.snapshot");
+    };
   }
 
   private List<String> commandInImage(String node) {

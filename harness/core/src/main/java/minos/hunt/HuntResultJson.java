@@ -1,8 +1,5 @@
 package minos.hunt;
 
-import static minos.json.JsonTrees.JSON;
-
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -29,11 +26,7 @@ public final class HuntResultJson {
     ObjectNode root = StoredJsonFormat.HUNT.newObject();
     ArrayNode array = root.putArray("flaws");
     rows.forEach(row -> fill(array.addObject(), row));
-    try {
-      return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(root);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("internal error: cannot write JSON", e);
-    }
+    return root.toPrettyString();
   }
 
   private static void fill(ObjectNode node, FlawResult row) {

@@ -59,4 +59,9 @@ public final class JsonTrees {
     }
     return node.path(field).textValue();
   }
+
+  /** The whole number in a field; null if the field is missing or null. */
+  public static @Nullable Long longOrNull(JsonNode node, String field) {
+    return node.hasNonNull(field) ? node.path(field).asLong() : null;
+  }
 }

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Splits the command of an option into words, as a shell does: at spaces, except inside single or
- * double quotation marks.
+ * Splits a command into words, as a shell does: at spaces, except inside single or double quotation
+ * marks.
  */
 public final class CommandSplitter {
   private CommandSplitter() {}
@@ -14,46 +14,39 @@ public final class CommandSplitter {
    * @throws IllegalArgumentException if a quotation mark is never closed
    */
   public static List<String> of(String command) {
-    List<String> words = new ArrayList<>();
-    StringBuilder word = new StringBuilder();
-    boolean begun = false;
-    char quote = ' ';
-    for (int at = 0; at < command.length(); at++) {
-      char each = command.charAt(at);
-      if (quote != ' ') {
-        quote = append(word, each, quote);
-      } else if (each == '"' || each == '\'') {
-        quote = each;
-        begun = true;
-      } else if (Character.isWhitespace(each)) {
-        if (begun) {
-          words.add(word.toString());
-        }
-        word.setLength(0);
-        begun = false;
-      } else {
-        word.append(each);
-        begun = true;
-      }
-    }
-    if (quote != ' ') {
-      throw new IllegalArgumentException("missing closing quotation mark " + quote);
-    }
-    if (begun) {
-      words.add(word.toString());
-    }
-    return words;
+    return of(command, false, "missing closing quotation mark ");
   }
 
   /**
-   * Appends a character inside quotation marks; returns the mark that is still open, or a blank
-   * after the closing one.
+   * @param hasEscapes whether a backslash outside single quotation marks escapes the next character
+   * @param unclosedMessage the error for a quotation mark that is never closed, which follows it
    */
-  private static char append(StringBuilder word, char each, char quote) {
-    if (each == quote) {
-      return ' ';
+  public static List<String> of(String command, boolean hasEscapes, String unclosedMessage) {
+    List<String> words = new ArrayList<>();
+    StringBuilder word = new StringBuilder();
+    boolean inWord = false;
+    char quote = 0;
+    for (int at = 0; at < command.length(); at++) {
+      char each = command.charAt(at);
+      boolean separates = quote == 0 && Character.isWhitespace(each);
+      if (hasEscapes && each == '\\' && quote != '\'' && at + 1 < command.length()) {
+        word.append(command.charAt(++at));
+      } else if (quote == 0 ? each == '"' || each == '\'' : each == quote) {
+        quote = quote == 0 ? each : 0;
+      } else if (!separates) {
+        word.append(each);
+      } else if (inWord) {
+        words.add(word.toString());
+        word.setLength(0);
+      }
+      inWord = !separates;
     }
-    word.append(each);
-    return quote;
+    if (quote != 0) {
+      throw new IllegalArgumentException(unclosedMessage + quote);
+    }
+    if (inWord) {
+      words.add(word.toString());
+    }
+    return words;
   }
 }

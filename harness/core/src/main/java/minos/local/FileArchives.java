@@ -24,16 +24,12 @@ public final class FileArchives {
    * @throws IOException if they have more than 2 GB
    */
   public static List<String> projectFiles(Path folder) throws IOException {
-    List<String> names;
-    try (Stream<Path> children = Files.list(folder)) {
-      names =
-          children
-              .map(child -> child.getFileName().toString())
-              .filter(name ->
-                  name.equals(".minos") || !(name.startsWith(".") || name.equals("results")))
-              .sorted()
-              .toList();
-    }
+    List<String> names =
+        Folders.children(folder).stream()
+            .map(child -> child.getFileName().toString())
+            .filter(
+                name -> name.equals(".minos") || !(name.startsWith(".") || name.equals("results")))
+            .toList();
     long bytes = 0;
     for (String name : names) {
       try (Stream<Path> files = Files.walk(folder.resolve(name))) {

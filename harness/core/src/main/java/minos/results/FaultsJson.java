@@ -102,11 +102,11 @@ public final class FaultsJson {
         value(fault, node.path("value")),
         node.path("askedNanos").asLong(),
         new FaultRecord.Proof(
-            nanos(node, "appliedNanos"),
+            JsonTrees.longOrNull(node, "appliedNanos"),
             JsonTrees.texts(node.path("evidence")),
             FaultScriptJson.trigger(node)),
         new FaultRecord.Proof(
-            nanos(node, "healedNanos"), JsonTrees.texts(node.path("healEvidence"))),
+            JsonTrees.longOrNull(node, "healedNanos"), JsonTrees.texts(node.path("healEvidence"))),
         JsonTrees.texts(node.path("errors")),
         new FaultRecord.Service(
             node.path("operations").asLong(),
@@ -124,10 +124,6 @@ public final class FaultsJson {
       return null;
     }
     return node.isEmpty() ? FaultValue.Nodes.NOBODY : FaultValue.read(fault.family(), stored);
-  }
-
-  private static @Nullable Long nanos(JsonNode node, String field) {
-    return node.hasNonNull(field) ? node.path(field).asLong() : null;
   }
 
   private static <T> T read(Path file, Function<JsonNode, T> reader) throws FileAccessException {

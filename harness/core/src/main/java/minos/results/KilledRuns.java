@@ -1,12 +1,10 @@
 package minos.results;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import minos.cluster.BrokenOff;
 import minos.cluster.ClusterFailed;
 
@@ -29,8 +27,8 @@ public record KilledRuns(List<ActiveFaultJournalFile.Unfinished> runs) {
   /** Searches a results folder, which may be missing. */
   public static KilledRuns find(Path results) throws FileAccessException {
     List<ActiveFaultJournalFile.Unfinished> found = new ArrayList<>();
-    for (Path test : folders(results)) {
-      for (Path run : folders(test)) {
+    for (Path test : RunFolder.foldersIn(results)) {
+      for (Path run : RunFolder.foldersIn(test)) {
         Path journal = run.resolve(ActiveFaultJournalFile.FILE);
         Optional<ActiveFaultJournalFile.Unfinished> unfinished =
             Files.exists(journal) ? ActiveFaultJournalFile.unfinished(journal) : Optional.empty();
@@ -38,20 +36,6 @@ public record KilledRuns(List<ActiveFaultJournalFile.Unfinished> runs) {
       }
     }
     return new KilledRuns(List.copyOf(found));
-  }
-
-  private static List<Path> folders(Path parent) throws FileAccessException {
-    if (!Files.isDirectory(parent)) {
-      return List.of();
-    }
-    try (Stream<Path> children = Files.list(parent)) {
-      return children
-          .filter(child -> Files.isDirectory(child) && !Files.isSymbolicLink(child))
-          .sorted()
-          .toList();
-    } catch (IOException e) {
-      throw FileAccessException.reading(parent, e);
-    }
   }
 
   /**

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
@@ -73,7 +74,8 @@ public record RunFolder(Path path) {
           .orElseThrow(() -> new FileAccessException("no run in " + results + " has a violation"));
     }
     if (run.equals(LATEST)) {
-      return newest(results)
+      return newestFirst(results).stream()
+          .findFirst()
           .orElseThrow(() ->
               new FileAccessException("no runs in " + results + " yet; start one with: minos run"));
     }
@@ -169,7 +171,7 @@ public record RunFolder(Path path) {
     try {
       replace(Files.createSymbolicLink(draft, target), link);
     } catch (IOException | UnsupportedOperationException e) {
-      // Links are a convenience; without them newest() looks at the names.
+      // Links are a convenience; without them newestFirst() looks at the names.
     }
   }
 
@@ -181,10 +183,6 @@ public record RunFolder(Path path) {
     }
   }
 
-  private static Optional<RunFolder> newest(Path results) throws FileAccessException {
-    return newestFirst(results).stream().findFirst();
-  }
-
   private static List<RunFolder> newestFirst(Path results) throws FileAccessException {
     if (!Files.isDirectory(results)) {
       return List.of();
@@ -194,7 +192,7 @@ public record RunFolder(Path path) {
           .filter(folder -> Files.exists(folder.resolve("run.json")))
           .filter(folder -> !Files.isSymbolicLink(folder))
           .filter(folder -> NAMED_BY_TIME.test(folder.getFileName().toString()))
-          .sorted(Comparator.comparing(RunFolder::time).reversed())
+          .sorted(Comparator.comparing(Path::getFileName).reversed())
           .map(RunFolder::new)
           .toList();
     } catch (IOException e) {
@@ -202,7 +200,19 @@ public record RunFolder(Path path) {
     }
   }
 
-  private static String time(Path folder) {
-    return folder.getFileName().toString();
+  /**
+   * The folders in a folder of results, sorted by name and without links; empty if it is missing.
+   */
+  public static List<Path> foldersIn(Path parent) throws FileAccessException {
+    if (!Files.isDirectory(parent)) {
+      return List.of();
+    }
+    try {
+      return Folders.children(parent).stream()
+          .filter(child -> Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS))
+          .toList();
+    } catch (IOException e) {
+      throw FileAccessException.reading(parent, e);
+    }
   }
 }

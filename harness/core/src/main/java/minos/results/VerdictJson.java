@@ -6,11 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import minos.check.Counterexample;
 import minos.check.StoreFailure;
 import minos.check.Validity;
@@ -167,25 +168,28 @@ public final class VerdictJson {
 
   /** The indices of the operations that fit no order, one for each object that failed. */
   public static Set<Long> refused(RunFolder folder) throws FileAccessException {
-    Set<Long> refused = new HashSet<>();
-    if (Files.exists(folder.path().resolve(FILE))) {
-      try {
-        JsonNode root = StoredJsonFormat.VERDICT.read(FILE, folder.read(FILE));
-        root.findValues("refused").forEach(index -> refused.add(index.asLong()));
-      } catch (UnreadableJsonException e) {
-        throw new FileAccessException(String.valueOf(e.getMessage()));
-      }
-    }
-    return refused;
+    return read(
+            folder,
+            root ->
+                root.findValues("refused").stream()
+                    .map(JsonNode::asLong)
+                    .collect(Collectors.toSet()))
+        .orElse(Set.of());
   }
 
   private static Optional<Verdict> whole(RunFolder folder) throws FileAccessException {
+    return read(folder, VerdictJson::read);
+  }
+
+  private static <T> Optional<T> read(RunFolder folder, Function<JsonNode, T> reader)
+      throws FileAccessException {
     Path file = folder.path().resolve(FILE);
     if (!Files.exists(file)) {
       return Optional.empty();
     }
     try {
-      return Optional.of(read(StoredJsonFormat.VERDICT.read(file.toString(), folder.read(FILE))));
+      return Optional.of(
+          reader.apply(StoredJsonFormat.VERDICT.read(file.toString(), folder.read(FILE))));
     } catch (UnreadableJsonException e) {
       throw new FileAccessException(String.valueOf(e.getMessage()));
     } catch (IllegalArgumentException e) {

@@ -1,13 +1,11 @@
 package minos.cli.suite;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ci.CiReportFolder;
@@ -98,16 +96,10 @@ public final class MergeCommand implements Callable<Integer> {
   }
 
   private static SuiteFolder newest(Path results) throws BadArguments, FileAccessException {
-    Path suites = results.resolve("suites");
+
     List<SuiteFolder> found = new ArrayList<>();
-    if (Files.isDirectory(suites)) {
-      try (Stream<Path> names = Files.list(suites)) {
-        for (Path name : names.filter(name -> !Files.isSymbolicLink(name)).toList()) {
-          found.addAll(SuiteFolder.all(results, name.getFileName().toString()));
-        }
-      } catch (IOException e) {
-        throw FileAccessException.reading(suites, e);
-      }
+    for (Path name : RunFolder.foldersIn(results.resolve("suites"))) {
+      found.addAll(SuiteFolder.all(results, name.getFileName().toString()));
     }
     return found.stream()
         .max(Comparator.comparing(each -> each.path().getFileName().toString()))

@@ -9,10 +9,8 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import minos.cli.BadArguments;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
@@ -79,19 +77,10 @@ record SuiteFolder(RunFolder folder) {
   }
 
   private static List<SuiteFolder> in(Path suites) throws FileAccessException {
-    if (!Files.isDirectory(suites)) {
-      return List.of();
-    }
-    try (Stream<Path> folders = Files.list(suites)) {
-      return folders
-          .filter(folder -> !Files.isSymbolicLink(folder))
-          .filter(folder -> Files.exists(folder.resolve(SUITE_JSON)))
-          .sorted(Comparator.comparing(folder -> folder.getFileName().toString()))
-          .map(folder -> new SuiteFolder(new RunFolder(folder)))
-          .toList();
-    } catch (IOException e) {
-      throw FileAccessException.reading(suites, e);
-    }
+    return RunFolder.foldersIn(suites).stream()
+        .filter(folder -> Files.exists(folder.resolve(SUITE_JSON)))
+        .map(folder -> new SuiteFolder(new RunFolder(folder)))
+        .toList();
   }
 
   Path path() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import minos.check.StoreFailure;
 import minos.suite.CaseReport;
 import minos.suite.CaseStatus;
@@ -75,17 +76,16 @@ public final class HtmlSummary {
 
   private void head() {
     page.append(HEAD);
-    add("<title>%s: %s</title>\n".formatted(escaped(report.request().suite()), escaped(verdict())));
-    add("<h1><span class=\"%s\">%s</span></h1>\n".formatted(colour(), escaped(verdict())));
+    add("<title>%s: %s</title>\n", report.request().suite(), verdict());
+    add("<h1><span class=\"%s\">%s</span></h1>\n", colour(), verdict());
     add(
-        "<p>Suite <b>%s</b>: %s.<br><span class=\"soft\">%s, %s%s, Minos %s</span></p>\n"
-            .formatted(
-                escaped(report.request().suite()),
-                escaped(report.inWords()),
-                escaped(report.started().toString().replaceFirst("T(..:..).*", " $1 UTC")),
-                SuiteReport.readable(report.wall()),
-                report.request().shard().map(shard -> ", shard " + shard.label()).orElse(""),
-                escaped(report.versions().getOrDefault("minos", ""))));
+        "<p>Suite <b>%s</b>: %s.<br><span class=\"soft\">%s, %s%s, Minos %s</span></p>\n",
+        report.request().suite(),
+        report.inWords(),
+        report.started().toString().replaceFirst("T(..:..).*", " $1 UTC"),
+        SuiteReport.readable(report.wall()),
+        report.request().shard().map(shard -> ", shard " + shard.label()).orElse(""),
+        report.versions().getOrDefault("minos", ""));
     add(
         "<p class=\"soft\">Minos runs the store on several nodes, injects faults while clients read"
             + " and write, and checks that every answer could have come from a single correct"
@@ -94,7 +94,7 @@ public final class HtmlSummary {
       add("<section class=\"doubt\">The suite was interrupted before it finished.</section>\n");
     }
     for (String finding : report.findings()) {
-      add("<section class=\"bad\">%s</section>\n".formatted(escaped(finding)));
+      add("<section class=\"bad\">%s</section>\n", finding);
     }
   }
 
@@ -123,7 +123,7 @@ public final class HtmlSummary {
     add("<h2>What failed</h2>\n");
     bad.stream().limit(SHOWN_MAX).forEach(this::addFailure);
     if (bad.size() > SHOWN_MAX) {
-      add("<p>%d more are in <code>suite.json</code>.</p>\n".formatted(bad.size() - SHOWN_MAX));
+      add("<p>%s more are in <code>suite.json</code>.</p>\n", bad.size() - SHOWN_MAX);
     }
   }
 
@@ -133,26 +133,20 @@ public final class HtmlSummary {
         each.status() == CaseStatus.VIOLATION || each.status() == CaseStatus.ERROR
             ? "bad"
             : "doubt";
-    add("<section class=\"%s\">\n".formatted(colour));
-    add(
-        "<h3>%s: %s</h3>\n"
-            .formatted(escaped(each.testCase().store()), escaped(each.testCase().title())));
-    add("<p><b class=\"%s\">%s</b></p>\n".formatted(colour, meaning(each)));
-    each.why().stream().limit(WHY_MAX).forEach(why -> add("<p>%s</p>\n".formatted(escaped(why))));
+    add("<section class=\"%s\">\n", colour);
+    add("<h3>%s: %s</h3>\n", each.testCase().store(), each.testCase().title());
+    add("<p><b class=\"%s\">%s</b></p>\n", colour, meaning(each));
+    each.why().stream().limit(WHY_MAX).forEach(why -> add("<p>%s</p>\n", why));
     each.finding()
-        .ifPresent(finding ->
-            add(
-                "<p class=\"soft\">%s</p>\n"
-                    .formatted(escaped(CaseReportDetails.knownSince(finding)))));
-    group
-        .othersInWords()
-        .ifPresent(others -> add("<p class=\"soft\">%s</p>\n".formatted(escaped(others))));
+        .ifPresent(
+            finding -> add("<p class=\"soft\">%s</p>\n", CaseReportDetails.knownSince(finding)));
+    group.othersInWords().ifPresent(others -> add("<p class=\"soft\">%s</p>\n", others));
     each.folder()
         .ifPresent(run ->
             add(
-                "<p><a href=\"%s\">Report: what the clients saw, and the faults</a></p>\n"
-                    .formatted(escaped(runs + run + "/report.html"))));
-    add("<p class=\"soft\">To repeat it:</p>\n<pre>%s</pre>\n".formatted(escaped(each.command())));
+                "<p><a href=\"%s\">Report: what the clients saw, and the faults</a></p>\n",
+                runs + run + "/report.html"));
+    add("<p class=\"soft\">To repeat it:</p>\n<pre>%s</pre>\n", each.command());
     add("</section>\n");
   }
 
@@ -200,8 +194,8 @@ public final class HtmlSummary {
     report
         .notTested()
         .forEach((store, limits) -> {
-          add("<h2>Not tested in any case of %s</h2>\n<ul>\n".formatted(escaped(store)));
-          limits.forEach(limit -> add("<li>%s\n".formatted(escaped(limit))));
+          add("<h2>Not tested in any case of %s</h2>\n<ul>\n", store);
+          limits.forEach(limit -> add("<li>%s\n", limit));
           add("</ul>\n");
         });
   }
@@ -212,15 +206,14 @@ public final class HtmlSummary {
     for (CasesDifferingInSeed row : CasesDifferingInSeed.of(report.cases())) {
       if (row.ran() > 0) {
         add(
-            "<tr><td>%s<td>%s<td>%d of %d<td>%s<td>%d of %d</tr>\n"
-                .formatted(
-                    escaped(row.store()),
-                    escaped(row.title()),
-                    row.passed(),
-                    row.ran(),
-                    escaped(row.otherwise()),
-                    row.faults().proven(),
-                    row.faults().begun()));
+            "<tr><td>%s<td>%s<td>%s of %s<td>%s<td>%s of %s</tr>\n",
+            row.store(),
+            row.title(),
+            row.passed(),
+            row.ran(),
+            row.otherwise(),
+            row.faults().proven(),
+            row.faults().begun());
       }
     }
     add("</table></div>\n");
@@ -231,14 +224,15 @@ public final class HtmlSummary {
     if (left.isEmpty()) {
       return;
     }
-    add("<details><summary>%d not run</summary>\n<ul>\n".formatted(left.size()));
+    add("<details><summary>%s not run</summary>\n<ul>\n", left.size());
     for (CaseReport each : left.subList(0, Math.min(SHOWN_MAX, left.size()))) {
-      add("<li>%s: %s</li>\n".formatted(escaped(each.testCase().title()), escaped(each.reason())));
+      add("<li>%s: %s</li>\n", each.testCase().title(), each.reason());
     }
     add("</ul></details>\n");
   }
 
-  private void add(String html) {
-    page.append(html);
+  /** Adds HTML with an escaped value in the place of each {@code %s}. */
+  private void add(String html, Object... values) {
+    page.append(html.formatted(Stream.of(values).map(it -> escaped(it.toString())).toArray()));
   }
 }

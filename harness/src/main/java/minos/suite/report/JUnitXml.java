@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
@@ -72,93 +71,65 @@ public final class JUnitXml {
 
   private void write() throws XMLStreamException {
     xml.writeStartDocument("UTF-8", "1.0");
-    line(0);
-    xml.writeStartElement("testsuites");
-    line(1);
-    xml.writeStartElement("testsuite");
+    open(0, "testsuites");
+    open(1, "testsuite", "name", report.request().suite());
     long failures = report.count(CaseStatus.VIOLATION) + report.count(CaseStatus.MISSED);
-    attribute("name", report.request().suite());
-    attribute("tests", Long.toString(report.cases().size() + findings.size()));
-    attribute("failures", Long.toString(failures + findings.size()));
-    attribute(
-        "errors", Long.toString(report.count(CaseStatus.UNKNOWN) + report.count(CaseStatus.ERROR)));
-    attribute(
-        "skipped", Long.toString(report.count(CaseStatus.QUARANTINED) + report.leftOut().size()));
-    attribute("time", seconds(report.wall()));
-    attribute("timestamp", report.started().toString().replaceAll("\\.\\d+Z$|Z$", ""));
-    properties(report.versions());
+    attributes("tests", report.cases().size() + findings.size());
+    attributes("failures", failures + findings.size());
+    attributes("errors", report.count(CaseStatus.UNKNOWN) + report.count(CaseStatus.ERROR));
+    attributes("skipped", report.count(CaseStatus.QUARANTINED) + report.leftOut().size());
+    attributes("time", seconds(report.wall()));
+    attributes("timestamp", report.started().toString().replaceAll("\\.\\d+Z$|Z$", ""));
+    open(3, "properties");
+    for (Map.Entry<String, String> version : report.versions().entrySet()) {
+      empty(4, "property", "name", version.getKey(), "value", version.getValue());
+    }
+    close(3);
     for (CaseReport each : report.cases()) {
       testcase(each);
     }
+    // Findings are test cases, since CI systems show only these.
     for (int i = 0; i < findings.size(); i++) {
-      finding(i + 1, findings.get(i));
+      openCase(report.request().suite(), "finding " + (i + 1), Duration.ZERO);
+      leaf("failure", "finding", findings.get(i), "");
+      close(2);
     }
-    line(1);
-    xml.writeEndElement();
-    line(0);
-    xml.writeEndElement();
+    close(1);
+    close(0);
     line(0);
     xml.writeEndDocument();
   }
 
   private void testcase(CaseReport each) throws XMLStreamException {
-    begin(
+    openCase(
         each.testCase().storeClassname(),
         each.testCase().title(),
         each.last().map(last -> last.times().wall()).orElse(Duration.ZERO));
     switch (each.status()) {
       case PASSED -> flaky(each);
-      case VIOLATION, MISSED -> problem("failure", each.status().label(), each);
-      case UNKNOWN, ERROR -> problem("error", each.status().label(), each);
-      case QUARANTINED, UNAVAILABLE, NOT_RUN -> {
-        line(3);
-        xml.writeEmptyElement("skipped");
-        attribute("message", each.status().label() + ": " + each.reason());
-      }
+      case VIOLATION, MISSED -> problem("failure", each);
+      case UNKNOWN, ERROR -> problem("error", each);
+      case QUARANTINED, UNAVAILABLE, NOT_RUN ->
+          empty(3, "skipped", "message", each.status().label() + ": " + each.reason());
     }
     facts(CaseReportDetails.of(each));
-    line(2);
-    xml.writeEndElement();
+    close(2);
   }
 
-  /** Writes a finding as a test case, since CI systems show only these. */
-  private void finding(int number, String sentence) throws XMLStreamException {
-    begin(report.request().suite(), "finding " + number, Duration.ZERO);
-    line(3);
-    xml.writeStartElement("failure");
-    attribute("type", "finding");
-    attribute("message", sentence);
-    xml.writeEndElement();
-    line(2);
-    xml.writeEndElement();
-  }
-
-  private void begin(String classname, String name, Duration wall) throws XMLStreamException {
-    line(2);
-    xml.writeStartElement("testcase");
-    attribute("classname", classname);
-    attribute("name", name);
-    attribute("time", seconds(wall));
+  private void openCase(String classname, String name, Duration wall) throws XMLStreamException {
+    open(2, "testcase", "classname", classname, "name", name, "time", seconds(wall));
   }
 
   /** Puts the reason and the command first, since CI systems show only the first lines. */
-  private void problem(String element, String type, CaseReport each) throws XMLStreamException {
-    List<String> why = each.why();
-    line(3);
-    xml.writeStartElement(element);
-    attribute("type", type);
-    attribute("message", why.isEmpty() ? type : why.getFirst());
-    xml.writeCharacters(harmless("\n" + String.join("\n", CaseReportDetails.lines(each)) + "\n"));
-    xml.writeEndElement();
+  private void problem(String element, CaseReport each) throws XMLStreamException {
+    String type = each.status().label();
+    String details = "\n" + String.join("\n", CaseReportDetails.lines(each)) + "\n";
+    leaf(element, type, each.why().stream().findFirst().orElse(type), details);
   }
 
   private void flaky(CaseReport each) throws XMLStreamException {
     for (CaseRunResult attempt : each.attempts().subList(0, each.attempts().size() - 1)) {
-      line(3);
-      xml.writeStartElement("flakyError");
-      attribute("type", attempt.ending().label());
-      attribute("message", attempt.reason());
-      xml.writeEndElement();
+      leaf("flakyError", attempt.ending().label(), attempt.reason(), "");
     }
   }
 
@@ -167,34 +138,45 @@ public final class JUnitXml {
    * reject properties of a case.
    */
   private void facts(Map<String, String> facts) throws XMLStreamException {
-    line(3);
-    xml.writeStartElement("system-out");
+    open(3, "system-out");
     for (Map.Entry<String, String> fact : facts.entrySet()) {
       xml.writeCharacters(harmless("\n[[PROPERTY|" + fact.getKey() + "=" + fact.getValue() + "]]"));
     }
-    line(3);
-    xml.writeEndElement();
-  }
-
-  private void properties(Map<String, String> facts) throws XMLStreamException {
-    line(3);
-    xml.writeStartElement("properties");
-    for (Map.Entry<String, String> fact : facts.entrySet()) {
-      line(4);
-      xml.writeEmptyElement("property");
-      attribute("name", fact.getKey());
-      attribute("value", fact.getValue());
-    }
-    line(3);
-    xml.writeEndElement();
+    close(3);
   }
 
   private void line(int depth) throws XMLStreamException {
     xml.writeCharacters("\n" + "  ".repeat(depth));
   }
 
-  private void attribute(String name, String value) throws XMLStreamException {
-    xml.writeAttribute(name, harmless(value));
+  private void leaf(String element, String type, String message, String text)
+      throws XMLStreamException {
+    open(3, element, "type", type, "message", message);
+    xml.writeCharacters(harmless(text));
+    xml.writeEndElement();
+  }
+
+  private void open(int depth, String element, Object... attributes) throws XMLStreamException {
+    line(depth);
+    xml.writeStartElement(element);
+    attributes(attributes);
+  }
+
+  private void empty(int depth, String element, Object... attributes) throws XMLStreamException {
+    line(depth);
+    xml.writeEmptyElement(element);
+    attributes(attributes);
+  }
+
+  private void close(int depth) throws XMLStreamException {
+    line(depth);
+    xml.writeEndElement();
+  }
+
+  private void attributes(Object... namesAndValues) throws XMLStreamException {
+    for (int i = 0; i < namesAndValues.length; i += 2) {
+      xml.writeAttribute(namesAndValues[i].toString(), harmless(namesAndValues[i + 1].toString()));
+    }
   }
 
   private static String seconds(Duration time) {
@@ -203,14 +185,6 @@ public final class JUnitXml {
 
   /** Removes characters that XML 1.0 does not allow, which may come from histories. */
   private static String harmless(String text) {
-    return text.codePoints()
-        .filter(point ->
-            point == '\n'
-                || point == '\t'
-                || (point >= 0x20 && point <= 0xD7FF)
-                || (point >= 0xE000 && point <= 0xFFFD)
-                || point >= 0x10000)
-        .mapToObj(Character::toString)
-        .collect(Collectors.joining());
+    return text.replaceAll("[^\\n\\t\\x20-\\x{D7FF}\\x{E000}-\\x{FFFD}\\x{10000}-\\x{10FFFF}]", "");
   }
 }

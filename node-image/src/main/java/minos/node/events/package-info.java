@@ -1,7 +1,7 @@
 /**
  * The structured event log: events as values ({@link minos.node.events.NodeEvent}), derived from
- * the effects of the Raft core ({@link minos.node.events.NodeEventEmitter}, pure), and written as
- * JSON lines ({@link minos.node.events.EventFile}).
+ * the effects of the Raft core ({@code EventRecorder}), and written as JSON lines ({@link
+ * minos.node.events.EventFile}).
  */
 @NullMarked
 package minos.node.events;

@@ -44,7 +44,7 @@ record ElleBenchmark(String classPath, BenchOutput out) {
               .and("-cp", classPath, "clojure.main", script.toString())
               .and(kind.name().toLowerCase(Locale.ROOT), file.toString(), String.valueOf(rounds))
               .transfer(Duration.ofDays(1), Optional.empty(), Optional.of(answer));
-      String[] words = Files.readString(answer).strip().split(" ");
+      String[] words = Files.readString(answer).strip().split(" ", -1);
       if (words.length != 3) {
         out.say(
             "  Elle failed: %s", elle.output().lines().findFirst().orElse("it printed nothing"));

@@ -5,6 +5,7 @@ import static minos.json.JsonTrees.JSON;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.File;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,7 +39,8 @@ final class RaftServers extends BenchCluster {
     super("minos", folder);
     for (int i = 0; i < SERVERS; i++) {
       NodeId server = new NodeId("n" + (i + 1));
-      addresses.put(server, new InetSocketAddress(LOCALHOST, FreePorts.find()));
+      addresses.put(
+          server, new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.find()));
       admin.put(server, LOCALHOST + ":" + FreePorts.find());
     }
   }

@@ -54,7 +54,7 @@ final class CourseReport {
     }
     ScoredRun run = done.scored().get();
     counts.merge(run.validity(), 1, Integer::sum);
-    run.tiers().values().forEach(tier -> tiers.merge(tier, 1, Integer::sum));
+    run.tiers().values().forEach(grade -> tiers.merge(grade, 1, Integer::sum));
     List<Object> cells =
         new ArrayList<>(
             List.of(name(run.course()), run.seed(), VerdictLine.verdict(run.validity())));
@@ -74,8 +74,8 @@ final class CourseReport {
         measure == CourseMetric.MEDIAN_LATENCY
             ? Double.isInfinite(value) ? "none" : String.format(Locale.ROOT, "%.2f ms", 1e3 * value)
             : String.format(Locale.ROOT, "%,.0f", value);
-    Grade tier = run.tiers().get(measure);
-    return tier == null ? shown : shown + " (" + tier.number() + ")";
+    Grade grade = run.tiers().get(measure);
+    return grade == null ? shown : shown + " (" + grade.number() + ")";
   }
 
   private void row(List<Object> cells) {
@@ -90,8 +90,8 @@ final class CourseReport {
   void printTotals(int asked) {
     String graded =
         Stream.of(Grade.values())
-            .map(tier ->
-                "%s (%d) %d".formatted(tier.words(), tier.number(), tiers.getOrDefault(tier, 0)))
+            .map(grade ->
+                "%s (%d) %d".formatted(grade.words(), grade.number(), tiers.getOrDefault(grade, 0)))
             .collect(Collectors.joining(", "));
     console.say("scores: " + graded);
     console.say(

@@ -6,7 +6,7 @@ package minos.app.course;
  * @param partial all other values get no credit
  */
 record GradeLimits(double bonus, double full, double partial) {
-  Grade tier(double measured) {
+  Grade grade(double measured) {
     if (measured < bonus) {
       return Grade.BONUS;
     }

@@ -45,7 +45,7 @@ record ScoredRun(
     Map<CourseMetric, Grade> tiers = new EnumMap<>(CourseMetric.class);
     course
         .benchmarks()
-        .forEach((measure, limits) -> tiers.put(measure, limits.tier(scores.of(measure))));
+        .forEach((measure, limits) -> tiers.put(measure, limits.grade(scores.of(measure))));
     ScoredRun scored =
         new ScoredRun(course, seed, outcome, scores, scores.shortfalls(course), tiers);
     outcome.folder().write(FILE, scored.json());
@@ -114,7 +114,7 @@ record ScoredRun(
       root.put(measure.field(), scores.of(measure));
     }
     ObjectNode grades = root.putObject("tiers");
-    tiers.forEach((measure, tier) -> grades.put(measure.field(), tier.number()));
+    tiers.forEach((measure, grade) -> grades.put(measure.field(), grade.number()));
     shortfalls.forEach(root.putArray("shortfalls")::add);
     return JsonTrees.text(root);
   }

@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import minos.local.DebianMirror;
+import minos.local.Folders;
 
 /**
  * Fetches packages of any Debian release with apt, and unpacks them in a folder. Nothing is
@@ -62,14 +63,10 @@ final class DebianPackages {
     // Dockerfiles copy both, and newer packages have nothing in the first.
     Files.createDirectories(root.resolve("lib"));
     Files.createDirectories(root.resolve("usr"));
-    try (Stream<Path> files = Files.list(archives)) {
-      for (Path file : files.sorted().toList()) {
-        List<String> ignored =
-            clients.run(UNPACKER, folder, List.of("-x", file.toString(), root.toString()));
-        Files.delete(file);
-      }
+    for (Path file : Folders.children(archives)) {
+      clients.run(UNPACKER, folder, List.of("-x", file.toString(), root.toString()));
     }
-    Files.delete(archives);
+    Folders.delete(archives);
     UnpackedPrograms.link(root, folder);
   }
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import minos.local.Folders;
 import minos.text.Sha256;
 
 /**
@@ -24,8 +24,8 @@ record FileChecksums(Map<String, String> files) {
 
   static FileChecksums of(Path folder) throws IOException {
     Map<String, String> sums = new TreeMap<>();
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.filter(FileChecksums::isFile).toList()) {
+    for (Path file : Folders.files(folder)) {
+      if (isFile(file)) {
         sums.put(folder.relativize(file).toString(), sum(file));
       }
     }

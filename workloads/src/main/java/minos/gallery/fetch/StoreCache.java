@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import minos.cluster.StartProgress;
 import minos.local.Folders;
 
@@ -174,18 +173,16 @@ public record StoreCache(Path root, String path) {
   }
 
   private static void copy(Path files, Path folder) throws IOException {
-    try (Stream<Path> all = Files.walk(files)) {
-      for (Path file : all.filter(Files::isRegularFile).toList()) {
-        Path target = folder.resolve(files.relativize(file).toString());
-        if (Files.exists(target) && Files.mismatch(file, target) < 0) {
-          continue;
-        }
-        Files.createDirectories(target.getParent());
-        // A server may be reading the old file.
-        Path written = Files.createTempFile(target.getParent(), ".copy", "");
-        Files.copy(file, written, StandardCopyOption.REPLACE_EXISTING);
-        Files.move(written, target, StandardCopyOption.REPLACE_EXISTING);
+    for (Path file : Folders.files(files)) {
+      Path target = folder.resolve(files.relativize(file).toString());
+      if (Files.exists(target) && Files.mismatch(file, target) < 0) {
+        continue;
       }
+      Files.createDirectories(target.getParent());
+      // A server may be reading the old file.
+      Path written = Files.createTempFile(target.getParent(), ".copy", "");
+      Files.copy(file, written, StandardCopyOption.REPLACE_EXISTING);
+      Files.move(written, target, StandardCopyOption.REPLACE_EXISTING);
     }
   }
 
@@ -197,28 +194,20 @@ public record StoreCache(Path root, String path) {
     if (sources.isEmpty()) {
       return;
     }
-    List<String> words = new ArrayList<>();
-    words.addAll(
-        List.of(
-            "-nowarn",
-            "--release",
-            minos.isPresent() ? "21" : "17",
-            "-cp",
-            "lib:lib/*" + minos.map(it -> ":" + it).orElse(""),
-            "-d",
-            LIBRARIES));
+    String release = minos.isPresent() ? "21" : "17";
+    String classPath = "lib:lib/*" + minos.map(it -> ":" + it).orElse("");
+    List<String> words =
+        new ArrayList<>(
+            List.of("-nowarn", "--release", release, "-cp", classPath, "-d", LIBRARIES));
     words.addAll(sources);
     clients.run(COMPILER, folder, words);
   }
 
   private static List<String> sources(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files
-          .map(file -> file.getFileName().toString())
-          .filter(name -> name.endsWith(JAVA))
-          .sorted()
-          .toList();
-    }
+    return Folders.children(folder).stream()
+        .map(file -> file.getFileName().toString())
+        .filter(name -> name.endsWith(JAVA))
+        .toList();
   }
 
   private static boolean isCompiled(Path folder, String source) {

@@ -9,6 +9,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.local.Folders;
 import minos.store.request.StoreCommandFactory;
 
 /**
@@ -25,7 +26,12 @@ final class UnpackedPrograms {
 
   private UnpackedPrograms(Path root) throws IOException {
     this.root = root;
-    this.loader = loader(root);
+    this.loader =
+        Folders.files(root).stream()
+            .filter(file -> file.getFileName().toString().startsWith("ld-linux"))
+            .map(file -> root.relativize(file).toString())
+            .findFirst()
+            .orElse("");
     this.libraries = libraries(root);
   }
 
@@ -63,18 +69,6 @@ final class UnpackedPrograms {
     try (InputStream in = Files.newInputStream(program)) {
       String start = new String(in.readNBytes(START_OF_FILE), StandardCharsets.ISO_8859_1);
       return start.startsWith("\u007fELF") && start.contains("/ld-linux");
-    }
-  }
-
-  private static String loader(Path root) throws IOException {
-    try (Stream<Path> files = Files.walk(root)) {
-      return files
-          .filter(file -> file.getFileName().toString().startsWith("ld-linux"))
-          .filter(Files::isRegularFile)
-          .map(file -> root.relativize(file).toString())
-          .sorted()
-          .findFirst()
-          .orElse("");
     }
   }
 

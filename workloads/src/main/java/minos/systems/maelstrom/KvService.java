@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * consistency.
  */
 record KvService(KvConsistency states) implements MaelstromServices.Service {
+  // The codes of errors in Maelstrom's doc/protocol.md.
+  static final int KEY_DOES_NOT_EXIST = 20;
+  private static final int PRECONDITION_FAILED = 22;
 
   @Override
   public Optional<ObjectNode> answer(String client, JsonNode request) {
@@ -33,7 +36,7 @@ record KvService(KvConsistency states) implements MaelstromServices.Service {
 
   private ObjectNode read(String client, JsonNode key) {
     JsonNode found = states.visibleValue(client, key);
-    return found == null ? MaelstromErrors.noKey(key) : ok("read").set("value", found);
+    return found == null ? noKey(key) : ok("read").set("value", found);
   }
 
   /**
@@ -55,10 +58,12 @@ record KvService(KvConsistency states) implements MaelstromServices.Service {
   private static @Nullable ObjectNode objection(
       @Nullable JsonNode found, JsonNode key, JsonNode request) {
     if (found == null) {
-      return request.path("create_if_not_exists").asBoolean() ? null : MaelstromErrors.noKey(key);
+      return request.path("create_if_not_exists").asBoolean() ? null : noKey(key);
     }
     JsonNode expected = value(request, "from");
-    return Objects.equals(found, expected) ? null : MaelstromErrors.otherValue(expected, found);
+    return Objects.equals(found, expected)
+        ? null
+        : error(PRECONDITION_FAILED, "expected " + expected + ", found " + found);
   }
 
   private static JsonNode value(JsonNode request, String field) {
@@ -68,5 +73,13 @@ record KvService(KvConsistency states) implements MaelstromServices.Service {
 
   private static ObjectNode ok(String type) {
     return JsonTrees.object().put("type", type + "_ok");
+  }
+
+  private static ObjectNode noKey(JsonNode key) {
+    return error(KEY_DOES_NOT_EXIST, "key does not exist: " + key);
+  }
+
+  private static ObjectNode error(int code, String text) {
+    return JsonTrees.object().put("type", "error").put("code", code).put("text", text);
   }
 }

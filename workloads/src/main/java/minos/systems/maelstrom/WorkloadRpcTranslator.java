@@ -152,9 +152,7 @@ record WorkloadRpcTranslator(String workload) {
       return new Completion(Op.Type.OK, result(op, body), Map.of("node", node));
     }
     int code = body.path("code").asInt();
-    if (workload.equals(LIN_KV)
-        && op.f().equals(READ)
-        && code == MaelstromErrors.KEY_DOES_NOT_EXIST) {
+    if (workload.equals(LIN_KV) && op.f().equals(READ) && code == KvService.KEY_DOES_NOT_EXIST) {
       return new Completion(Op.Type.OK, null, Map.of("node", node));
     }
     String error = (code + " " + body.path("text").asText()).strip();

@@ -7,9 +7,13 @@ import minos.generate.Generator;
  * Maelstrom's workload broadcast: clients send messages to single nodes, and each message must
  * reach all nodes.
  */
-public final class BroadcastWorkload extends GossipWorkload {
+public final class BroadcastWorkload extends ConvergenceWorkload {
   public BroadcastWorkload() {
-    super("broadcast", "messages sent to one node must reach all nodes (Maelstrom)", "broadcast");
+    super(
+        "broadcast",
+        "messages sent to one node must reach all nodes (Maelstrom)",
+        "broadcast",
+        gossip("broadcast"));
   }
 
   @Override

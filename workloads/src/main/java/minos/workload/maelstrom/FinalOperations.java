@@ -7,17 +7,12 @@ import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.run.Workload;
 
-/** Creates the final operations of workloads that check every node, such as a read from each. */
+/** Creates the final operations of workloads that check every node. */
 final class FinalOperations {
   /** The time for the nodes to exchange their values before the final reads, as in Maelstrom. */
   static final Duration PAUSE = Duration.ofSeconds(10);
 
   private FinalOperations() {}
-
-  /** Creates a read from all nodes. */
-  static Generator readAll() {
-    return Generators.once(new Invocation("read-all", null, null));
-  }
 
   /** Creates an operation for each client, to check that every node answers again. */
   static Generator onceByEachClient(Workload.Options options, Invocation invocation) {

@@ -43,7 +43,10 @@ class CourseTestConfigurationFileTest {
         course.faults().events());
     assertEquals(0.4, course.tolerance().maxPutFail());
     assertEquals(Set.of(CourseMetric.FAILURES), course.benchmarks().keySet());
-    course.benchmarks().values().forEach(limits -> assertEquals(Grade.FULL_CREDIT, limits.tier(1)));
+    course
+        .benchmarks()
+        .values()
+        .forEach(limits -> assertEquals(Grade.FULL_CREDIT, limits.grade(1)));
   }
 
   @Test

@@ -65,17 +65,17 @@ class ScoresTest {
   void of_nothing_that_was_answered_are_the_worst() {
     GradeLimits limits = new GradeLimits(1, 2, 3);
 
-    assertEquals(Grade.NO_CREDIT, limits.tier(scores().of(CourseMetric.MEDIAN_LATENCY)));
+    assertEquals(Grade.NO_CREDIT, limits.grade(scores().of(CourseMetric.MEDIAN_LATENCY)));
   }
 
   @Test
   void reach_a_tier_only_below_its_limit() {
     GradeLimits limits = new GradeLimits(1, 2, 3);
 
-    assertEquals(Grade.BONUS, limits.tier(0.9));
-    assertEquals(Grade.FULL_CREDIT, limits.tier(1));
-    assertEquals(Grade.PARTIAL_CREDIT, limits.tier(2));
-    assertEquals(Grade.NO_CREDIT, limits.tier(3));
+    assertEquals(Grade.BONUS, limits.grade(0.9));
+    assertEquals(Grade.FULL_CREDIT, limits.grade(1));
+    assertEquals(Grade.PARTIAL_CREDIT, limits.grade(2));
+    assertEquals(Grade.NO_CREDIT, limits.grade(3));
   }
 
   @Test

@@ -100,9 +100,8 @@ public final class Knossos implements AutoCloseable {
   }
 
   private static Verdict verdict(String name, String answer) {
-    int blank = answer.indexOf(' ');
-    String word = blank < 0 ? answer : answer.substring(0, blank);
-    String rest = blank < 0 ? "" : answer.substring(blank + 1);
+    String word = answer.split(" ", 2)[0];
+    String rest = answer.substring(Math.min(answer.length(), word.length() + 1));
     return switch (word) {
       case "valid" -> Verdict.valid(name);
       case "invalid" -> Verdict.invalid(name, "Knossos refuses " + rest + ".");

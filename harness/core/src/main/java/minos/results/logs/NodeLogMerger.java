@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import minos.cluster.LogArrivalTimes;
+import minos.local.Folders;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
@@ -127,11 +127,9 @@ public final class NodeLogMerger {
     if (!Files.isDirectory(node)) {
       return List.of();
     }
-    try (Stream<Path> files = Files.walk(node)) {
-      return files
-          .filter(file ->
-              Files.isRegularFile(file) && !NO_LOG.matcher(file.getFileName().toString()).matches())
-          .sorted()
+    try {
+      return Folders.files(node).stream()
+          .filter(file -> !NO_LOG.matcher(file.getFileName().toString()).matches())
           .toList();
     } catch (IOException e) {
       throw FileAccessException.reading(node, e);

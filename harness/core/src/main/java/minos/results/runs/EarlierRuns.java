@@ -1,13 +1,8 @@
 package minos.results.runs;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 
@@ -24,18 +19,11 @@ public final class EarlierRuns {
     Path folder = run.path().toAbsolutePath();
     Path test = Optional.ofNullable(folder.getParent()).orElse(folder);
     String own = folder.getFileName().toString();
-    try (Stream<Path> folders = Files.list(test)) {
-      return folders
-          .filter(
-              other -> RunIndex.isRun(other) && other.getFileName().toString().compareTo(own) < 0)
-          .filter(other -> Files.isDirectory(other, LinkOption.NOFOLLOW_LINKS))
-          .sorted(Comparator.reverseOrder())
-          .limit(most)
-          .map(other -> RunSummaryReader.of(test, other.getFileName().toString(), 0))
-          .flatMap(Optional::stream)
-          .toList();
-    } catch (IOException e) {
-      throw FileAccessException.reading(test, e);
-    }
+    return RunFolder.foldersIn(test).reversed().stream()
+        .filter(other -> RunIndex.isRun(other) && other.getFileName().toString().compareTo(own) < 0)
+        .limit(most)
+        .map(other -> RunSummaryReader.of(test, other.getFileName().toString(), 0))
+        .flatMap(Optional::stream)
+        .toList();
   }
 }

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import minos.local.Folders;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
@@ -105,8 +104,8 @@ public record RunPruner(Path results, Instant now) {
   private long size(RunSummary run) throws FileAccessException {
     Path folder = results.resolve(run.path());
     long bytes = 0;
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
+    try {
+      for (Path file : Folders.files(folder)) {
         bytes += Files.size(file);
       }
       return bytes;

@@ -86,20 +86,16 @@ final class RunSummaryReader {
         new RunSummary.Figures(
             figures.path("ops").asLong(),
             figures.hasNonNull("availability") ? figures.path("availability").asDouble() : null,
-            nanos(figures, "p99Nanos"),
+            JsonTrees.longOrNull(figures, "p99Nanos"),
             recovery(figures.path("faults")),
-            nanos(contradiction, "seenNanos"),
+            JsonTrees.longOrNull(contradiction, "seenNanos"),
             verdict.checkMillis()));
-  }
-
-  private static @Nullable Long nanos(JsonNode node, String field) {
-    return node.hasNonNull(field) ? node.path(field).asLong() : null;
   }
 
   private static @Nullable Long recovery(JsonNode faults) {
     Long longest = null;
     for (JsonNode fault : faults) {
-      Long nanos = nanos(fault, "recoveryNanos");
+      Long nanos = JsonTrees.longOrNull(fault, "recoveryNanos");
       if (nanos == null) {
         return null;
       }

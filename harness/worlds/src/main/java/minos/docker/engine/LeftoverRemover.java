@@ -31,8 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeftoverRemover {
   private static final MinosLog LOG = MinosLog.of(LeftoverRemover.class);
-  private static final int LOOKS = 10;
-  private static final Duration PAUSE = Duration.ofMillis(300);
+  private static final Duration REMOVAL_LIMIT = Duration.ofSeconds(3);
   private static final String MINE = DockerLabels.MINOS + "=1";
 
   private LeftoverRemover() {}
@@ -101,15 +100,13 @@ public final class LeftoverRemover {
    * them.
    */
   private static void requireGone(Engine engine, List<Leftover> found) throws ClusterFailed {
-    List<Leftover> left = List.copyOf(found);
-    for (int i = 0; i < LOOKS && !left.isEmpty(); i++) {
-      List<Leftover> there = find(engine);
-      left = found.stream().filter(there::contains).toList();
-      if (!left.isEmpty()) {
-        boolean ignored = Polling.until(PAUSE, () -> false);
-      }
-    }
-    if (!left.isEmpty()) {
+    List<Leftover> left = new ArrayList<>(found);
+    Polling.Condition<ClusterFailed> areGone =
+        () -> {
+          left.retainAll(find(engine));
+          return left.isEmpty();
+        };
+    if (!left.isEmpty() && !Polling.untilAnswered(REMOVAL_LIMIT, areGone)) {
       throw new ClusterFailed("cannot remove leftovers of a killed run: " + left);
     }
   }

@@ -26,8 +26,9 @@ public record ContainerFile(String path, Content content, boolean isExecutable) 
 
   /**
    * @param container need not be running
+   * @param folder in which the path begins
    */
-  void put(Engine engine, String container, ContainerUser owner) throws IOException {
+  void put(Engine engine, String container, String folder, ContainerUser owner) throws IOException {
     byte[] bytes = content.read();
     ByteArrayOutputStream archive = new ByteArrayOutputStream();
     try (TarArchiveOutputStream tar = new TarArchiveOutputStream(archive)) {
@@ -44,7 +45,7 @@ public record ContainerFile(String path, Content content, boolean isExecutable) 
     engine
         .client()
         .copyArchiveToContainerCmd(container)
-        .withRemotePath("/")
+        .withRemotePath(folder)
         .withTarInputStream(new ByteArrayInputStream(archive.toByteArray()))
         .exec();
   }

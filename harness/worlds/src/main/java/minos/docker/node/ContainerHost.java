@@ -1,9 +1,6 @@
 package minos.docker.node;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -16,8 +13,6 @@ import minos.docker.Engine;
 import minos.docker.network.Subnet;
 import minos.host.Host;
 import minos.local.CommandResult;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /**
  * A container as the host of its server.
@@ -97,28 +92,11 @@ record ContainerHost(
   @Override
   public void put(String folder, String file, String text) throws FaultNotInjected {
     try {
-      engine
-          .client()
-          .copyArchiveToContainerCmd(tools.id())
-          .withRemotePath(folder)
-          .withTarInputStream(archive(file, text))
-          .exec();
+      new ContainerFile(file, () -> text.getBytes(StandardCharsets.UTF_8), false)
+          .put(engine, tools.id(), folder, ContainerUser.ROOT);
     } catch (IOException | RuntimeException e) {
       throw new FaultNotInjected(name + ": " + folder + "/" + file + ": " + e.getMessage(), e);
     }
-  }
-
-  private static InputStream archive(String file, String text) throws IOException {
-    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    ByteArrayOutputStream archive = new ByteArrayOutputStream();
-    try (TarArchiveOutputStream tar = new TarArchiveOutputStream(archive)) {
-      TarArchiveEntry entry = new TarArchiveEntry(file);
-      entry.setSize(bytes.length);
-      tar.putArchiveEntry(entry);
-      tar.write(bytes);
-      tar.closeArchiveEntry();
-    }
-    return new ByteArrayInputStream(archive.toByteArray());
   }
 
   @Override

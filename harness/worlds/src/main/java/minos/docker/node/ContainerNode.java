@@ -44,7 +44,7 @@ public final class ContainerNode extends HostNode {
       for (ContainerFile file : files) {
         try {
           if (!hasGotFiles || !file.exists(engine, id())) {
-            file.put(engine, id(), ContainerUser.of(engine, id()));
+            file.put(engine, id(), "/", ContainerUser.of(engine, id()));
           }
         } catch (IOException | DockerException e) {
           throw new FaultNotInjected(

@@ -13,7 +13,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
  * file, but does so on its own machine.
  */
 record ContainerUser(long user, long group) {
-  private static final ContainerUser ROOT = new ContainerUser(0, 0);
+  static final ContainerUser ROOT = new ContainerUser(0, 0);
 
   static ContainerUser of(Engine engine, String container) throws IOException {
     String name =

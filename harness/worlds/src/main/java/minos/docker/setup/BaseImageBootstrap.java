@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import minos.cluster.ClusterFailed;
 import minos.docker.Engine;
 import minos.docker.Images;
+import minos.local.DebianMirror;
 import minos.local.LocalProgram;
 
 /**
@@ -58,12 +59,21 @@ record BaseImageBootstrap(Path log, Consumer<String> say) {
     }
   }
 
-  private static Optional<String> mirror() throws ClusterFailed {
-    try {
-      return AptSources.below(Path.of("/etc/apt")).mirrorOf("debian", SUITE);
-    } catch (IOException e) {
-      throw new ClusterFailed("cannot read apt's sources: " + e.getMessage(), e);
-    }
+  private static Optional<String> mirror() {
+    return DebianMirror.among(
+            apt("--print-uris", "update"),
+            apt("indextargets", "--format", DebianMirror.ORIGIN_FORMAT))
+        .filter(
+            uri -> uri.matches("(https?|file|ftp):.*")); // debootstrap knows no other scheme of apt
+  }
+
+  private static List<String> apt(String... arguments) {
+    return LocalProgram.of("apt-get", "-o", "Debug::NoLocking=true")
+        .and(arguments)
+        .run(LIMIT)
+        .output()
+        .lines()
+        .toList();
   }
 
   private static String aptProxy() {

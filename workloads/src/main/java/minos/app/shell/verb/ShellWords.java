@@ -1,7 +1,7 @@
 package minos.app.shell.verb;
 
-import java.util.ArrayList;
 import java.util.List;
+import minos.local.CommandSplitter;
 
 /**
  * Splits a line into words, and quotes words so that they can be split again.
@@ -16,43 +16,7 @@ public final class ShellWords {
    * @throws IllegalArgumentException with a one-line message, if a quote is not closed
    */
   public static List<String> split(String line) {
-    List<String> words = new ArrayList<>();
-    StringBuilder word = new StringBuilder();
-    boolean inWord = false;
-    char quote = 0;
-    for (int i = 0; i < line.length(); i++) {
-      char c = line.charAt(i);
-      if (c == '\\' && quote != '\'' && i + 1 < line.length()) {
-        i++;
-        word.append(line.charAt(i));
-        inWord = true;
-      } else if (quote != 0) {
-        if (c == quote) {
-          quote = 0;
-        } else {
-          word.append(c);
-        }
-      } else if (c == '"' || c == '\'') {
-        quote = c;
-        inWord = true;
-      } else if (Character.isWhitespace(c)) {
-        if (inWord) {
-          words.add(word.toString());
-          word.setLength(0);
-          inWord = false;
-        }
-      } else {
-        word.append(c);
-        inWord = true;
-      }
-    }
-    if (quote != 0) {
-      throw new IllegalArgumentException("missing closing " + quote);
-    }
-    if (inWord) {
-      words.add(word.toString());
-    }
-    return words;
+    return CommandSplitter.of(line, true, "missing closing ");
   }
 
   /**
@@ -95,11 +59,6 @@ public final class ShellWords {
 
   /** Returns the text as a user would type it, with quotation marks only if necessary. */
   public static String quotedIfNeeded(String text) {
-    boolean plain = !text.isEmpty();
-    for (int i = 0; i < text.length() && plain; i++) {
-      char c = text.charAt(i);
-      plain = Character.isLetterOrDigit(c) || "_-.:/@+=,".indexOf(c) >= 0;
-    }
-    return plain ? text : quoted(text);
+    return text.matches("[\\p{L}\\p{Nd}_.:/@+=,-]+") ? text : quoted(text);
   }
 }

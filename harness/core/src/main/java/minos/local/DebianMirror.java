@@ -1,4 +1,4 @@
-package minos.gallery.fetch;
+package minos.local;
 
 import java.util.List;
 import java.util.Optional;
@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
  * Finds the mirror of Debian among apt's sources. The name of a suite does not identify it: other
  * vendors call theirs {@code bookworm} or {@code stable}, too.
  */
-final class DebianMirror {
+public final class DebianMirror {
   /** For {@code apt-get indextargets}: a source, and the origin that its release file states. */
-  static final String ORIGIN_FORMAT = "$(REPO_URI) $(ORIGIN)";
+  public static final String ORIGIN_FORMAT = "$(REPO_URI) $(ORIGIN)";
 
   private static final Pattern RELEASE =
       Pattern.compile("'(\\S+/)dists/(bullseye|bookworm|trixie|forky|sid|stable)/InRelease' .*");
@@ -26,7 +26,7 @@ final class DebianMirror {
    * @param uris the output of {@code apt-get --print-uris update}
    * @param origins lines in the {@link #ORIGIN_FORMAT}
    */
-  static Optional<String> among(List<String> uris, List<String> origins) {
+  public static Optional<String> among(List<String> uris, List<String> origins) {
     List<String> sources =
         uris.stream()
             .map(RELEASE::matcher)
