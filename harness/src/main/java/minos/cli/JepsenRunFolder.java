@@ -16,7 +16,13 @@ import minos.results.VerdictJson;
 public final class JepsenRunFolder {
   /** The files with the whole history, the most detailed one first. */
   private static final List<String> HISTORIES =
-      List.of("history.edn", "history.edn.gz", "history.txt", "history.txt.gz", "jepsen.log");
+      List.of(
+          "history.edn",
+          "history.edn.gz",
+          "history.txt",
+          "history.txt.gz",
+          "jepsen.log",
+          "jepsen.log.gz");
 
   private static final List<String> OTHERS =
       List.of("results.edn", "test.jepsen", "test.fressian", "independent");

@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A counter with {@code add} of a whole number, which may be negative, and {@code read}. {@code
- * increment} and {@code decrement} add or subtract 1, or their argument. A read that returns null
- * matches every count.
+ * increment} (or {@code inc}) and {@code decrement} add or subtract 1, or their argument. A read
+ * that returns null matches every count.
  *
  * @param initialCount before the first addition
  */
@@ -54,7 +54,7 @@ public record Counter(long initialCount) implements Model<Long> {
   public static Optional<Long> added(String f, @Nullable Object argument) {
     return switch (f) {
       case "add" -> Optional.of(number(f, argument));
-      case "increment" -> Optional.of(argument == null ? 1L : number(f, argument));
+      case "increment", "inc" -> Optional.of(argument == null ? 1L : number(f, argument));
       case "decrement" ->
           Optional.of(argument == null ? -1L : Math.negateExact(number(f, argument)));
       default -> Optional.empty();
@@ -71,10 +71,5 @@ public record Counter(long initialCount) implements Model<Long> {
   @Override
   public boolean onlyReads(Call call) {
     return call.f().equals("read");
-  }
-
-  @Override
-  public String describe(Long count) {
-    return count.toString();
   }
 }

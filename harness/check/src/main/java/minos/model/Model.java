@@ -25,7 +25,9 @@ public interface Model<S> {
   Optional<S> step(S state, Call call);
 
   /** Formats the state briefly, such as {@code 3}, {@code nil} or {@code [1, 2]}. */
-  String describe(S state);
+  default String describe(S state) {
+    return String.valueOf(state);
+  }
 
   /**
    * Returns the value that the call must find and the value that it leaves, if the object holds one

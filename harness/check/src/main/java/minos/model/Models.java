@@ -75,6 +75,9 @@ public final class Models {
         new Described(
             initial instanceof Long count ? new Counter(count) : new Counter(),
             "a counter with add, increment, decrement and read"),
+        new Described(
+            new AddAndGetCounter(initial instanceof Long count ? count : 0L),
+            "a counter whose add, increment and decrement return the new count"),
         new Described(new GrowOnlySet(), "a set with add, and read of all elements"),
         new Described(
             new Elements(), "a set with add, remove and contains, and read of all elements"),
@@ -95,6 +98,7 @@ public final class Models {
       case OldValueStore store -> true;
       case MultiRegister registers -> true;
       case Counter counter -> initial == null || initial instanceof Long;
+      case AddAndGetCounter counter -> initial == null || initial instanceof Long;
       default -> initial == null;
     };
   }

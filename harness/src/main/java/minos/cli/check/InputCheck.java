@@ -13,6 +13,7 @@ import minos.cli.HistoryLoader;
 import minos.cli.InstalledExtensions;
 import minos.cli.check.choice.AssumedModel;
 import minos.cli.check.choice.ChosenChecker;
+import minos.cli.check.infer.IgnoredResults;
 import minos.cli.check.infer.JepsenTest;
 import minos.cli.check.infer.UnusedInput;
 import minos.cli.check.input.CheckInput;
@@ -91,12 +92,21 @@ record InputCheck(
     if (decision.isDecided()) {
       writeWitness(columns, decision.choice().checker(), decision.checkResult().verdict());
     } else if (witness.isSet()) {
-      printer.console().complain("--witness needs --model, since several models fit");
+      printer.console().complain("--witness needs --model, since the verdict depends on the model");
     }
     SuccessRate successes = SuccessRate.of(columns);
     warn(name, successes.neverSucceeded());
     AssumedModel model = decision.choice().model();
-    warn(name, UnusedInput.ofModel(columns, model.name()).stream());
+    warn(name, UnusedInput.missingValues(columns, model.name()).stream());
+    if (decision.isDecided() && choices.size() == 1) {
+      warn(
+          name,
+          new IgnoredResults(columns)
+              .ofModel(model.name()).stream()
+                  .map(what ->
+                      "the model %s %s; if that is an old value, a version or an error, choose a model for it (see minos list), or record the operation as fail or info"
+                          .formatted(model.name(), what)));
+    }
     boolean countsEnds =
         checkers.options().needsCompletions() || model.source() == AssumedModel.Source.WORKLOAD;
     TransactionSteps steps = new TransactionSteps(columns);

@@ -102,7 +102,15 @@ class JepsenWorkloadsTest {
             + " 1 + :link 1 :position 2; 0 read nil > ok nil + :link 2 :position 2",
         "| 0 | set-full | 0 add 1; 1 read nil > ok []; 1 read nil > ok [1] + :final? true",
         "| 1 | whose write failed | 0 write 1; 0 write 2 > fail; 1 read nil > ok [1 2]",
-        "| 0 | causal-reverse | 0 write 1; 0 write 2; 1 read nil > ok #{1}",
+        "| 0 | causal-reverse | 0 write 1; 0 write 2; 1 read nil > ok #{1}; 1 read nil > ok #{1 2}",
+        "| 1 | only one may exist | 0 upsert nil > ok 7; 1 upsert nil > info; 2 read nil > ok [7"
+            + " 8]",
+        "| 0 | upsert | 1 upsert nil > info; 2 read nil > ok []; 2 read nil > ok [8]",
+        "--checks upsert | 0 | only with :strict | 0 upsert nil > ok 7; 2 read nil > ok []",
+        "--checks upsert:strict | 1 | the id is 7 | 0 upsert nil > ok 7; 2 read nil > ok [8]",
+        "--checks upsert:strict | 1 | none was created | 0 upsert nil > fail; 2 read nil > ok [8]",
+        "| 1 | account 1 holds lost | 0 transfer {}; 1 read nil > ok [1 :lost]; 1 read nil > ok [1"
+            + " 2]",
         "| 1 | found 2, but not 1 | 0 write 1; 0 write 2; 1 read nil > ok #{2}",
         "| 0 | sequential | 0 write 4; 1 read 4 > ok [4 [nil \"4_1\" \"4_0\"]]",
         "| 1 | missed a subkey | 0 write 4; 1 read 4 > ok [4 [\"4_2\" nil \"4_0\"]]",

@@ -40,11 +40,11 @@ class NoSilentGuessTest {
             + " :k \"y\"",
         "--fields key=k | 1 | nobody had written 1 | 0 write 1 + :k \"x\"; 1 read nil > ok 1 + :k"
             + " \"y\"",
-        "| 0 | ignores what write returns, such as timeout | 0 write 1 > ok \"timeout\"; 1 read nil"
+        "| 2 | ignores what write returns, such as timeout | 0 write 1 > ok \"timeout\"; 1 read nil"
             + " > ok 1",
         "| 2 | --model register or --model put-returns-old | 0 write 2 > ok 1; 0 write 1 > ok 2; 1"
             + " read nil > ok 1",
-        "| 0 | ignores what enqueue returns, such as false | 0 enqueue 1 > ok false; 1 dequeue nil"
+        "| 2 | ignores what enqueue returns, such as false | 0 enqueue 1 > ok false; 1 dequeue nil"
             + " > ok 1",
         "| 0 | no check uses the field error | 0 write 1 + :error :timeout; 1 read nil > ok 1",
         "| 0 | append-returns-old | 0 append \"a\" > ok \"\"; 0 append \"b\" > ok \"a\"; 1 get nil"
@@ -132,6 +132,34 @@ class NoSilentGuessTest {
       })
   void in_a_log_with_anything_before_its_first_event(String line) throws IOException {
     check(null, line + "\n0 :invoke :write 1\n# between\n0 :ok :write 1\n").assertIs(0, "1 ops");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "INFO [2026-01-01 10:00:00,000] jepsen worker 0 - jepsen.print ",
+        "10:00:00 INFO j.print - ",
+        "control | INFO [worker-0] my.fork.history: "
+      })
+  void in_a_log_of_any_logger(String prefix) throws IOException {
+    String log =
+        """
+        INFO jepsen.core: Running test:
+        {:nemesis
+         :kill
+         :nemesis :pause
+         1 :n1}
+        @0 :invoke :write 1
+        INFO my.client: 0 :ok :write 1
+        @0 :ok :write 1
+        @:nemesis :info :start nil
+        @1 :invoke :read nil
+        @1 :ok :read 2
+        """
+            .replace("@", prefix);
+
+    check(null, log).assertIs(1, "1 events without the prefix");
+    check(null, log.replace(":ok :read", ":okay :read")).assertIs(254, ":11:1: expected an event");
   }
 
   @Test

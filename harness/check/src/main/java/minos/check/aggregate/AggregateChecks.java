@@ -14,6 +14,7 @@ import minos.check.aggregate.visibility.CausalReverseCheck;
 import minos.check.aggregate.visibility.DirtyReadCheck;
 import minos.check.aggregate.visibility.MonotonicCheck;
 import minos.check.aggregate.visibility.SubkeyOrderCheck;
+import minos.check.aggregate.visibility.UpsertCheck;
 
 /**
  * All aggregate checks, by name. A check with the name of a Jepsen checker returns the verdict of
@@ -135,6 +136,12 @@ public final class AggregateChecks {
               "of two inserts that each look for the other's row, at most one succeeds",
               List.of(LINEARIZABLE),
               (part, options) -> AdyaG2Check.of(part, options.contains(LINEARIZABLE))),
+          strict(
+              "upsert",
+              Scope.OBJECT,
+              UpsertCheck::of,
+              "of several upserts of one record at most one succeeds, and no read finds two"
+                  + " records"),
           plain(
               "causal",
               Scope.OBJECT,

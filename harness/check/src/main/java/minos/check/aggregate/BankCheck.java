@@ -3,7 +3,6 @@ package minos.check.aggregate;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -11,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Jepsen's {@code bank} checker: checks that transfers between accounts never change the total of
- * all balances. No balance is nil and, unless allowed, none is negative. Accounts that a read lacks
- * count as 0.
+ * all balances. Each balance is a number and, unless allowed, none is negative. Accounts that a
+ * read lacks count as 0.
  */
 final class BankCheck {
   private final ObjectHistory part;
@@ -44,7 +43,9 @@ final class BankCheck {
     List<Integer> reads = part.okByEnd("read");
     Optional<Integer> first =
         reads.stream()
-            .filter(read -> !balances(read).isEmpty() && !balances(read).containsValue(null))
+            .filter(read ->
+                !balances(read).isEmpty()
+                    && balances(read).values().stream().allMatch(Number.class::isInstance))
             .findFirst();
     if (reads.isEmpty()) {
       tally.unsure("Not checked: no read of the balances completed.");
@@ -62,8 +63,8 @@ final class BankCheck {
 
   private boolean eachIsRight(int read) {
     for (Map.Entry<?, ?> balance : balances(read).entrySet()) {
-      if (balance.getValue() == null
-          || (!belowZero && number(read, balance.getValue()).signum() < 0)) {
+      if (!(balance.getValue() instanceof Number number)
+          || (!belowZero && number.doubleValue() < 0)) {
         wrong(read, "account %s holds %s".formatted(balance.getKey(), balance.getValue()));
         return false;
       }
@@ -123,15 +124,8 @@ final class BankCheck {
 
   private BigDecimal sum(int read) {
     return balances(read).values().stream()
-        .map(balance -> number(read, balance))
+        .map(balance -> new BigDecimal(String.valueOf(balance)))
         .reduce(BigDecimal.ZERO, BigDecimal::add);
-  }
-
-  private BigDecimal number(int read, @Nullable Object balance) {
-    if (balance instanceof Number) {
-      return new BigDecimal(balance.toString());
-    }
-    throw part.wrong(read, "a balance must be a number, not " + Objects.toString(balance));
   }
 
   private void wrong(int read, String what) {

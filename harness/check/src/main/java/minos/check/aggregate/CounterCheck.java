@@ -12,7 +12,7 @@ import minos.model.Counter;
  * all additions begun before it ended. Reads are not compared with each other.
  */
 final class CounterCheck {
-  private static final List<String> KNOWN = List.of("add", "increment", "decrement", "read");
+  private static final List<String> KNOWN = List.of("add", "increment", "inc", "decrement", "read");
 
   private final ObjectHistory part;
   private final CheckFindings tally;

@@ -95,13 +95,19 @@ final class OperationFormatter {
       case "push" -> "pushed " + value(argument);
       case "pop" -> took("popped ", "found the stack empty", operation);
       case "append" -> "appended " + value(argument);
-      case "add" -> "added " + value(argument) + unless(operation, "which was there already");
+      case "add" ->
+          "added "
+              + value(argument)
+              + unless(operation, "which was there already")
+              + count(operation);
       case "remove" -> "removed " + value(argument) + unless(operation, "which was not there");
       case "contains" ->
           "looked for %s and %s"
               .formatted(value(argument), said(operation, false) ? "did not find it" : "found it");
-      case "increment" -> "added " + (argument == null ? "1" : value(argument));
-      case "decrement" -> "subtracted " + (argument == null ? "1" : value(argument));
+      case "increment", "inc" ->
+          "added " + (argument == null ? "1" : value(argument)) + count(operation);
+      case "decrement" ->
+          "subtracted " + (argument == null ? "1" : value(argument)) + count(operation);
       case "acquire" -> "acquired the lock" + token(operation);
       case "release" ->
           "released the lock" + (argument instanceof Long token ? " with token " + token : "");
@@ -141,6 +147,14 @@ final class OperationFormatter {
             || (result instanceof List<?> pair
                 && pair.size() == 2
                 && Objects.equals(pair.get(1), truth)));
+  }
+
+  private static String count(Operation addition) {
+    return addition.isOk()
+            && OperationEffects.result(addition) instanceof Long count
+            && !count.equals(addition.invocation().value())
+        ? " and got " + count
+        : "";
   }
 
   private static String token(Operation operation) {

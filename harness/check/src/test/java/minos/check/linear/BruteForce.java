@@ -12,10 +12,10 @@ import minos.model.Model;
  * Checks linearizability by definition: tries every order. The tests compare the checkers with it.
  * The judge of the judge.
  */
-final class BruteForce {
+public final class BruteForce {
   private BruteForce() {}
 
-  static boolean isLinearizable(Model<?> model, List<Operation> operations) {
+  public static boolean isLinearizable(Model<?> model, List<Operation> operations) {
     List<Operation> happened = operations.stream().filter(op -> !op.isFailed()).toList();
     return explains(model, happened);
   }

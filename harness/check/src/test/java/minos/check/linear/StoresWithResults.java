@@ -2,6 +2,7 @@ package minos.check.linear;
 
 import java.util.List;
 import java.util.Optional;
+import minos.model.AddAndGetCounter;
 import minos.model.KeyValue;
 import minos.model.OldValueStore;
 import minos.model.OneValue;
@@ -17,8 +18,19 @@ final class StoresWithResults {
         versioned(),
         returningOld(OneValue.Deed.WRITE, "put"),
         returningOld(OneValue.Deed.APPEND, "append"),
+        addAndGet(),
         numbers(""),
         numbers(" "));
+  }
+
+  private static ModelUnderTest<Long> addAndGet() {
+    return new ModelUnderTest<>(
+        "add-returns-count",
+        new AddAndGetCounter(0L),
+        List.of("inc", "inc", "read"),
+        (f, fresh, random) -> null,
+        (f, argument, count) -> f.equals("inc") ? count + 1 : count,
+        (f, truth, random) -> (long) random.nextInt(5));
   }
 
   private static ModelUnderTest<VersionedRegister.State> versioned() {

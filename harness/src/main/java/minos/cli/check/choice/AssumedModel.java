@@ -40,7 +40,7 @@ public record AssumedModel(String name, @Nullable Object initial, Source source)
   }
 
   /** The option with which the user can choose another model or check. */
-  private String option() {
+  public String option() {
     return name.equals(TRANSACTIONS)
         ? "--consistency"
         : source == Source.WORKLOAD ? "--checks" : "--model";

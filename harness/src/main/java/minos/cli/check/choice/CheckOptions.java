@@ -237,7 +237,7 @@ public final class CheckOptions {
             ? AggregateCheckInference.of(columns, test)
             : Optional.empty();
     if (aggregate.isPresent()) {
-      return List.of(ChosenChecker.ofAggregate(aggregate.get()));
+      return ChosenChecker.ofAggregate(aggregate.get());
     }
     Optional<Isolation> level =
         model == null && !consistency.isSet()

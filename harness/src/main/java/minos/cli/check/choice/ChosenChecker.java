@@ -1,5 +1,7 @@
 package minos.cli.check.choice;
 
+import java.util.List;
+import java.util.stream.Stream;
 import minos.check.Checker;
 import minos.check.aggregate.AggregateChecks;
 import minos.report.terminal.VerdictLine;
@@ -20,12 +22,17 @@ public record ChosenChecker(Checker checker, AssumedModel model, String property
         VerdictLine.property(checker.name()));
   }
 
-  /** The aggregate check that fits the operations. */
-  static ChosenChecker ofAggregate(String name) {
-    return new ChosenChecker(
-        AggregateChecks.named(name).orElseThrow(),
-        new AssumedModel(name, null, AssumedModel.Source.WORKLOAD),
-        "valid");
+  /** The aggregate check that fits the operations, and its strict form if it has one. */
+  static List<ChosenChecker> ofAggregate(String check) {
+    return Stream.of(check, check + ":strict")
+        .flatMap(name ->
+            AggregateChecks.named(name).stream()
+                .map(checker ->
+                    new ChosenChecker(
+                        checker,
+                        new AssumedModel(name, null, AssumedModel.Source.WORKLOAD),
+                        "valid")))
+        .toList();
   }
 
   /**

@@ -44,6 +44,26 @@ public final class AggregateCheckInference {
     return Optional.ofNullable(new AggregateCheckInference(columns, test).check());
   }
 
+  /**
+   * Says what the history lacks to be one of this check's workload, if its operations could as well
+   * be those of a register whose reads return rows.
+   */
+  public static Optional<String> missingEvidence(Columns columns, String check) {
+    AggregateCheckInference history = new AggregateCheckInference(columns, JepsenTest.NONE);
+    if (check.startsWith("causal-reverse")
+        && history.all("read", found -> found instanceof List<?> all && all.size() < 2)) {
+      return Optional.of("is about reads of several elements, and the history has none");
+    }
+    return check.equals("dirty-read") && history.has("read", "write") && !history.hasFailedWrite()
+        ? Optional.of("is about failed writes, and the history has none")
+        : Optional.empty();
+  }
+
+  private boolean hasFailedWrite() {
+    return IntStream.range(0, columns.size())
+        .anyMatch(one -> columns.isFailed(one) && columns.fAt(columns.f(one)).equals("write"));
+  }
+
   private @Nullable String check() {
     if (has("transfer", "read")
         || (has("read") && all("read", AggregateCheckInference::isBalances))) {
@@ -60,6 +80,10 @@ public final class AggregateCheckInference {
       return "broadcast";
     } else if (has("insert") && columns.keyAt(0) != null) {
       return "adya-g2";
+    } else if (has("upsert", "read")
+        && columns.argument(0) == Values.NIL
+        && results("read").stream().allMatch(List.class::isInstance)) {
+      return "upsert";
     } else if (has("inc", "read") && all("inc", Map.class::isInstance)) {
       return "monotonic";
     } else if (has("read-init", "read", "write")) {
@@ -166,10 +190,7 @@ public final class AggregateCheckInference {
     Set<@Nullable Object> written = new HashSet<>(results("write"));
     boolean hasSets = reads.stream().flatMap(List::stream).anyMatch(written::contains);
     // A failed write that is found is a violation whichever of these workloads it was.
-    boolean hasFailedWrite =
-        IntStream.range(0, columns.size())
-            .anyMatch(one -> columns.isFailed(one) && columns.fAt(columns.f(one)).equals("write"));
-    return !hasSets ? null : hasFailedWrite ? "causal-reverse:strict" : "causal-reverse";
+    return !hasSets ? null : hasFailedWrite() ? "causal-reverse:strict" : "causal-reverse";
   }
 
   /** Whether each transaction writes 1 to a key of its own, or reads several keys. */

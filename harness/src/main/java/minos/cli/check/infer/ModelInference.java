@@ -3,16 +3,20 @@ package minos.cli.check.infer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import minos.check.anomaly.Isolation;
 import minos.history.Columns;
 import minos.history.EmptyInitialValueDetector;
 import minos.history.Values;
+import minos.model.AddAndGetCounter;
 import minos.model.Call;
+import minos.model.Counter;
 import minos.model.Elements;
 import minos.model.FencedLock;
 import minos.model.FifoQueue;
@@ -99,13 +103,14 @@ public final class ModelInference {
       fitting.removeIf(model -> model instanceof OneValue || model instanceof OldValueStore);
     }
     chooseByResultsOfUpdates();
+    chooseByResultsOfAdditions();
     // Registers and key-values behave the same for the operations that both have.
     List<Model<?>> oneValue = fitting.stream().filter(model -> model instanceof OneValue).toList();
     fitting.removeAll(oneValue.subList(Math.min(1, oneValue.size()), oneValue.size()));
     if (fits(ListAppend.class) && anyCall(ModelInference::readsList)) {
       fitting.removeIf(model -> model instanceof KeyValue);
     }
-    if (fits(GrowOnlySet.class) && !anyCall(ModelInference::saysWhetherAdded)) {
+    if (fits(GrowOnlySet.class) && !anyCall(ModelInference::saysWhetherChanged)) {
       fitting.removeIf(model -> model instanceof Elements);
     }
     if (!anyCall(call -> call.f().equals("acquire") || call.f().equals("release"))) {
@@ -144,6 +149,23 @@ public final class ModelInference {
     }
   }
 
+  /** Keeps the counter whose additions return the count only if they return more than an echo. */
+  private void chooseByResultsOfAdditions() {
+    List<Call> additions = calls.stream().filter(call -> !call.f().equals("read")).toList();
+    if (!fits(AddAndGetCounter.class)
+        || UpdateResults.of(columns, UpdateResults.UPDATES).telling().isEmpty()) {
+      fitting.removeIf(model -> model instanceof AddAndGetCounter);
+    } else if (additions.stream().allMatch(call -> call.known() && call.argument() == null)) {
+      // Old counts would begin at 0, and an acknowledgement is always the same number.
+      LongSummaryStatistics counts =
+          additions.stream()
+              .mapToLong(call -> call.result() instanceof Long count ? count : 0)
+              .summaryStatistics();
+      fitting.removeIf(
+          model -> model instanceof Counter && counts.getMin() == 1 && counts.getMax() > 1);
+    }
+  }
+
   /** A read of a collection, if all reads return one although no write has any. */
   private Optional<Call> readsOtherShape() {
     List<Call> reads =
@@ -172,6 +194,11 @@ public final class ModelInference {
     if (read.isPresent() && !guess.fitting.isEmpty()) {
       return "no model fits: writes have single values, but a %s returns %.80s; choose a check with --checks, or --model (see minos list)"
           .formatted(read.get().f(), read.get().result());
+    }
+    Optional<?> step = guess.calls.stream().flatMap(ModelInference::unknownSteps).findFirst();
+    if (step.isPresent()) {
+      return "a transaction has the step %.80s, which Minos does not know; it checks transactions of r, w and append"
+          .formatted(step.get());
     }
     // The nearest model knows the most names of operations; of those, it takes the most calls.
     Model<?> nearest =
@@ -224,8 +251,8 @@ public final class ModelInference {
     return call.f().equals("read") && call.result() instanceof List;
   }
 
-  private static boolean saysWhetherAdded(Call call) {
-    return call.f().equals("add")
+  static boolean saysWhetherChanged(Call call) {
+    return (call.f().equals("add") || call.f().equals("remove"))
         && call.known()
         && call.argument() != null
         && Elements.truth("add", call.argument(), call.result()).isPresent();
@@ -241,6 +268,16 @@ public final class ModelInference {
                     && (parts.size() == 3 || (parts.size() == 2 && "r".equals(parts.getFirst())))
                     && parts.getFirst() instanceof String verb
                     && STEPS.contains(verb));
+  }
+
+  private static Stream<?> unknownSteps(Call call) {
+    return call.f().equals("txn") && call.argument() instanceof List<?> steps
+        ? steps.stream()
+            .filter(step ->
+                step instanceof List<?> parts
+                    && !parts.isEmpty()
+                    && !STEPS.contains(String.valueOf(parts.getFirst())))
+        : Stream.empty();
   }
 
   /**

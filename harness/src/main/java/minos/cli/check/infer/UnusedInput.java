@@ -1,7 +1,5 @@
 package minos.cli.check.infer;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -13,17 +11,10 @@ import minos.check.aggregate.FinalReads;
 import minos.check.aggregate.kafka.KafkaCheck;
 import minos.check.aggregate.visibility.CausalRegisterCheck;
 import minos.history.Columns;
-import minos.history.Operation;
 import minos.history.Values;
 import minos.history.format.FieldNames;
-import minos.model.Counter;
-import minos.model.FifoQueue;
-import minos.model.ListAppend;
 import minos.model.Models;
-import minos.model.Mutex;
 import minos.model.OneValue;
-import minos.model.PriorityQueue;
-import minos.model.Stack;
 
 /** Finds what a history says that its check does not use, so that nothing is ignored silently. */
 public final class UnusedInput {
@@ -120,35 +111,11 @@ public final class UnusedInput {
         .count();
   }
 
-  /** Warnings about the values that a built-in model lacks or ignores. */
-  public static List<String> ofModel(Columns columns, String model) {
-    List<String> updates =
-        switch (Models.named(model).orElse(null)) {
-          case OneValue register -> List.of("write", "put", "append", "delete", "cas");
-          case Counter counter -> List.of("add", "increment", "decrement");
-          case FifoQueue queue -> List.of("enqueue");
-          case PriorityQueue queue -> List.of("enqueue");
-          case Stack stack -> List.of("push");
-          case ListAppend list -> List.of("append");
-          case Mutex lock -> List.of("acquire", "release");
-          case null, default -> List.of();
-        };
-    List<String> warnings = new ArrayList<>();
-    long nil = writesOfNil(columns);
-    if (nil > 0 && updates.contains("write")) {
-      warnings.add("writes without a value count as writes of nil (%,d of them)".formatted(nil));
-    }
-    List<Integer> telling = UpdateResults.of(columns, updates).telling();
-    if (!telling.isEmpty()) {
-      Operation first = columns.operation(telling.getFirst());
-      warnings.add(
-          "the model %s ignores what %s returns, such as %.80s at index %d; if that is an old value, a version or an error, choose a model for it (see minos list), or record the operation as fail or info"
-              .formatted(
-                  model,
-                  first.f(),
-                  first.completion().orElseThrow().value(),
-                  first.completion().orElseThrow().index()));
-    }
-    return warnings;
+  /** Warnings about the values that a built-in model lacks. */
+  public static Optional<String> missingValues(Columns columns, String model) {
+    long nil = Models.named(model).orElse(null) instanceof OneValue ? writesOfNil(columns) : 0;
+    return nil == 0
+        ? Optional.empty()
+        : Optional.of("writes without a value count as writes of nil (%,d of them)".formatted(nil));
   }
 }

@@ -19,6 +19,13 @@ import minos.history.Values;
  * @param hasFirst whether some update returned nothing, as the first one of a key would
  */
 record UpdateResults(List<Integer> telling, boolean areOldValues, boolean hasFirst) {
+  /** The operations of built-in models and checks whose result may be a mere acknowledgement. */
+  static final List<String> UPDATES =
+      List.of(
+          ("write put append delete cas add remove inc increment decrement enqueue push acquire"
+                  + " release broadcast transfer insert refresh")
+              .split(" "));
+
   private static final Set<String> ACKNOWLEDGEMENTS =
       Set.of("", "0", "true", "ok", "success", "done", "stored", "[]", "{}");
 

@@ -2,19 +2,25 @@ package minos.cli.check.verdict;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.cli.BadArguments;
+import minos.cli.check.choice.AssumedModel;
 import minos.cli.check.choice.ChosenChecker;
+import minos.cli.check.infer.AggregateCheckInference;
+import minos.cli.check.infer.IgnoredResults;
 import minos.cli.check.verdict.HistoryChecker.CheckResult;
 import minos.history.Columns;
 import minos.model.FifoQueue;
 import minos.report.terminal.VerdictLine;
 
 /**
- * Checks a history with each model that its operations fit. The result is valid or invalid only if
- * all models agree; otherwise it is unknown, and the user has to choose a model.
+ * Checks a history with each model that its operations fit, so that a guess never turns a violation
+ * into a pass. If Minos chose the model or check, the history is valid only if all that fit agree,
+ * if the history has evidence for the choice, and if no result is ignored. It is invalid only if
+ * all agree. Otherwise it is unknown, and the reason names the option that decides.
  */
 public final class AmbiguousModelCheck {
   private AmbiguousModelCheck() {}
@@ -40,7 +46,7 @@ public final class AmbiguousModelCheck {
     // Enqueue and dequeue mean FIFO; another order matters only if it explains a violation.
     if (first.model().name().equals(new FifoQueue().name())
         && validity(all.getFirst()) == Validity.VALID) {
-      return all.getFirst();
+      return confirmed(all.getFirst(), columns, List.of(first));
     }
     for (ChosenChecker other : choices.subList(1, choices.size())) {
       if (validity(all.getLast()) == Validity.UNKNOWN) {
@@ -50,8 +56,42 @@ public final class AmbiguousModelCheck {
     }
     Validity validity = validity(all.getFirst());
     return all.stream().allMatch(one -> validity(one) == validity)
-        ? all.getFirst()
+        ? confirmed(all.getFirst(), columns, choices)
         : undecided(all, choices);
+  }
+
+  /** The result, or unknown if it is valid only by a guess that all the choices share. */
+  private static Result confirmed(Result result, Columns columns, List<ChosenChecker> choices) {
+    AssumedModel model = result.choice().model();
+    IgnoredResults ignored = new IgnoredResults(columns);
+    Optional<String> doubt =
+        validity(result) != Validity.VALID
+            ? Optional.empty()
+            : switch (model.source()) {
+              case ASKED, JEPSEN, RUN -> Optional.empty();
+              case WORKLOAD ->
+                  ignored
+                      .ofCheck(model.name())
+                      .or(() -> AggregateCheckInference.missingEvidence(columns, model.name()));
+              case OPERATIONS ->
+                  ignored
+                      .ofModel(model.name())
+                      .filter(first ->
+                          choices.stream()
+                              .skip(1)
+                              .allMatch(
+                                  other -> ignored.ofModel(other.model().name()).isPresent()));
+            };
+    if (doubt.isEmpty()) {
+      return result;
+    }
+    String reason =
+        "Minos inferred %s, which found no violation, but %s. If it is right all the same, add %s %1$s; minos list has others."
+            .formatted(model.name(), doubt.get(), model.option());
+    return new Result(
+        result.choice(),
+        result.checkResult().with(valid -> Verdict.unknown(valid.checker(), reason)),
+        false);
   }
 
   private static Validity validity(Result decision) {
@@ -68,7 +108,9 @@ public final class AmbiguousModelCheck {
         "The operations fit more than one model, and the verdict depends on the model: %s. Choose one: %s."
             .formatted(
                 asEach,
-                names.stream().map(name -> "--model " + name).collect(Collectors.joining(" or ")));
+                choices.stream()
+                    .map(choice -> choice.model().option() + " " + choice.model().name())
+                    .collect(Collectors.joining(" or ")));
     Verdict first = all.getFirst().checkResult().verdict();
     List<Verdict> parts = all.stream().map(AmbiguousModelCheck::withoutCounterexample).toList();
     long nanos = all.stream().mapToLong(one -> one.checkResult().nanos()).sum();

@@ -122,7 +122,7 @@ public final class EdnReader {
     while (!leave('}')) {
       Object key = form();
       if (key == null) {
-        key = new NoValue("nil", in.line(), in.column(), "nil cannot be a key");
+        key = new Word("nil"); // a store may answer with it, as with an account that has no id
       }
       if (map.containsKey(key)) {
         throw tokens.malformed("key " + text(key) + " occurs twice");

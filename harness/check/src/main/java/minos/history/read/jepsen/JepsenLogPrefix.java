@@ -9,7 +9,7 @@ import java.util.Arrays;
  * The text before the event in a line of Jepsen's log, such as date and thread. Its form changed
  * over the years: {@code INFO jepsen.util - }, {@code INFO [2018-04-27 23:45:04,100] jepsen worker
  * 3 - jepsen.util } and {@code 2021-02-26 23:39:01,300{GMT} INFO [jepsen worker 1] jepsen.util: }.
- * It always ends with the name of the logger.
+ * It always ends with the name of the logger, which is {@code jepsen.print} in Jepsen 0.3.13.
  *
  * @param length in bytes; 0 if there is no such name
  */
@@ -17,7 +17,6 @@ record JepsenLogPrefix(int length, long nanos) {
   /** The number that stands for the time of a line without a date. */
   static final long UNDATED = -1;
 
-  private static final byte[] LOGGER = "jepsen.util".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] NEMESIS = ":nemesis".getBytes(StandardCharsets.US_ASCII);
 
   /** The form of a date: a zero stands for any digit. */
@@ -25,17 +24,17 @@ record JepsenLogPrefix(int length, long nanos) {
 
   private static final long MILLI = 1_000_000;
 
-  /** Finds the prefix of a line. */
-  static JepsenLogPrefix of(byte[] bytes, int from, int length) {
+  /** Finds the prefix of a line that this logger wrote. */
+  static JepsenLogPrefix of(byte[] bytes, int from, int length, byte[] logger) {
     int end = from + length;
     int at = from;
-    while (at + LOGGER.length < end && !isAt(bytes, at, LOGGER)) {
+    while (at + logger.length < end && !isAt(bytes, at, logger)) {
       at++;
     }
-    if (at + LOGGER.length >= end || isEvent(bytes, from, at)) {
+    if (at + logger.length >= end || isEvent(bytes, from, at)) {
       return new JepsenLogPrefix(0, UNDATED);
     }
-    int after = at + LOGGER.length;
+    int after = at + logger.length;
     while (after < end && bytes[after] == ' ') {
       after++;
     }

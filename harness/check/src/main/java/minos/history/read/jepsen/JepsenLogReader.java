@@ -39,10 +39,11 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
       "unknown format; expected JSON lines, EDN of Jepsen or Knossos, a Jepsen log, or CSV"
           + " with columns process, type and f";
 
-  /** A line with an event, with or without the prefix of a log. */
+  /** An event at the beginning of a line, or after the name of any logger, such as {@code a.b}. */
   private static final Pattern EVENT =
       Pattern.compile(
-          "(?m)(^|jepsen\\.util[ :-]*)[ \t]*(\\d+|:nemesis)[ \t]+:(invoke|ok|fail|info)[ \t]+:");
+          "(?m)(?:^|(?<![\\w.-])(?<logger>[a-zA-Z][\\w-]*+\\.[\\w.]++)[ :-]*+)[ \t]*+"
+              + "(\\d++|:nemesis)[ \t]+:(invoke|ok|fail|info)[ \t]+:");
 
   /** The beginning of an event in EDN or JSON. */
   private static final Pattern OTHER_EVENT =
@@ -57,6 +58,9 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   private final InvalidInputHandler problems;
   private final FieldNames names;
   private long line;
+
+  /** The logger of the first event. Others that repeat an event, such as a client, do not count. */
+  private byte[] logger = "jepsen.util".getBytes(StandardCharsets.US_ASCII);
 
   /** The time of the first event that has one. */
   private long begin = JepsenLogPrefix.UNDATED;
@@ -155,11 +159,17 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
       from++;
     }
     int length = all - (from - start);
-    JepsenLogPrefix prefix = JepsenLogPrefix.of(bytes, from, length);
+    if (isBeforeEvents()) {
+      Matcher event = EVENT.matcher(new String(bytes, from, length, StandardCharsets.UTF_8));
+      if (event.find() && event.group("logger") != null) {
+        logger = event.group("logger").getBytes(StandardCharsets.US_ASCII);
+      }
+    }
+    JepsenLogPrefix prefix = JepsenLogPrefix.of(bytes, from, length, logger);
     isLog |= prefix.length() > 0 && (prefix.nanos() != JepsenLogPrefix.UNDATED || notAnEvent > 0);
     if (isReport && prefix.length() == 0) {
       quoted +=
-          TYPE.matcher(new String(bytes, from, length, StandardCharsets.UTF_8)).find() ? 1 : 0;
+          EVENT.matcher(new String(bytes, from, length, StandardCharsets.UTF_8)).find() ? 1 : 0;
       return;
     }
     long before = columns.numbering().nextIndex();
@@ -167,6 +177,10 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     boolean isEvent = columns.numbering().nextIndex() > before;
     hadPrefix = isEvent ? prefix.length() > 0 : hadPrefix;
     isReport = !isEvent && hadPrefix && isLog;
+  }
+
+  private boolean isBeforeEvents() {
+    return columns.isEmpty() && !columns.hasEarlyCompletions();
   }
 
   private void parse(byte[] bytes, int from, int length, JepsenLogPrefix prefix)
@@ -192,9 +206,13 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     }
     String whole = new String(bytes, from, length, StandardCharsets.UTF_8);
     isLog |= (prefix.length() == 0 || columns.isEmpty()) && LOG_LEVEL.matcher(whole).find();
-    boolean belongs = text.startsWith(":nemesis") || text.matches("\\d+\\s+:\\w.*");
-    boolean isBeforeEvents = columns.isEmpty() && !columns.hasEarlyCompletions();
-    if (belongs || !(isLog || hadError || isBeforeEvents || COMMENT.matcher(text).lookingAt())) {
+    // A log begins with the map of the test, where :nemesis is a key.
+    boolean isOfTestMap =
+        isBeforeEvents() && prefix.length() == 0 && (isLog || !text.matches("\\S+\\s+:\\w.*"));
+    boolean belongs =
+        !isOfTestMap && (text.startsWith(":nemesis") || text.matches("\\d+\\s+:\\w.*"));
+    quoted += isLog && EVENT.matcher(text).find() ? 1 : 0;
+    if (belongs || !(isLog || hadError || isBeforeEvents() || COMMENT.matcher(text).lookingAt())) {
       malformed(new MalformedHistoryException(problems.file(), line, 1, EXPECTED), text);
     } else if (notAnEvent == 0) {
       notAnEvent = line;
