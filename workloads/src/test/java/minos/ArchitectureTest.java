@@ -39,6 +39,7 @@ class ArchitectureTest {
   @ArchTest
   void checkers_know_models_and_histories(JavaClasses code) {
     only("check").mayImport("model", "history", "local").check(code);
+    only("library").mayImport("check", "model", "history", "report.picture").check(code);
   }
 
   @ArchTest

@@ -36,7 +36,8 @@ class LibraryUseTest {
   static final ArchRule only_time_and_the_node_read_clocks_sleep_or_make_unseeded_chance =
       noClasses()
           .that()
-          .resideOutsideOfPackages("minos.time..", "minos.node..", "minos.client.socket..")
+          .resideOutsideOfPackages(
+              "minos.time..", "minos.node..", "minos.client.socket..", "minos.library")
           .should()
           .callMethod(System.class, "nanoTime")
           .orShould()

@@ -20,6 +20,7 @@ import minos.history.convert.HistoryConverter;
 import minos.history.convert.NotRepresentableException;
 import minos.history.format.HistoryFormat;
 import minos.history.read.LoadedHistory;
+import minos.history.read.jepsen.JepsenRunFolder;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import org.jspecify.annotations.Nullable;

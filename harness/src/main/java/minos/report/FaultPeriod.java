@@ -18,6 +18,7 @@ import minos.fault.FaultExposure;
 import minos.fault.FaultRecord;
 import minos.fault.FaultValue;
 import minos.fault.target.ExplicitTargetNodes;
+import minos.report.picture.ChartFrame;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,8 @@ public record FaultPeriod(
     long from,
     long to,
     Proof proof,
-    FaultExposure exposure) {
+    FaultExposure exposure)
+    implements ChartFrame.Band {
 
   /**
    * What shows that a fault happened.
@@ -89,6 +91,11 @@ public record FaultPeriod(
               first.exposure));
     }
     return merged;
+  }
+
+  @Override
+  public boolean proven() {
+    return proof.proven();
   }
 
   /** Whether it hit what it was aimed at. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import minos.check.Verdict;
+import minos.report.picture.Contradiction;
 
 /**
  * Lists the reasons for a verdict: first the contradiction that the report shows, then all others

@@ -2,7 +2,7 @@
  * What all reports for people are made of: operations and faults with their times, a contradiction,
  * colours. Below it, each knowing only those before: {@code statistics}, {@code run} (all that is
  * shown of a run), {@code terminal}, {@code html} and {@code file}. Read {@link
- * minos.report.Contradiction} first.
+ * minos.report.picture.Contradiction} first.
  */
 @NullMarked
 package minos.report;

@@ -33,4 +33,9 @@ public record FifoQueue() implements Model<List<Object>> {
   public boolean onlyReads(Call call) {
     return CollectionModelFunctions.foundNone("dequeue", call);
   }
+
+  @Override
+  public String describe(List<Object> queue) {
+    return queue.toString();
+  }
 }

@@ -42,4 +42,9 @@ public record ListAppend() implements Model<List<Object>> {
   public boolean onlyReads(Call call) {
     return call.f().equals("read");
   }
+
+  @Override
+  public String describe(List<Object> list) {
+    return list.toString();
+  }
 }

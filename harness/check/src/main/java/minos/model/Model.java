@@ -1,6 +1,8 @@
 package minos.model;
 
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /**
  * The sequential specification of an object: how the object behaves if calls come one after the
@@ -9,6 +11,31 @@ import java.util.Optional;
  * @param <S> state: immutable, with value equality
  */
 public interface Model<S> {
+  /**
+   * Creates a model from two functions.
+   *
+   * @param initial see {@link #initial}
+   * @param step see {@link #step}; it must not change the state, and may run on several threads
+   */
+  static <S> Model<S> of(String name, Supplier<S> initial, BiFunction<S, Call, Optional<S>> step) {
+    return new Model<>() {
+      @Override
+      public String name() {
+        return name;
+      }
+
+      @Override
+      public S initial() {
+        return initial.get();
+      }
+
+      @Override
+      public Optional<S> step(S state, Call call) {
+        return step.apply(state, call);
+      }
+    };
+  }
+
   /** The name for options and reports, such as {@code cas-register}. */
   String name();
 

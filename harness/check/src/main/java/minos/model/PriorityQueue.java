@@ -49,4 +49,9 @@ public record PriorityQueue() implements Model<List<Object>> {
   public boolean onlyReads(Call call) {
     return CollectionModelFunctions.foundNone("dequeue", call);
   }
+
+  @Override
+  public String describe(List<Object> queue) {
+    return queue.toString();
+  }
 }

@@ -33,4 +33,9 @@ public record Stack() implements Model<List<Object>> {
   public boolean onlyReads(Call call) {
     return CollectionModelFunctions.foundNone("pop", call);
   }
+
+  @Override
+  public String describe(List<Object> stack) {
+    return stack.toString();
+  }
 }

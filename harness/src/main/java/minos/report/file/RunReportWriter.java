@@ -14,10 +14,10 @@ import minos.check.proof.MissingWrites;
 import minos.history.Op;
 import minos.history.Operation;
 import minos.history.write.JsonLines;
-import minos.report.Contradiction;
-import minos.report.OperationSpan;
 import minos.report.html.HtmlReport;
-import minos.report.html.chart.ContradictionImage;
+import minos.report.picture.Contradiction;
+import minos.report.picture.ContradictionImage;
+import minos.report.picture.OperationSpan;
 import minos.report.run.EarlierOccurrences;
 import minos.report.run.NodeActivity;
 import minos.report.run.RunReport;
@@ -46,7 +46,7 @@ public final class RunReportWriter {
       Contradiction found = report.contradiction().get();
       folder.write(RunReport.COUNTEREXAMPLE, TerminalReport.counterexample(report, found));
       folder.write("counterexample.jsonl", jsonLines(found, report.spans()));
-      folder.write("counterexample.svg", ContradictionImage.of(report, found));
+      folder.write("counterexample.svg", ContradictionImage.of(found, report.faultPeriods()));
     }
     folder.write(StatisticsJson.FILE, StatisticsJson.of(report));
     report = report.withFiles(linked(folder.path()));

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
-import minos.report.Contradiction;
-import minos.report.OperationSpan;
-import minos.report.html.chart.ContradictionChart;
 import minos.report.html.markup.MarkupWriter;
+import minos.report.picture.Contradiction;
+import minos.report.picture.ContradictionChart;
+import minos.report.picture.OperationSpan;
 import minos.report.run.RunReport;
 import minos.report.run.Timeline;
 

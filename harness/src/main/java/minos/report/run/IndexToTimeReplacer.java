@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import minos.report.OperationSpan;
+import minos.report.picture.OperationSpan;
 import org.jspecify.annotations.Nullable;
 
 /**

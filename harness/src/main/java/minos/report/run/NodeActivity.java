@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import minos.check.Validity;
 import minos.history.History;
-import minos.report.Contradiction;
+import minos.report.picture.Contradiction;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import minos.results.RunInfo;

@@ -11,11 +11,11 @@ import minos.check.Verdict;
 import minos.check.knossos.SecondOpinion;
 import minos.fault.FaultRecord;
 import minos.history.History;
-import minos.report.Contradiction;
 import minos.report.FaultPeriod;
-import minos.report.OperationSpan;
 import minos.report.Paint;
 import minos.report.VerdictReasons;
+import minos.report.picture.Contradiction;
+import minos.report.picture.OperationSpan;
 import minos.report.statistics.Availability;
 import minos.report.statistics.ClockOffsets;
 import minos.report.statistics.OperationStatistics;
@@ -217,6 +217,6 @@ public record RunReport(
 
   /** Formats a time within a run: {@code 14.213 s}. */
   public static String seconds(long nanos) {
-    return String.format(Locale.ROOT, "%.3f s", nanos / 1e9);
+    return OperationSpan.seconds(nanos);
   }
 }

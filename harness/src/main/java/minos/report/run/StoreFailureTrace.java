@@ -9,7 +9,7 @@ import minos.check.StoreFailure;
 import minos.history.Op;
 import minos.local.ShellText;
 import minos.report.FaultPeriod;
-import minos.report.OperationSpan;
+import minos.report.picture.OperationSpan;
 import minos.text.MinosCommandName;
 import minos.time.Durations;
 

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import minos.report.Contradiction;
 import minos.report.FaultPeriod;
-import minos.report.OperationSpan;
+import minos.report.picture.Contradiction;
+import minos.report.picture.OperationSpan;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import minos.report.Contradiction;
 import minos.report.FaultPeriod;
+import minos.report.picture.Contradiction;
 import minos.report.run.NodeStates.StatePeriod;
 
 /**

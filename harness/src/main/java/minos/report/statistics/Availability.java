@@ -7,7 +7,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import minos.history.Op;
 import minos.report.FaultPeriod;
-import minos.report.OperationSpan;
+import minos.report.picture.OperationSpan;
 
 /** How available the system was to clients during a run. */
 public final class Availability {

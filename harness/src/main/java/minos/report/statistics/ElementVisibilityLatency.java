@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import minos.history.Op;
-import minos.report.OperationSpan;
+import minos.report.picture.OperationSpan;
 import org.jspecify.annotations.Nullable;
 
 /**

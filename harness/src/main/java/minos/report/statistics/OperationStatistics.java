@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import minos.history.Op;
-import minos.report.OperationSpan;
+import minos.report.picture.OperationSpan;
 
 /**
  * The number, rate and latencies of the operations in a run.

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
-import minos.report.OperationSpan;
+import minos.report.picture.OperationSpan;
 import minos.results.RunInfo;
 import minos.time.Durations;
 

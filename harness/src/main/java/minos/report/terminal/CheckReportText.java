@@ -8,11 +8,11 @@ import minos.check.Validity;
 import minos.check.Verdict;
 import minos.history.Columns;
 import minos.history.read.event.MissingEventCounts;
-import minos.report.Contradiction;
 import minos.report.Paint;
-import minos.report.RecordedTimes;
 import minos.report.VerdictReasons;
 import minos.report.WordWrap;
+import minos.report.picture.Contradiction;
+import minos.report.picture.RecordedTimes;
 import minos.report.statistics.OperationCounts;
 import minos.time.Durations;
 

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import minos.history.Op;
-import minos.report.Contradiction;
-import minos.report.OperationSpan;
 import minos.report.Paint;
 import minos.report.WordWrap;
+import minos.report.picture.Contradiction;
+import minos.report.picture.OperationSpan;
 import minos.report.run.RunReport;
 import minos.text.TextTable;
 

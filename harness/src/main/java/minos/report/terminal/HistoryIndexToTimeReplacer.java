@@ -8,8 +8,8 @@ import java.util.Set;
 import minos.history.Columns;
 import minos.history.Op;
 import minos.history.Operation;
-import minos.report.OperationSpan;
-import minos.report.RecordedTimes;
+import minos.report.picture.OperationSpan;
+import minos.report.picture.RecordedTimes;
 import minos.report.run.IndexToTimeReplacer;
 import minos.report.run.RunReport;
 

@@ -139,6 +139,7 @@ class NoSilentGuessTest {
       strings = {
         "INFO [2026-01-01 10:00:00,000] jepsen worker 0 - jepsen.print ",
         "10:00:00 INFO j.print - ",
+        "INFO jepsen.util: [ 7379171909 ] ",
         "control | INFO [worker-0] my.fork.history: "
       })
   void in_a_log_of_any_logger(String prefix) throws IOException {

@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 import minos.fault.FaultExposure;
 import minos.history.Op;
 import minos.report.FaultPeriod;
-import minos.report.OperationSpan;
+import minos.report.picture.OperationSpan;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;

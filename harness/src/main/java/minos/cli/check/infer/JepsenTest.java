@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import minos.check.anomaly.Isolation;
-import minos.cli.JepsenRunFolder;
 import minos.history.read.jepsen.JepsenResults;
+import minos.history.read.jepsen.JepsenRunFolder;
 
 /**
  * What the folder of a run says about the test that Jepsen or Maelstrom ran. A history alone does

@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cli.BadArguments;
 import minos.cli.HistoryLoader;
-import minos.cli.JepsenRunFolder;
 import minos.history.format.HistoryFormat;
 import minos.history.read.LoadedHistory;
+import minos.history.read.jepsen.JepsenRunFolder;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 

@@ -5,18 +5,19 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import minos.check.Checker;
+import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.knossos.Knossos;
 import minos.check.knossos.KnossosMissingException;
 import minos.check.knossos.SecondOpinion;
 import minos.cli.BadArguments;
-import minos.cli.JepsenRunFolder;
 import minos.cli.check.choice.CheckOptions;
 import minos.cli.check.choice.ChosenChecker;
 import minos.cli.options.KnossosOptions;
 import minos.history.Columns;
 import minos.history.read.jepsen.JepsenResults;
 import minos.report.terminal.VerdictLine;
+import minos.results.VerdictJson;
 import minos.run.TimedCheck;
 
 /**
@@ -64,8 +65,7 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
 
     /** What the verdict's line says about other checkers. */
     public String notes() {
-      return checkerNote
-          + jepsen.map(theirs -> JepsenRunFolder.comparison(theirs, verdict.validity())).orElse("");
+      return checkerNote + jepsen.map(theirs -> comparison(theirs, verdict.validity())).orElse("");
     }
   }
 
@@ -135,5 +135,25 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
 
   private static String word(Verdict verdict) {
     return VerdictLine.verdict(verdict.validity()).toLowerCase(Locale.ROOT);
+  }
+
+  /** Compares a verdict with that of Jepsen, for the verdict's line. */
+  private static String comparison(JepsenResults theirs, Validity validity) {
+    String checkers =
+        theirs.checkers().isEmpty() ? "" : " (" + String.join(", ", theirs.checkers()) + ")";
+    if (VerdictJson.agrees(theirs, validity)) {
+      return " · Jepsen's results.edn agrees";
+    }
+    if (theirs.fields().size() == 1) {
+      return " · Jepsen's results.edn has no checker's result";
+    }
+    if (theirs.hasStatelessModel()) {
+      return " · Jepsen's results.edn is of a model without state, which accepts every history";
+    }
+    return theirs.ofWorkload().equalsIgnoreCase(validity.name())
+        ? " · Jepsen's results.edn agrees about the workload, but is "
+            + theirs.validity()
+            + checkers
+        : " · Jepsen's results.edn differs: " + theirs.validity() + checkers;
   }
 }

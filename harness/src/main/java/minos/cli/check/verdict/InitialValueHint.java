@@ -24,7 +24,7 @@ import minos.model.Counter;
 import minos.model.Model;
 import minos.model.MultiRegister;
 import minos.model.OneValue;
-import minos.report.Contradiction;
+import minos.report.picture.Contradiction;
 import minos.run.TimedCheck;
 
 /**

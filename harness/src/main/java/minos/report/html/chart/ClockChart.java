@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Locale;
 import minos.report.FaultPeriod;
 import minos.report.html.markup.MarkupWriter;
+import minos.report.picture.ChartFrame;
+import minos.report.picture.TimeAxis;
 import minos.report.statistics.ClockOffsets;
 import minos.report.statistics.ClockOffsets.Reading;
 

@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import minos.history.Op;
-import minos.report.OperationSpan;
 import minos.report.html.markup.MarkupWriter;
+import minos.report.picture.ChartFrame;
+import minos.report.picture.OperationSpan;
+import minos.report.picture.TimeAxis;
 import minos.time.Durations;
 
 /**

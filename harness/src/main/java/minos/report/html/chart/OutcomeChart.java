@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import minos.history.Op;
-import minos.report.OperationSpan;
 import minos.report.html.markup.MarkupWriter;
+import minos.report.picture.ChartFrame;
+import minos.report.picture.OperationSpan;
+import minos.report.picture.TimeAxis;
 
 /**
  * Draws the number of completed operations over time as columns, stacked by outcome. Rare outcomes

@@ -1,6 +1,8 @@
 package minos.report.html.chart;
 
 import minos.report.html.markup.MarkupWriter;
+import minos.report.picture.ChartFrame;
+import minos.report.picture.TimeAxis;
 import minos.report.run.Timeline;
 
 /** Draws the whole run: latencies above, outcomes below, faults behind both. */

@@ -1,6 +1,6 @@
 /**
  * The charts of operations, faults and contradictions over time, in SVG. Read {@link
- * minos.report.html.chart.ChartFrame} first.
+ * minos.report.picture.ChartFrame} first.
  */
 @NullMarked
 package minos.report.html.chart;

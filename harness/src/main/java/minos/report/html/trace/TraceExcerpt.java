@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import minos.cluster.Traced;
-import minos.report.OperationSpan;
+import minos.report.picture.OperationSpan;
 import minos.report.run.RunReport;
 import minos.trace.RunTrace;
 import minos.trace.TracedNodeEvent;

@@ -2,7 +2,7 @@ package minos.report.html.trace;
 
 import java.util.List;
 import java.util.Set;
-import minos.report.OperationSpan;
+import minos.report.picture.OperationSpan;
 
 /**
  * What a trace page is about.

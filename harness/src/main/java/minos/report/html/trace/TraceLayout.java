@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import minos.report.FaultPeriod;
-import minos.report.OperationSpan;
 import minos.report.html.trace.TraceExcerpt.Message;
+import minos.report.picture.OperationSpan;
 
 /**
  * The vertical positions of a trace: proportional to time as far as labels leave room. Close events

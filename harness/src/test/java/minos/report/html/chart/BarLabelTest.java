@@ -2,6 +2,7 @@ package minos.report.html.chart;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import minos.report.picture.BarLabel;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;

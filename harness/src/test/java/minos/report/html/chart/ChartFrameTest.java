@@ -11,6 +11,8 @@ import java.util.stream.LongStream;
 import minos.fault.FaultExposure;
 import minos.report.FaultPeriod;
 import minos.report.html.markup.MarkupWriter;
+import minos.report.picture.ChartFrame;
+import minos.report.picture.TimeAxis;
 import minos.report.run.SampleReports;
 import minos.report.run.Timeline;
 import org.junit.jupiter.api.DisplayName;

@@ -6,6 +6,7 @@ import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
+import minos.report.picture.ContradictionImage;
 import minos.report.run.RunReport;
 import minos.report.run.SampleReports;
 import org.junit.jupiter.api.DisplayName;
@@ -21,7 +22,8 @@ import org.xml.sax.InputSource;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class ContradictionImageTest {
   private final RunReport run = SampleReports.staleRead();
-  private final String svg = ContradictionImage.of(run, run.contradiction().orElseThrow());
+  private final String svg =
+      ContradictionImage.of(run.contradiction().orElseThrow(), run.faultPeriods());
 
   @Test
   void is_an_SVG_file_with_the_operations_that_contradict_each_other_and_no_others()

@@ -20,7 +20,7 @@ import minos.fault.FaultRecord;
 import minos.fault.StoredFaults;
 import minos.history.History;
 import minos.history.Op;
-import minos.report.OperationSpan;
+import minos.report.picture.OperationSpan;
 import minos.results.logs.NodeLogMerger;
 import minos.trace.RunTrace;
 import org.junit.jupiter.api.DisplayName;

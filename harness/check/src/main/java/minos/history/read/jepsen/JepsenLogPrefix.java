@@ -47,7 +47,16 @@ record JepsenLogPrefix(int length, long nanos) {
     while (after < end && isBlank(bytes[after])) {
       after++;
     }
-    return new JepsenLogPrefix(after - from, nanos(bytes, from, at));
+    return new JepsenLogPrefix(afterStamp(bytes, after, end) - from, nanos(bytes, from, at));
+  }
+
+  /** Skips a time that some forks put before the event: {@code [ 7379171909 ] 3 :ok}. */
+  private static int afterStamp(byte[] bytes, int from, int end) {
+    int at = from + 1;
+    while (at < end && bytes[from] == '[' && (isDigit(bytes[at]) || isBlank(bytes[at]))) {
+      at++;
+    }
+    return at + 2 < end && bytes[at] == ']' && isEvent(bytes, at + 2, end) ? at + 2 : from;
   }
 
   /**

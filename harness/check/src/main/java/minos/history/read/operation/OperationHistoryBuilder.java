@@ -34,7 +34,8 @@ public final class OperationHistoryBuilder {
    *
    * @param type how it ended; nothing is known of the end of an {@link Op.Type#INFO}
    */
-  record Exchange(String f, @Nullable Object argument, @Nullable Object result, Op.Type type) {}
+  public record Exchange(
+      String f, @Nullable Object argument, @Nullable Object result, Op.Type type) {}
 
   /**
    * An operation with its start and end time.
@@ -74,6 +75,13 @@ public final class OperationHistoryBuilder {
 
   void add(Recorded operation) {
     operations.add(operation);
+  }
+
+  /**
+   * @throws IllegalArgumentException if it ends before it begins, or a value is no JSON value
+   */
+  public void add(int client, @Nullable Object key, Exchange said, long call, long end) {
+    add(new Recorded(client, key, said, call, end, Map.of()));
   }
 
   int size() {

@@ -1,10 +1,7 @@
-package minos.report.html.chart;
+package minos.report.picture;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import minos.report.Contradiction;
-import minos.report.OperationSpan;
-import minos.report.run.RunReport;
 
 /** Draws the smallest contradiction as an SVG file, for bug reports and other pages. */
 public final class ContradictionImage {
@@ -12,14 +9,14 @@ public final class ContradictionImage {
 
   private ContradictionImage() {}
 
-  public static String of(RunReport run, Contradiction found) {
+  public static String of(Contradiction found, List<? extends ChartFrame.Band> faults) {
     List<OperationSpan> spans = found.excerpt(OPERATIONS_MAX);
     return new ContradictionChart(
             spans,
             spans.stream().map(OperationSpan::index).collect(Collectors.toSet()),
             found.details().order().get(),
             found.refused().orElse(-1),
-            run.faultPeriods())
+            faults)
         .file();
   }
 }

@@ -1,4 +1,4 @@
-package minos.report.html.chart;
+package minos.report.picture;
 
 import java.util.List;
 import java.util.Locale;

@@ -1,4 +1,4 @@
-package minos.report.html.chart;
+package minos.report.picture;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,10 +18,10 @@ public record TimeAxis(List<Piece> pieces) {
   private static final double CUT_SHARE_MIN = 0.2;
 
   /** A period of the run, and the part of the chart where it is drawn. */
-  record Piece(long from, long to, double left, double right, boolean cut) {}
+  public record Piece(long from, long to, double left, double right, boolean cut) {}
 
   /** A period in nanoseconds. */
-  record Interval(long from, long to) {}
+  public record Interval(long from, long to) {}
 
   public static TimeAxis whole(long from, long to, double left, double right) {
     return new TimeAxis(List.of(new Piece(from, Math.max(to, from + 1), left, right, false)));
@@ -78,30 +78,30 @@ public record TimeAxis(List<Piece> pieces) {
     return new TimeAxis(pieces);
   }
 
-  long from() {
+  public long from() {
     return pieces.getFirst().from();
   }
 
-  long to() {
+  public long to() {
     return pieces.getLast().to();
   }
 
-  double left() {
+  public double left() {
     return pieces.getFirst().left();
   }
 
-  double right() {
+  public double right() {
     return pieces.getLast().right();
   }
 
   /** Whether any part of this period is drawn. */
-  boolean shows(long begin, long end) {
+  public boolean shows(long begin, long end) {
     return pieces.stream()
         .anyMatch(piece -> !piece.cut() && begin <= piece.to() && end >= piece.from());
   }
 
   /** The position of a time; times outside the axis get the position of its nearest end. */
-  double x(long time) {
+  public double x(long time) {
     for (Piece piece : pieces) {
       if (time <= piece.to()) {
         double share = (double) (time - piece.from()) / Math.max(1, piece.to() - piece.from());
@@ -112,7 +112,7 @@ public record TimeAxis(List<Piece> pieces) {
   }
 
   /** The round times to label, about one per 110 pixels. */
-  List<Long> ticks() {
+  public List<Long> ticks() {
     List<Long> ticks = new ArrayList<>();
     for (Piece piece : pieces) {
       if (!piece.cut()) {
@@ -126,7 +126,7 @@ public record TimeAxis(List<Piece> pieces) {
   }
 
   /** Formats a time in seconds, with as many decimals as the ticks of this axis need. */
-  String label(long time) {
+  public String label(long time) {
     List<Long> ticks = ticks();
     long step = 1_000_000_000;
     for (int i = 1; i < ticks.size(); i++) {

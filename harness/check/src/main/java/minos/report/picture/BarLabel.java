@@ -1,9 +1,9 @@
-package minos.report.html.chart;
+package minos.report.picture;
 
 import java.util.stream.Stream;
 
 /** Chooses labels that fit into the bars of a chart and are still meaningful. */
-final class BarLabel {
+public final class BarLabel {
   /** With fewer characters, only {@code rea…} or {@code cas …} would remain. */
   private static final int CUT_MIN = 12;
 
@@ -14,7 +14,7 @@ final class BarLabel {
    *
    * @param room in characters
    */
-  static String ofOperation(String label, int room) {
+  public static String ofOperation(String label, int room) {
     return label.length() > room && room < CUT_MIN ? "" : ChartFrame.shortened(label, room);
   }
 
@@ -24,7 +24,7 @@ final class BarLabel {
    *
    * @param room in characters
    */
-  static String ofFault(String label, int room) {
+  public static String ofFault(String label, int room) {
     return Stream.of(label, label.split(" ", 2)[0], label.split("[ -]", 2)[0])
         .filter(text -> text.length() <= room)
         .findFirst()

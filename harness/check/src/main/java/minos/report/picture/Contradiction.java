@@ -1,4 +1,4 @@
-package minos.report;
+package minos.report.picture;
 
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -50,7 +50,7 @@ public record Contradiction(
   }
 
   /** All contradictions, one for each object that failed, in the order of the verdict. */
-  static List<Contradiction> all(Verdict verdict) {
+  public static List<Contradiction> all(Verdict verdict) {
     return Counterexamples.in(verdict).map(Contradiction::of).toList();
   }
 

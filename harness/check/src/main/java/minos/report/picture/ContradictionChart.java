@@ -1,4 +1,4 @@
-package minos.report.html.chart;
+package minos.report.picture;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,13 +10,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
-import minos.report.FaultPeriod;
-import minos.report.OperationSpan;
-import minos.report.html.chart.TimeAxis.Interval;
 import minos.report.html.markup.FillPatterns;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.html.markup.StyleSheet;
-import minos.report.run.RunReport;
+import minos.report.picture.TimeAxis.Interval;
 
 /**
  * Draws the operations on one object in real time, one lane per process, with faults behind them.
@@ -31,7 +28,7 @@ public record ContradictionChart(
     Set<Long> core,
     SequencedMap<Long, String> order,
     long refused,
-    List<FaultPeriod> faults) {
+    List<? extends ChartFrame.Band> faults) {
   private static final int DRAWN_MAX = 300;
   private static final int FIRST_SHOWN = 24;
   private static final int LANES_MAX = 40;
@@ -250,8 +247,8 @@ public record ContradictionChart(
             span.call(),
             span.result(),
             span.node().isEmpty() ? "" : ", answered by " + span.node(),
-            RunReport.seconds(span.from()),
-            span.latency() < 0 ? "" : " to " + RunReport.seconds(span.from() + span.latency()));
+            OperationSpan.seconds(span.from()),
+            span.latency() < 0 ? "" : " to " + OperationSpan.seconds(span.from() + span.latency()));
   }
 
   private String caption(TimeAxis axis, long shown) {

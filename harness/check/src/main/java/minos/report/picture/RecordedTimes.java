@@ -1,4 +1,4 @@
-package minos.report;
+package minos.report.picture;
 
 import minos.history.Columns;
 import minos.history.Op;

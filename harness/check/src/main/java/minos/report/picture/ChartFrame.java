@@ -1,31 +1,42 @@
-package minos.report.html.chart;
+package minos.report.picture;
 
 import java.util.List;
-import minos.report.FaultPeriod;
 import minos.report.html.markup.MarkupWriter;
 
 /** Draws the parts that all charts over time have in common: fault bands and the time axis. */
 public final class ChartFrame {
-  static final double WIDTH = 1120;
+  public static final double WIDTH = 1120;
   public static final double LEFT = 84;
   public static final double RIGHT = 1098;
 
   /** Of the labels of faults, in a wide font such as DejaVu Sans. */
-  static final double CHARACTER_WIDTH = 6.2;
+  public static final double CHARACTER_WIDTH = 6.2;
 
   private ChartFrame() {}
 
+  /** The period of a fault, in nanoseconds. */
+  public interface Band {
+    String label();
+
+    long from();
+
+    long to();
+
+    /** Whether there is evidence that the fault took effect. */
+    boolean proven();
+  }
+
   /** Draws fault bands, with labels at the top as far as they fit. */
-  static void bands(
-      MarkupWriter markup, TimeAxis axis, List<FaultPeriod> faults, double top, double bottom) {
+  public static void bands(
+      MarkupWriter markup, TimeAxis axis, List<? extends Band> faults, double top, double bottom) {
     double labelled = axis.left();
-    for (FaultPeriod fault : faults) {
+    for (Band fault : faults) {
       if (!axis.shows(fault.from(), fault.to())) {
         continue;
       }
       double left = axis.x(fault.from());
       double width = Math.max(1, axis.x(fault.to()) - left);
-      markup.open("g", "class", fault.proof().proven() ? "band" : "band unproven");
+      markup.open("g", "class", fault.proven() ? "band" : "band unproven");
       markup.leaf("title", fault.label());
       markup.empty("rect", "x", left, "y", top, "width", width, "height", bottom - top);
       double textLeft = Math.max(left + 3, labelled);
@@ -43,7 +54,7 @@ public final class ChartFrame {
   }
 
   /** Draws ticks in seconds, and a mark where a period is left out. */
-  static void axis(MarkupWriter markup, TimeAxis axis, double top, double bottom) {
+  public static void axis(MarkupWriter markup, TimeAxis axis, double top, double bottom) {
     markup.open("g", "class", "axis");
     for (long tick : axis.ticks()) {
       double x = axis.x(tick);
@@ -73,7 +84,7 @@ public final class ChartFrame {
   }
 
   /** Defines the clip path {@code plot}, which hides everything left and right of the axis. */
-  static void clip(MarkupWriter markup, double bottom) {
+  public static void clip(MarkupWriter markup, double bottom) {
     markup.open("defs").open("clipPath", "id", "plot");
     markup.empty("rect", "x", LEFT, "y", 0, "width", RIGHT - LEFT, "height", bottom);
     markup.close().close();

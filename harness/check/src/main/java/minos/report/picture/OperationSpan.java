@@ -1,6 +1,7 @@
-package minos.report;
+package minos.report.picture;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -99,6 +100,11 @@ public record OperationSpan(Op invoked, @Nullable Op ended) {
   public String node() {
     Object node = ended == null ? null : ended.extra().get("node");
     return node == null ? "" : shortened(node);
+  }
+
+  /** Formats a time as reports do: {@code 14.213 s}. */
+  public static String seconds(long nanos) {
+    return String.format(Locale.ROOT, "%.3f s", nanos / 1e9);
   }
 
   private boolean isInformative(@Nullable Object result) {

@@ -1,13 +1,10 @@
-package minos.cli;
+package minos.history.read.jepsen;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import minos.check.Validity;
-import minos.history.read.jepsen.JepsenResults;
-import minos.results.VerdictJson;
 
 /**
  * The folder in which Jepsen stores a run. It has the same history several times: in several
@@ -45,25 +42,5 @@ public final class JepsenRunFolder {
     return Optional.ofNullable(history.toAbsolutePath().getParent())
         .flatMap(folder -> JepsenResults.read(folder.resolve("results.edn")))
         .filter(theirs -> !theirs.validity().equals("unknown") || !theirs.checkers().isEmpty());
-  }
-
-  /** Compares a verdict with that of Jepsen, for the verdict's line. */
-  public static String comparison(JepsenResults theirs, Validity validity) {
-    String checkers =
-        theirs.checkers().isEmpty() ? "" : " (" + String.join(", ", theirs.checkers()) + ")";
-    if (VerdictJson.agrees(theirs, validity)) {
-      return " · Jepsen's results.edn agrees";
-    }
-    if (theirs.fields().size() == 1) {
-      return " · Jepsen's results.edn has no checker's result";
-    }
-    if (theirs.hasStatelessModel()) {
-      return " · Jepsen's results.edn is of a model without state, which accepts every history";
-    }
-    return theirs.ofWorkload().equalsIgnoreCase(validity.name())
-        ? " · Jepsen's results.edn agrees about the workload, but is "
-            + theirs.validity()
-            + checkers
-        : " · Jepsen's results.edn differs: " + theirs.validity() + checkers;
   }
 }

@@ -1,4 +1,4 @@
-package minos.report.html.markup;
+package minos.report.html.chart;
 
 import java.util.Base64;
 import minos.text.BundledText;

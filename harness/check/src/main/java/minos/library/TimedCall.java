@@ -1,0 +1,37 @@
+package minos.library;
+
+import minos.model.Call;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A call with the times at which it began and ended, in nanoseconds of one clock. Values are those
+ * of JSON: null, booleans, numbers, strings, lists and maps. Models get whole numbers as {@code
+ * Long}. Leave out a call that certainly had no effect.
+ *
+ * @param key the object, or null if there is only one; each object is checked separately
+ * @param end means nothing if the outcome of the call is unknown
+ */
+public record TimedCall(int client, @Nullable Object key, Call call, long start, long end) {
+  /** A call that returned a result. */
+  public static TimedCall ok(
+      int client,
+      String f,
+      @Nullable Object argument,
+      @Nullable Object result,
+      long start,
+      long end) {
+    return new TimedCall(client, null, new Call(f, argument, true, result), start, end);
+  }
+
+  /**
+   * A call without an answer, as after a timeout: it may take effect at any later time, or never.
+   */
+  public static TimedCall unknown(int client, String f, @Nullable Object argument, long start) {
+    return new TimedCall(client, null, new Call(f, argument, false, null), start, start);
+  }
+
+  /** The same call on one of several objects. */
+  public TimedCall onKey(Object object) {
+    return new TimedCall(client, object, call, start, end);
+  }
+}
