@@ -190,6 +190,37 @@ class LauncherTest {
   }
 
   @Test
+  void makes_an_AOT_cache_once_from_JDK_25_on() throws Exception {
+    Path program = unpack().toRealPath();
+    String minos = program.resolve("bin/minos").toString();
+    write("jdk/release", "JAVA_VERSION=\"25.0.1\"\n");
+    script(
+        "jdk/bin/java",
+        "for word; do case $word in -XX:AOTCacheOutput=*)",
+        "printf '\\242\\253\\013\\360' > \"${word#*=}\"; echo >> built ;; esac; done",
+        "echo \"java $*\"");
+    ProcessBuilder withOwnOption = command("", minos);
+    withOwnOption.environment().put("JAVA_TOOL_OPTIONS", "-Xshare:off");
+
+    said(start("", minos));
+    String said = said(start("", minos));
+
+    assertEquals(1, builds());
+    assertTrue(said.contains("-XX:AOTCache=" + program.resolve("minos-25.0.1.aot")), said);
+    assertFalse(said.matches("(?s).*[Ss]hare.*"), said);
+    assertFalse(said(withOwnOption.start()).contains("AOTCache"));
+  }
+
+  @Test
+  void takes_the_older_archive_if_the_JDK_makes_no_AOT_cache() throws Exception {
+    write("jdk/release", "JAVA_VERSION=\"25.0.1\"\n");
+
+    String said = said(start("", unpack().resolve("bin/minos").toString()));
+
+    assertTrue(said.contains("minos-25.jsa") && !said.contains("AOTCache"), said);
+  }
+
+  @Test
   void keeps_the_second_compiler_for_what_may_take_long() throws Exception {
     String minos = unpack().resolve("bin/minos").toString();
     Map<String, Boolean> isShort =

@@ -92,7 +92,7 @@ record InputCheck(
     if (decision.isDecided()) {
       writeWitness(columns, decision.choice().checker(), decision.checkResult().verdict());
     } else if (witness.isSet()) {
-      printer.console().complain("--witness needs --model, since the verdict depends on the model");
+      printer.console().complain("--witness needs --model, since several models fit");
     }
     SuccessRate successes = SuccessRate.of(columns);
     warn(name, successes.neverSucceeded());

@@ -186,8 +186,7 @@ class CheckCommandTest {
     assertTrue(
         result.out().replaceAll("\\s+", " ").contains("--model fenced-lock or --model mutex"),
         result.out());
-    assertEquals(
-        "minos: --witness needs --model, since the verdict depends on the model\n", result.err());
+    assertEquals("minos: --witness needs --model, since several models fit\n", result.err());
     assertEquals(0, check("--model", "mutex", file("lock.log", tokens)).code());
     assertEquals(1, check("--model", "fenced-lock", file("lock.log", tokens)).code());
   }

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.check.anomaly.Isolation;
+import minos.check.calls.CallsByObject;
 import minos.history.Columns;
 import minos.history.EmptyInitialValueDetector;
 import minos.history.Values;
@@ -291,9 +292,7 @@ public final class ModelInference {
       boolean ok = columns.isOk(operation);
       int kind = !ok ? 0 : columns.result(operation) == Values.NIL ? 1 : 2;
       if (looked[3 * columns.f(operation) + kind]++ < SAMPLE) {
-        Object argument = columns.values().get(columns.argument(operation));
-        Object result = ok ? columns.values().get(columns.result(operation)) : null;
-        calls.add(new Call(columns.fAt(columns.f(operation)), argument, ok, result));
+        calls.add(CallsByObject.call(columns, operation));
       }
     }
     return calls;
