@@ -41,7 +41,7 @@ class LinearizabilityCheckTest {
 
       public class Example {
         public static void run(java.io.PrintWriter out, Path folder) throws Exception {
-          %s
+          PAGE
         }
       }
       """;
@@ -52,7 +52,7 @@ class LinearizabilityCheckTest {
   void runs_the_example_of_its_page_without_any_library() throws Exception {
     URL classes = Histories.class.getProtectionDomain().getCodeSource().getLocation();
     Path source =
-        Files.writeString(folder.resolve("Example.java"), EXAMPLE.formatted(block("java")));
+        Files.writeString(folder.resolve("Example.java"), EXAMPLE.replace("PAGE", block("java")));
     assertEquals(
         0,
         ToolProvider.getSystemJavaCompiler()

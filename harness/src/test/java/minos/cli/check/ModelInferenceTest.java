@@ -119,9 +119,9 @@ class ModelInferenceTest {
   }
 
   static List<String> kinds() {
-    // Old values are recognized by their results; where those are wrong, there is a warning
-    // instead.
-    return SampleHistory.kinds().stream().filter(kind -> !kind.endsWith("-returns-old")).toList();
+    // Old values and counts are recognized by their results. InferredVerdictTest has wrong ones,
+    // except for 0, which counts as an acknowledgement.
+    return SampleHistory.kinds().stream().filter(kind -> !kind.contains("-returns-")).toList();
   }
 
   /** With -Dhistories=N -Dseed=N: more histories, and others. */

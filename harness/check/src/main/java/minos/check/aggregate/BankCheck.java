@@ -63,6 +63,10 @@ final class BankCheck {
 
   private boolean eachIsRight(int read) {
     for (Map.Entry<?, ?> balance : balances(read).entrySet()) {
+      if (balance.getValue() instanceof String text && text.matches("-?[0-9.]+")) {
+        // The client, not the store, is to blame.
+        throw part.wrong(read, "a balance must be a number, not the text " + text);
+      }
       if (!(balance.getValue() instanceof Number number)
           || (!belowZero && number.doubleValue() < 0)) {
         wrong(read, "account %s holds %s".formatted(balance.getKey(), balance.getValue()));

@@ -142,7 +142,8 @@ class AggregateChecksTest {
           bank | INVALID | 0 read; 0 ok {"a":5,"b":-5}
           bank | INVALID | 0 read; 0 ok {"a":5,"b":null}
           bank:10 | VALID   | 0 read; 0 ok {"a":2.5,"b":7.5}
-          bank:10 | UNKNOWN | 0 read; 0 ok {"a":"ten"}
+          bank:10 | INVALID | 0 read; 0 ok {"a":"ten"}
+          bank:10 | UNKNOWN | 0 read; 0 ok {"a":"10"}
           bank | UNKNOWN | 0 transfer {"from":1,"to":2,"amount":3}; 0 ok
           long-fork | UNKNOWN | 0 write [["w",1,1]]; 0 ok
           stats | UNKNOWN | 0 read
