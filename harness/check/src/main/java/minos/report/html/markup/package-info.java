@@ -1,6 +1,6 @@
 /**
- * Writes HTML and SVG, with the styles and scripts of all pages. All data passes through it and is
- * escaped. Read {@link minos.report.html.markup.MarkupWriter} first.
+ * Writes HTML and SVG, with the styles of all pages. All data passes through it and is escaped.
+ * Read {@link minos.report.html.markup.MarkupWriter} first.
  */
 @NullMarked
 package minos.report.html.markup;
