@@ -130,7 +130,8 @@ class MessageLogReaderTest {
             "many",
             timeline,
             new TraceFocus(List.of(), List.of(), Set.of(), 0, timeline.end()),
-            List.of(), 0);
+            List.of(),
+            0);
 
     assertEquals(200_001, timeline.events().size());
     assertTrue(page.length() < 200_000, page.length() + " characters");

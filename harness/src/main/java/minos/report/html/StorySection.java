@@ -2,9 +2,9 @@ package minos.report.html;
 
 import java.util.List;
 import java.util.Locale;
-import minos.report.Contradiction;
-import minos.report.html.chart.ChartFrame;
 import minos.report.html.markup.MarkupWriter;
+import minos.report.picture.ChartFrame;
+import minos.report.picture.Contradiction;
 import minos.report.run.RunReport;
 import minos.report.run.Story;
 import minos.results.logs.NodeLogMerger;

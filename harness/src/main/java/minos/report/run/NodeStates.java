@@ -13,7 +13,7 @@ import minos.fault.Fault.Family;
 import minos.fault.FaultRecord;
 import minos.fault.FaultValue;
 import minos.history.Op;
-import minos.report.OperationSpan;
+import minos.report.picture.OperationSpan;
 import minos.trace.TracedNodeEvent;
 
 /**

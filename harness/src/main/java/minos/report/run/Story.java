@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import minos.report.Contradiction;
 import minos.report.FaultPeriod;
+import minos.report.picture.Contradiction;
 
 /**
  * What happened to the nodes from the last good state to a contradiction: faults, also healed ones,

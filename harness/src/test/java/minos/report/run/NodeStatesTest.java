@@ -10,7 +10,7 @@ import minos.fault.FaultRecord;
 import minos.fault.StoredFaults;
 import minos.history.History;
 import minos.history.Op;
-import minos.report.OperationSpan;
+import minos.report.picture.OperationSpan;
 import minos.report.run.NodeStates.State;
 import minos.report.run.NodeStates.StatePeriod;
 import minos.trace.RunTrace;

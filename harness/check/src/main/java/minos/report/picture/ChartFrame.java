@@ -1,22 +1,21 @@
-package minos.report.html.chart;
+package minos.report.picture;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import minos.report.FaultPeriod;
 import minos.report.html.markup.MarkupWriter;
 
 /** Draws the parts that all charts over time have in common: fault bands and the time axis. */
 public final class ChartFrame {
-  static final double WIDTH = 1120;
+  public static final double WIDTH = 1120;
   public static final double LEFT = 84;
   public static final double RIGHT = 1098;
 
   /** Of the labels of faults, in a wide font such as DejaVu Sans. */
-  static final double CHARACTER_WIDTH = 6.2;
+  public static final double CHARACTER_WIDTH = 6.2;
 
-  static final double STRIP_HEIGHT = 4;
-  static final int STRIPS_MAX = 4;
+  public static final double STRIP_HEIGHT = 4;
+  public static final int STRIPS_MAX = 4;
 
   private ChartFrame() {}
 
@@ -24,10 +23,10 @@ public final class ChartFrame {
    * The row of each fault, if so many overlap that their bands would be one grey block; else empty.
    * Each is then a strip in the first row that is free.
    */
-  static List<Integer> rows(List<FaultPeriod> faults) {
+  public static List<Integer> rows(List<? extends Band> faults) {
     List<Long> ends = new ArrayList<>();
     List<Integer> rows = new ArrayList<>();
-    for (FaultPeriod fault : faults) {
+    for (Band fault : faults) {
       int row =
           IntStream.range(0, ends.size())
               .filter(it -> ends.get(it) <= fault.from())
@@ -42,17 +41,29 @@ public final class ChartFrame {
     return ends.size() > 2 ? rows : List.of();
   }
 
-  static String look(FaultPeriod fault, List<Integer> rows) {
-    return !fault.proof().proven() ? "band unproven" : rows.isEmpty() ? "band" : "band strip";
+  public static String look(Band fault, List<Integer> rows) {
+    return !fault.proven() ? "band unproven" : rows.isEmpty() ? "band" : "band strip";
+  }
+
+  /** The period of a fault, in nanoseconds. */
+  public interface Band {
+    String label();
+
+    long from();
+
+    long to();
+
+    /** Whether there is evidence that the fault took effect. */
+    boolean proven();
   }
 
   /** Draws fault bands, with labels at the top as far as they fit. */
-  static void bands(
-      MarkupWriter markup, TimeAxis axis, List<FaultPeriod> faults, double top, double bottom) {
+  public static void bands(
+      MarkupWriter markup, TimeAxis axis, List<? extends Band> faults, double top, double bottom) {
     double labelled = axis.left();
     List<Integer> rows = rows(faults);
     for (int i = 0; i < faults.size(); i++) {
-      FaultPeriod fault = faults.get(i);
+      Band fault = faults.get(i);
       if (!axis.shows(fault.from(), fault.to())) {
         continue;
       }
@@ -86,7 +97,7 @@ public final class ChartFrame {
   }
 
   /** Draws ticks in seconds, and a mark where a period is left out. */
-  static void axis(MarkupWriter markup, TimeAxis axis, double top, double bottom) {
+  public static void axis(MarkupWriter markup, TimeAxis axis, double top, double bottom) {
     markup.open("g", "class", "axis");
     for (long tick : axis.ticks()) {
       double x = axis.x(tick);
@@ -116,7 +127,7 @@ public final class ChartFrame {
   }
 
   /** Defines the clip path {@code plot}, which hides everything left and right of the axis. */
-  static void clip(MarkupWriter markup, double bottom) {
+  public static void clip(MarkupWriter markup, double bottom) {
     markup.open("defs").open("clipPath", "id", "plot");
     markup.empty("rect", "x", LEFT, "y", 0, "width", RIGHT - LEFT, "height", bottom);
     markup.close().close();
