@@ -2,6 +2,8 @@ package minos.local;
 
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Finds unused ports, below the range of ephemeral ports. Clusters of one process share a counter,
@@ -17,14 +19,23 @@ public final class FreePorts {
    */
   private static int next = FIRST + (int) (ProcessHandle.current().pid() * 61 % (LAST - FIRST));
 
+  /** Ports that the counter passes over once. */
+  private static final Set<Integer> RESERVED = new HashSet<>();
+
   private FreePorts() {}
+
+  /** Keeps {@link #find} from returning this port; returns whether it is free. */
+  public static synchronized boolean reserve(int port) {
+    RESERVED.add(port);
+    return port > 0 && port <= Character.MAX_VALUE && isFree(port);
+  }
 
   /** Returns a free port; the same one again only after all others. */
   public static synchronized int find() throws IOException {
     for (int tried = FIRST; tried < LAST; tried++) {
       int port = next;
       next = port + 1 < LAST ? port + 1 : FIRST;
-      if (isFree(port)) {
+      if (!RESERVED.remove(port) && isFree(port)) {
         return port;
       }
     }

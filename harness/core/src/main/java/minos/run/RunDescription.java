@@ -46,7 +46,13 @@ public final class RunDescription {
       String text = texts.get(option.name());
       all = text == null ? all : all.withText(option, text);
     }
-    return all;
+    return all.withImpliedSystem();
+  }
+
+  /** A program that is a YAML file is a store description, which the system {@code exec} runs. */
+  public RunDescription withImpliedSystem() {
+    boolean isDescription = get(RunOptions.PROGRAM).matches("(?i).*\\.ya?ml'?");
+    return isDescription ? withDefault(RunOptions.SYSTEM, "exec") : this;
   }
 
   public boolean has(RunOption<?> option) {

@@ -205,8 +205,8 @@ public final class RunOptions {
               .byDefault("")
               .storedIn(test -> ShellText.words(test.deployment().program()))
               .help(
-                  "Command that starts a node of your own store: --program './kv --debug'; with"
-                      + " --system exec, the file that describes the store."));
+                  "Command that starts a node of your own store: --program './kv --debug'; or the"
+                      + " YAML file that describes the store, which implies --system exec."));
 
   public static final RunOption<Latency> LATENCY =
       add(

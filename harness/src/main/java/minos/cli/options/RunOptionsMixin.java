@@ -53,7 +53,7 @@ public final class RunOptionsMixin {
       }
     }
     ResolvedRun.requireInRange(values);
-    return values;
+    return values.withImpliedSystem();
   }
 
   private static OptionSpec spec(RunOption<?> option) {

@@ -31,8 +31,8 @@ final class StoreOverrideOptions {
               "Test this system instead of the file's. Skips cases that the system does not"
                   + " support, and cases that plant a bug."),
           RunOptions.PROGRAM.help(
-              "Program of that system, as in minos run; with --system exec, the file that"
-                  + " describes the store."),
+              "Program of that system, as in minos run; a store description implies --system"
+                  + " exec."),
           RunOptions.IMAGE,
           RunOptions.WORKLOAD.help("Run all cases with this workload instead of the file's."),
           RunOptions.IN.help(

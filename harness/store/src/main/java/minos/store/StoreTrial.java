@@ -3,8 +3,10 @@ package minos.store;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import minos.cluster.Client.Completion;
@@ -13,15 +15,17 @@ import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Deployment;
 import minos.cluster.NodeRole;
+import minos.cluster.Secrets;
 import minos.cluster.StartProgress;
 import minos.cluster.StoreChoices;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
 import minos.history.Op;
 import minos.host.cluster.ServerLocation;
+import minos.run.RunDescription;
+import minos.run.RunOptions;
 import minos.run.Workload;
 import minos.store.client.RunKeys;
-import minos.store.description.Attachment;
 import minos.store.description.ClusterPlaceholders;
 import minos.store.description.RoleDescription;
 import minos.store.description.StoreDescription;
@@ -30,6 +34,7 @@ import minos.store.parse.StoreDescriptionParser;
 import minos.store.request.ClientProgramProtocol;
 import minos.store.world.StoreWorld;
 import minos.text.MinosCommandName;
+import minos.time.Polling;
 import minos.time.RealTime;
 import minos.untested.NotTestedText;
 import minos.yaml.MalformedYamlException;
@@ -120,17 +125,19 @@ public record StoreTrial(StoreDescription store) {
   }
 
   /**
-   * The number of servers to start: all of a store with roles, otherwise one.
+   * The number of servers to start: as many as a run would start.
    *
    * @throws IllegalArgumentException if the store cannot have as many as asked for
    */
-  public int nodes(Optional<Integer> asked) {
+  public int nodes(RunDescription options) {
     if (store.hasRoles()) {
       return store.nodeRoles().nodeCount();
     }
-    Optional<Integer> attached = store.attached().map(Attachment::count);
-    int nodes = asked.or(() -> attached).orElse(1);
-    int defined = attached.orElse(store.mainRole().services().size());
+    OptionalInt limit = new DescribedStoreSystem(store).definedNodes();
+    int count = options.get(RunOptions.NODES).getOrDefault("", 1);
+    int usual = store.hasPeers() ? options.find(RunOptions.HOSTS).map(List::size).orElse(count) : 1;
+    int nodes = options.has(RunOptions.NODES) ? count : limit.orElse(usual);
+    int defined = limit.orElse(0);
     if (nodes < 1) {
       throw new IllegalArgumentException("--nodes " + nodes + ": must be at least 1");
     }
@@ -188,22 +195,20 @@ public record StoreTrial(StoreDescription store) {
           .roles()
           .nodes(role -> role.use() != NodeRole.Use.SPARE)
           .forEach(node -> tell(listener, places, node));
-      // In many stores only the leader takes changes.
-      List<String> ofClients = cluster.roles().clientNodes();
-      String asked =
-          cluster
-              .leader()
-              .filter(ofClients::contains)
-              .filter(any -> store.hasRoles() || store.attached().isPresent())
-              .orElse(ofClients.getFirst());
-      boolean asExpected = true;
-      try (StoreTrialClient client =
-          StoreTrialClient.of(places, places.fromHere(asked), keys.prefix())) {
-        for (StoreTrialStep step : steps) {
-          Step tried = attempt(client, keys, step);
-          listener.tried(tried);
-          asExpected &= tried.objection().isEmpty();
-        }
+      List<String> ofClients = new ArrayList<>(cluster.roles().clientNodes());
+      Optional<String> leader = cluster.leader().filter(ofClients::contains);
+      ofClients.sort(Comparator.comparing(node -> !leader.equals(Optional.of(node))));
+      Asker asker = new Asker(places, keys, listener);
+      Optional<StoreTrialStep> probe = StoreTrialStep.probe(steps);
+      Optional<String> serving =
+          probe.isEmpty() ? Optional.empty() : asker.firstSuccess(ofClients, probe.get());
+      String asked = serving.orElse(ofClients.getFirst());
+      boolean asExpected = asker.tryAll(asked, steps);
+      if (asExpected
+          && serving.isPresent()
+          && store.hasPeers()
+          && probe.orElseThrow().op().f().equals("write")) {
+        asExpected = asker.isReplicated(ofClients);
       }
       cluster.removeOwnData().ifPresent(line -> listener.at(line, ""));
       List<String> deaths = new ArrayList<>(cluster.deaths());
@@ -239,16 +244,83 @@ public record StoreTrial(StoreDescription store) {
         .collect(Collectors.joining(", "));
   }
 
-  private Step attempt(StoreTrialClient client, RunKeys keys, StoreTrialStep step)
-      throws ClusterFailed {
-    StoreTrialClient.Exchange exchange = client.ask(keys.sent(step.op()));
-    Completion completion = keys.received(step.op(), exchange.completion());
-    return new Step(
-        step.toString(),
-        masked(exchange.request()),
-        masked(exchange.answer()),
-        masked(words(completion, step)),
-        masked(step.objection(completion)));
+  /** Performs steps at the nodes of a running cluster. */
+  private record Asker(ClusterPlaceholders places, RunKeys keys, Listener listener) {
+    /** A new cluster may need several rounds to elect its first leader. */
+    private static final int ELECTIONS = 5;
+
+    /** Finds a node that takes changes; in many stores only the leader does. */
+    Optional<String> firstSuccess(List<String> nodes, StoreTrialStep probe) throws ClusterFailed {
+      listener.at("waiting for the first successful " + probe.op().f(), "");
+      List<String> serving = new ArrayList<>();
+      boolean unused =
+          Polling.untilAnswered(
+              places.store().takeover().multipliedBy(ELECTIONS),
+              () -> {
+                for (String node : nodes) {
+                  if (once(node, probe).objection().isEmpty()) {
+                    return serving.add(node);
+                  }
+                }
+                return false;
+              });
+      return serving.stream().findFirst();
+    }
+
+    boolean tryAll(String node, List<StoreTrialStep> steps) throws ClusterFailed {
+      boolean asExpected = true;
+      try (StoreTrialClient client = open(node)) {
+        for (StoreTrialStep step : steps) {
+          Step tried = attempt(client, step);
+          listener.tried(tried);
+          asExpected &= tried.objection().isEmpty();
+        }
+      }
+      return asExpected;
+    }
+
+    /** Servers that have not found one another pass all other steps, each on its own. */
+    boolean isReplicated(List<String> nodes) throws ClusterFailed {
+      for (String node : nodes) {
+        Polling.Condition<ClusterFailed> knows =
+            () -> !once(node, StoreTrialStep.PROBE_READ).understood().equals("ok nil");
+        if (!Polling.untilAnswered(places.store().takeover().multipliedBy(ELECTIONS), knows)) {
+          Step read = once(node, StoreTrialStep.PROBE_READ);
+          listener.tried(
+              new Step(
+                  read.operation() + " at " + node,
+                  read.request(),
+                  read.answer(),
+                  read.understood(),
+                  "another node has this key: the servers form no cluster, or 'absent' also fits a"
+                      + " refusal"));
+          return false;
+        }
+      }
+      return true;
+    }
+
+    private Step once(String node, StoreTrialStep step) throws ClusterFailed {
+      try (StoreTrialClient client = open(node)) {
+        return attempt(client, step);
+      }
+    }
+
+    private StoreTrialClient open(String node) throws ClusterFailed {
+      return StoreTrialClient.of(places, places.fromHere(node), keys.prefix());
+    }
+
+    private Step attempt(StoreTrialClient client, StoreTrialStep step) throws ClusterFailed {
+      StoreTrialClient.Exchange exchange = client.ask(keys.sent(step.op()));
+      Completion completion = keys.received(step.op(), exchange.completion());
+      Secrets secrets = places.store().source().secrets();
+      return new Step(
+          step.toString(),
+          secrets.mask(exchange.request()),
+          secrets.mask(exchange.answer()),
+          secrets.mask(words(completion, step)),
+          secrets.mask(step.objection(completion)));
+    }
   }
 
   private String masked(String text) {

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import minos.cluster.Client.Completion;
@@ -12,6 +13,7 @@ import minos.history.Op;
 import minos.store.client.RunKeys;
 import minos.store.description.StoreWorkloads;
 import minos.store.request.ClientProgramProtocol;
+import minos.store.request.RequestDescription;
 import minos.store.request.StoreOperations;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,22 @@ import org.jspecify.annotations.Nullable;
  */
 record StoreTrialStep(Op op, Set<Op.Type> expected, @Nullable Object result) {
   private static final Object ANY = new Object();
+
+  /** A key that no other step uses. */
+  private static final long PROBE_KEY = 9;
+
+  static final StoreTrialStep PROBE_READ = ok("", "read", PROBE_KEY, null, ANY);
+
+  /** A change that may be repeated until the cluster serves, without disturbing these steps. */
+  static Optional<StoreTrialStep> probe(List<StoreTrialStep> steps) {
+    return steps.stream()
+        .filter(
+            step -> !ANY.equals(step.result) && step.op.key() != null && step.op.value() != null)
+        .map(StoreTrialStep::op)
+        .map(op ->
+            ok((String) op.extra().getOrDefault("object", ""), op.f(), PROBE_KEY, op.value(), ANY))
+        .findFirst();
+  }
 
   private static StoreTrialStep ok(
       String object, String f, long key, @Nullable Object value, @Nullable Object result) {
@@ -105,12 +123,11 @@ record StoreTrialStep(Op op, Set<Op.Type> expected, @Nullable Object result) {
   }
 
   private static List<StoreTrialStep> register(StoreWorkloads workloads) {
+    RequestDescription read = workloads.store().clients().calls().get("read");
+    Op.Type ofAbsent = read != null && read.hidesAbsence() ? Op.Type.FAIL : Op.Type.OK;
+    StoreTrialStep absent = new StoreTrialStep(op("", "read", 1, null), Set.of(ofAbsent), null);
     List<StoreTrialStep> steps =
-        new ArrayList<>(
-            List.of(
-                ok("", "read", 1, null, null),
-                ok("", "write", 1, 7L, null),
-                ok("", "read", 1, null, 7L)));
+        new ArrayList<>(List.of(absent, ok("", "write", 1, 7L, null), ok("", "read", 1, null, 7L)));
     if (workloads.has("register")) {
       steps.add(ok("", "cas", 1, List.of(7L, 8L), null));
       steps.add(new StoreTrialStep(op("", "cas", 1, List.of(7L, 9L)), Set.of(Op.Type.FAIL), null));
@@ -121,7 +138,7 @@ record StoreTrialStep(Op op, Set<Op.Type> expected, @Nullable Object result) {
             && workloads.store().whyUnconfined(RunKeys.removal(1)).isEmpty();
     if (workloads.has("key-value") || deletes) {
       steps.add(ok("", "delete", 1, null, null));
-      steps.add(ok("", "read", 1, null, null));
+      steps.add(absent);
     }
     return steps;
   }

@@ -1,35 +1,50 @@
 package minos.app.init;
 
 import java.io.IOException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import minos.app.init.project.DescriptionDraft;
-import minos.app.init.project.StoreProject;
+import minos.app.init.project.DescriptionText;
+import minos.app.init.project.DocumentedCommands;
+import minos.app.init.watch.WatchedDescription;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ExitCode;
+import minos.cluster.ClusterFailed;
+import minos.report.Paint;
+import minos.run.RunDescription;
 import minos.text.MinosCommandName;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code minos init}: writes a first store description, based on the files of a project. */
+/**
+ * {@code minos init}: writes a store description, by watching a cluster or from the files of a
+ * project.
+ */
 @Command(
     name = "init",
     header = "Write a description of the store in this folder.",
     description = {
       "",
-      "Looks at the Dockerfile, build files and source code for the command, ports, settings and"
-          + " paths of a server. Writes a comment with an example for everything that it does "
-          + "not find. It never"
-          + " changes a file that exists.",
+      "With --start, runs your cluster once, watches it, writes what it has seen, and tries that."
+          + " Without, takes a compose file or a Dockerfile, and offers the commands of the"
+          + " Procfile and the README. It marks with OPEN what it does not know, and never changes"
+          + " a file that exists.",
       ""
     },
     mixinStandardHelpOptions = true,
-    footer = {"  minos init", "  minos try"})
+    footer = {
+      "  minos init --start ./start-cluster.sh \\",
+      "    --write 'curl -XPUT localhost:8001/kv/foo -d bar' --read 'curl localhost:8001/kv/foo'"
+    })
 final class InitCommand implements Callable<Integer> {
   /** The name of a store description in the folder of its project. */
   static final String FILE = "minos.yaml";
@@ -43,33 +58,100 @@ final class InitCommand implements Callable<Integer> {
       description = "File to write, in the folder of the project (default: ${DEFAULT-VALUE}).")
   private Path file = Path.of(FILE);
 
+  @Option(
+      names = "--start",
+      paramLabel = "COMMAND",
+      description =
+          "Starts the cluster or one server, or makes one join; may be repeated. 'Procfile' stands"
+              + " for the commands in that file.")
+  private List<String> starts = new ArrayList<>();
+
+  @Option(
+      names = "--write",
+      paramLabel = "COMMAND",
+      description = "A curl command that writes a key. Not needed for Redis, etcd and SQL.")
+  private String write = "";
+
+  @Option(
+      names = "--read",
+      paramLabel = "COMMAND",
+      description = "A curl command that reads the same key.")
+  private String read = "";
+
   InitCommand(Console console) {
     this.console = console;
   }
 
   @Override
-  public Integer call() throws BadArguments {
+  public Integer call() throws BadArguments, ClusterFailed {
     Path folder = Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(file);
     BadArguments.unless(
         Files.isDirectory(folder), "cannot write " + file + ": there is no folder " + folder);
-    StoreProject project;
+    BadArguments.unless(
+        !Files.exists(file), file + " exists and was not changed; rename it, or name another file");
+    BadArguments.unless(
+        write.isEmpty() == read.isEmpty() && (read.isEmpty() || !starts.isEmpty()),
+        "--write and --read need each other, and --start");
+    String description;
     try {
-      project = StoreProject.of(folder);
-      Path unused =
-          Files.writeString(file, DescriptionDraft.of(project), StandardOpenOption.CREATE_NEW);
-    } catch (FileAlreadyExistsException e) {
-      throw new BadArguments(file + " exists and was not changed; rename it, or name another file");
+      description = describe(folder.toRealPath());
+      Path unused = Files.writeString(file, description, StandardOpenOption.CREATE_NEW);
     } catch (IOException e) {
       throw new BadArguments("cannot write " + file + ": " + e.getMessage());
     }
-    project
-        .composeMistake()
-        .ifPresent(mistake -> console.complain("the compose file is not used: " + mistake));
-    console.say("Wrote " + file + ". Check its requests, then:");
-    console.say("");
-    project.build().ifPresent(build -> console.say("  " + build));
-    console.say("  " + MinosCommandName.get() + " try " + file);
-    console.say("  " + MinosCommandName.get() + " run --system exec --program " + file);
-    return ExitCode.VALID;
+    console.say("Wrote " + file + ".");
+    description
+        .lines()
+        .filter(line -> line.contains(DescriptionText.OPEN))
+        .forEach(line -> console.say("  " + line.strip()));
+    if (starts.isEmpty()) {
+      console.say("Answer what is open, then: " + MinosCommandName.get() + " try " + file);
+      return ExitCode.VALID;
+    }
+    return new TryCommand(console).perform(file, RunDescription.EMPTY);
+  }
+
+  private String describe(Path folder) throws IOException, BadArguments {
+    if (starts.isEmpty()) {
+      offer(new DocumentedCommands(folder).find());
+    }
+    List<String> commands = new ArrayList<>();
+    for (String start : starts) {
+      boolean isFile = start.matches("(\\S*/)?Procfile[\\w.-]*");
+      BadArguments.unless(
+          !isFile || Files.isRegularFile(folder.resolve(start)),
+          "--start " + start + ": no such file in " + folder);
+      commands.addAll(
+          isFile ? DocumentedCommands.ofProcfile(folder.resolve(start)) : List.of(start));
+    }
+    return starts.isEmpty()
+        ? DescriptionDraft.of(folder, console::complain)
+        : WatchedDescription.of(
+            folder, commands, read.isEmpty() ? List.of() : List.of(write, read), console::say);
+  }
+
+  /** Runs nothing that the user has not chosen. */
+  private void offer(List<String> offers) {
+    console.say(
+        "Minos can watch your cluster: init --start COMMAND --write 'curl ...' --read 'curl ...'");
+    for (int at = 0; at < offers.size(); at++) {
+      console.say("%4d  %s".formatted(at + 1, Paint.harmless(offers.get(at))));
+    }
+    if (console.live() && System.console() != null) {
+      starts = ask("What starts the cluster? Numbers, a command, or Enter to skip: ", offers);
+      write = starts.isEmpty() ? "" : String.join("", ask("Which curl writes a key? ", offers));
+      read = write.isEmpty() ? "" : String.join("", ask("Which curl reads it? ", offers));
+    }
+  }
+
+  private static List<String> ask(String question, List<String> offers) {
+    String answer = Objects.requireNonNullElse(System.console().readLine(question), "").strip();
+    return Stream.of(answer.split(answer.matches("[\\d ,]+") ? "[ ,]+" : "\n"))
+        .filter(it -> !it.isEmpty())
+        .map(it ->
+            it.matches("[1-9]\\d?") && Integer.parseInt(it) <= offers.size()
+                ? offers.get(Integer.parseInt(it) - 1)
+                : it)
+        .toList();
   }
 }

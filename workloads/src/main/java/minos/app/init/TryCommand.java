@@ -26,9 +26,9 @@ import picocli.CommandLine.Parameters;
     header = "Try each operation of a store description once.",
     description = {
       "",
-      "Starts a server, carries out each operation, and shows the request, the answer, and how "
-          + "Minos interprets the answer. The exit code is 2 if an interpreted answer is not "
-          + "that of an empty store.",
+      "Starts the cluster that a run would start, waits for its first success, carries out each"
+          + " operation, and shows the request, the answer, and how Minos interprets the answer."
+          + " The exit code is 2 if an interpreted answer is not that of an empty store.",
       ""
     },
     mixinStandardHelpOptions = true,
@@ -49,10 +49,7 @@ final class TryCommand implements Callable<Integer> {
   private RunOptionsMixin typed =
       new RunOptionsMixin(
           RunOptions.IN.help("Where the servers run (default: as minos run)."), RunOptions.HOSTS,
-          RunOptions.NODES.help(
-                  "Number of servers (default: 1, or all of a store with roles). Requests go to the"
-                      + " first one, or with roles to the leader."),
-              RunOptions.VAR);
+          RunOptions.NODES.help("Number of servers (default: as minos run)."), RunOptions.VAR);
 
   TryCommand(Console console) {
     this.console = console;
@@ -60,14 +57,18 @@ final class TryCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadArguments, ClusterFailed {
-    RunDescription options = typed.values();
+    return perform(file, typed.values());
+  }
+
+  /** Returns the exit code. */
+  int perform(Path file, RunDescription options) throws BadArguments, ClusterFailed {
     StoreTrial trial;
     World chosen;
     int count;
     try {
       trial = StoreTrial.of(file, options.storeChoices());
       chosen = trial.world(options.world());
-      count = trial.nodes(options.find(RunOptions.NODES).map(counts -> counts.get("")));
+      count = trial.nodes(options);
     } catch (IllegalArgumentException e) {
       throw new BadArguments(String.valueOf(e.getMessage()));
     }
@@ -81,7 +82,7 @@ final class TryCommand implements Callable<Integer> {
     }
     console.say(
         "Every operation was understood. Workloads: " + String.join(", ", trial.workloads()));
-    console.say("Test it: " + MinosCommandName.get() + " run --system exec --program " + file);
+    console.say("Test it: " + MinosCommandName.get() + " run --program " + file);
     return ExitCode.VALID;
   }
 

@@ -19,6 +19,7 @@ import minos.cluster.StartProgress;
 import minos.host.ServerNode;
 import minos.host.cluster.ClusterReadiness;
 import minos.host.cluster.Servers;
+import minos.store.description.RoleDescription;
 import minos.store.description.SetupStep;
 import minos.store.description.StartOrder;
 import minos.store.description.StoreDescription;
@@ -27,6 +28,7 @@ import minos.store.request.RequestDescription;
 import minos.store.request.RequestResult;
 import minos.store.request.RequestTemplate;
 import minos.store.request.TextTemplate;
+import minos.time.Polling;
 import minos.time.RealTime;
 
 /** Starts the servers of a described store in their order, and runs the steps of its setup. */
@@ -71,7 +73,13 @@ final class ClusterStart {
     for (StartOrder.Stage stage : StartOrder.of(store)) {
       await(stage.healthy(), probe::isHealthy);
       await(stage.ready(), probe::hasStarted);
-      start(stage.nodes());
+      List<String> early =
+          stage.nodes().stream().filter(node -> headStart(node).isPositive()).toList();
+      for (String node : early) {
+        start(List.of(node));
+        Polling.pause(headStart(node));
+      }
+      start(stage.nodes().stream().filter(node -> !early.contains(node)).toList());
     }
     await(roles.nodes(role -> role.use() != NodeRole.Use.SPARE), probe::hasStarted);
     restarts.keySet().forEach(node -> servers.node(node).mayEnd(false));
@@ -82,6 +90,13 @@ final class ClusterStart {
         perform(step, node);
       }
     }
+  }
+
+  private Duration headStart(String node) {
+    RoleDescription role = store.roleOf(node);
+    return role.index(node) == 1 && role.nodes().size() > 1
+        ? role.server().headStart()
+        : Duration.ZERO;
   }
 
   private void start(List<String> nodes) throws ClusterFailed {

@@ -69,6 +69,10 @@ public record ClusterPlaceholders(
     lists.put(
         Placeholders.OTHERS,
         group.stream().filter(other -> !other.equals(node)).map(this::member).toList());
+    for (ServerLocation each : inside) {
+      single.put(each.node() + ".address", each.address());
+      each.ports().forEach((port, number) -> single.put(each.node() + "." + port, "" + number));
+    }
     for (RoleDescription role : store.hasRoles() ? store.roles() : List.<RoleDescription>of()) {
       String prefix = role.name() + ".";
       lists.put(prefix + Placeholders.MEMBERS, role.nodes().stream().map(this::member).toList());

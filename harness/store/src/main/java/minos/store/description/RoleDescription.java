@@ -137,11 +137,15 @@ public record RoleDescription(
    *
    * @param first that of the first port if the description gives none; further ones follow it
    */
-  public Map<String, Integer> portNumbers(int first) {
+  public Map<String, Integer> portNumbers(String node, int first) {
     Map<String, Integer> numbers = new LinkedHashMap<>();
     server()
         .ports()
-        .forEach(port -> numbers.put(port.name(), port.number().orElse(first + numbers.size())));
+        .forEach(port ->
+            numbers.put(
+                port.name(),
+                port.numberAt(Integer.parseInt(node.substring(1)), numbers)
+                    .orElse(first + numbers.size())));
     return numbers;
   }
 

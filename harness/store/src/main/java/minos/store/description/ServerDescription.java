@@ -1,5 +1,6 @@
 package minos.store.description;
 
+import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import minos.store.request.TextTemplate;
  *
  * @param member how the command line names another server
  * @param startLimit how long a server may take to start
+ * @param headStart how long the first server runs alone before the others start
  * @param restarts whether to restart a server that exits by itself
  * @param expectedExit matches the exits that are no failure
  */
@@ -33,6 +35,7 @@ public record ServerDescription(
     Optional<TextTemplate> member,
     ServerFiles files,
     Duration startLimit,
+    Duration headStart,
     boolean restarts,
     Optional<Pattern> expectedExit,
     MachineSetup machine) {
@@ -43,6 +46,8 @@ public record ServerDescription(
 
   /**
    * @param folder working directory of commands
+   * @param serverFolder working directory of a plain process, if it is another
+   * @param commands one for each server; further servers have the last
    * @param arguments further words of the command; in a container they follow its entry point
    * @param environment environment variables of a server, in addition to those of Minos
    * @param prepare script that runs before a server starts with an empty data folder
@@ -50,11 +55,17 @@ public record ServerDescription(
    */
   public record Program(
       Path folder,
-      List<TextTemplate> command,
+      Optional<TextTemplate> serverFolder,
+      List<List<TextTemplate>> commands,
       List<TextTemplate> arguments,
       Map<String, TextTemplate> environment,
       Optional<TextTemplate> prepare,
-      boolean refusesRoot) {}
+      boolean refusesRoot) {
+    /** That of the first server. */
+    public List<TextTemplate> command() {
+      return commands.getFirst();
+    }
+  }
 
   /**
    * Whether Minos relays the connections between the servers; the ports of other roles are links,
@@ -63,7 +74,7 @@ public record ServerDescription(
   public boolean hasLinks() {
     return Stream.concat(member.stream(), texts())
         .flatMap(it -> it.placeholders().stream())
-        .anyMatch(name -> name.matches(".*\\.(?!members|address|ip$)\\w.*"));
+        .anyMatch(name -> name.matches("(?!n\\d+\\.).*\\.(?!members|address|ip$)\\w.*"));
   }
 
   /** Whether the command line or the files of a server name the other servers. */
@@ -82,7 +93,7 @@ public record ServerDescription(
 
   private Stream<TextTemplate> texts() {
     return Stream.of(
-            program.command.stream(),
+            program.commands.stream().flatMap(List::stream),
             program.arguments.stream(),
             program.environment.values().stream(),
             program.prepare.stream(),
@@ -98,14 +109,26 @@ public record ServerDescription(
             program.refusesRoot && "root".equals(System.getProperty("user.name"))
                 ? NOT_AS_ROOT
                 : List.of());
-    words.addAll(prepared(words(values), values, false));
-    return StoreCommandFactory.of(words, program.folder, environment(values));
+    Path folder =
+        program
+            .serverFolder
+            .map(it -> program.folder.resolve(it.fill(values.texts())))
+            .orElse(program.folder);
+    words.addAll(prepared(words(values).stream().map(this::reachable).toList(), values, false));
+    return StoreCommandFactory.of(words, program.folder, environment(values)).in(folder);
+  }
+
+  /** In another working directory, {@code ./store} still means the file beside the description. */
+  private String reachable(String word) {
+    File file = new File(program.folder.toAbsolutePath().toFile(), word);
+    return program.serverFolder.isPresent() && file.isFile() ? file.getPath() : word;
   }
 
   /** The words of {@code command} and {@code arguments}. */
   public List<String> words(PlaceholderValues values) {
-    return Stream.concat(
-            values.words(program.command).stream(), values.words(program.arguments).stream())
+    int index = Integer.parseInt(values.single().getOrDefault(Placeholders.INDEX, "1"));
+    List<TextTemplate> command = program.commands.get(Math.min(index, program.commands.size()) - 1);
+    return Stream.concat(values.words(command).stream(), values.words(program.arguments).stream())
         .toList();
   }
 

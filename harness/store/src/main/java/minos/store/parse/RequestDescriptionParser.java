@@ -1,6 +1,5 @@
 package minos.store.parse;
 
-import com.fasterxml.jackson.core.JsonPointer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -86,7 +85,7 @@ final class RequestDescriptionParser {
         script.isPresent()
             ? new RequestTemplate.Command(
                 List.of(new TextTemplate("set -e; " + script.get().text()).asScript()))
-            : request(part, known, false);
+            : request(part, known);
     return new RequestDescription(
         request, true, false, conditions(part, "ok"), List.of(), List.of(), Optional.empty());
   }
@@ -103,16 +102,16 @@ final class RequestDescriptionParser {
         List.of("http", "headers", "body", "command", "ok", "fail", "absent", "value"));
     return Optional.of(
         new RequestDescription(
-            request(part, known, changes),
+            request(part, known),
             changes,
             returnsValue,
             conditions(part, "ok"),
             conditions(part, "fail"),
             conditions(part, "absent"),
-            place(part)));
+            place(part, known)));
   }
 
-  private static RequestTemplate request(YamlFields part, List<String> known, boolean changes)
+  private static RequestTemplate request(YamlFields part, List<String> known)
       throws MalformedYamlException {
     Optional<String> command = part.text("command");
     Optional<String> http = part.text("http");
@@ -130,12 +129,7 @@ final class RequestDescriptionParser {
     if (words.length < 2 || !words[0].matches("[A-Z]+") || !words[1].startsWith("http")) {
       throw part.error("http", "is not a request such as 'PUT http://{address}:{client}/{key}'");
     }
-    if (changes && words[0].equals("GET")) {
-      throw part.error(
-          "http",
-          "uses GET for a change, but HTTP clients may repeat a GET; use PUT or POST, or a"
-              + " command such as curl");
-    }
+
     TextTemplate url = new TextTemplate(words[1]);
     Placeholders.requireKnown(part, "http", url, known);
     return new RequestTemplate.Http(
@@ -200,19 +194,17 @@ final class RequestDescriptionParser {
     }
   }
 
-  private static Optional<RequestDescription.Place> place(YamlFields part)
+  private static Optional<RequestDescription.Place> place(YamlFields part, List<String> known)
       throws MalformedYamlException {
-    Optional<String> text = part.text("value");
-    if (text.isEmpty()) {
-      return Optional.empty();
-    }
-    boolean base64 = text.get().endsWith(TextTemplate.BASE64);
-    try {
-      return Optional.of(
-          new RequestDescription.Place(
-              JsonPointer.compile(text.get().replace(TextTemplate.BASE64, "")), base64));
-    } catch (IllegalArgumentException e) {
+    Optional<TextTemplate> text =
+        Placeholders.template(part, "value", known.stream().filter("key"::equals).toList());
+    if (text.isPresent() && !text.get().text().matches("/.*|\\|base64")) {
       throw part.error("value", "is not a JSON pointer such as /kvs/0/value");
     }
+    return text.map(TextTemplate::text)
+        .map(it ->
+            new RequestDescription.Place(
+                new TextTemplate(it.replaceFirst("\\|base64$", "")),
+                it.endsWith(TextTemplate.BASE64)));
   }
 }

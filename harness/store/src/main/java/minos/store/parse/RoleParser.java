@@ -87,11 +87,16 @@ record RoleParser(
     }
     List<String> ofClients = clients(drafts, names);
     List<String> ofRoles = new ArrayList<>();
+    int known = 0;
     for (Draft draft : names.isEmpty() ? List.<Draft>of() : drafts) {
-      ofRoles.addAll(
-          new ServerDescriptionParser(draft.keys, draft.services, List.of())
-              .placeholders()
-              .ofRole(draft.name, draft.keys.node("member").isPresent()));
+      Placeholders places =
+          new ServerDescriptionParser(draft.keys, draft.services, List.of()).placeholders();
+      ofRoles.addAll(places.ofRole(draft.name, draft.keys.node("member").isPresent()));
+      int count =
+          count(draft, draft.name.equals(ofClients.getFirst()))
+              .orElse(Math.max(1, draft.services.size()));
+      Deployment.nodeNames(known + 1, count).stream().flatMap(places::ofNode).forEach(ofRoles::add);
+      known += count;
     }
     List<RoleDescription> roles = new ArrayList<>();
     int first = 1;
@@ -312,7 +317,7 @@ record RoleParser(
   private static Optional<RequestDescription> ready(YamlFields keys, Placeholders places)
       throws MalformedYamlException {
     for (YamlFields start : keys.parts("start")) {
-      start.requireKnownKeys(List.of("within", "ready", StoreVersionParser.AT_START));
+      start.requireKnownKeys(List.of("within", "head-start", "ready", StoreVersionParser.AT_START));
       Optional<RequestDescription> ready = RequestDescriptionParser.ready(start, places);
       if (ready.isPresent()) {
         return ready;

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import minos.cluster.StoredFiles;
@@ -33,6 +34,7 @@ final class ServerDescriptionParser {
       List.of(
           "command",
           "arguments",
+          "folder",
           "ports",
           "member",
           "environment",
@@ -51,6 +53,7 @@ final class ServerDescriptionParser {
   private static final Duration START_LIMIT = Duration.ofSeconds(20);
   private static final Duration ATTACH_LIMIT = Duration.ofSeconds(10);
   private static final int PORT_MAX = 65_535;
+  private static final Pattern DERIVED_PORT = Pattern.compile("\\{([a-z0-9-]+)\\|([+-]\\d{1,5})}");
 
   private final YamlFields root;
   private final List<ServerPort> ports;
@@ -102,15 +105,18 @@ final class ServerDescriptionParser {
       throws MalformedYamlException {
     Optional<TextTemplate> member = Placeholders.template(root, "member", places.ofServer());
     List<String> known = allPlaceholders();
-    String example = "./store --port {client} --data {data}";
-    String command =
-        hasImage || isAttached()
-            ? root.text("command").orElse("")
-            : root.required("command", example);
+    if (!hasImage && !isAttached() && root.elements("command").size() < 2) {
+      String unused = root.required("command", "./store --port {client} --data {data}");
+    }
+    List<List<TextTemplate>> commands = new ArrayList<>();
+    for (String command : root.texts("command")) {
+      commands.add(Placeholders.words(root, "command", command, known));
+    }
     return new ServerDescription(
         new ServerDescription.Program(
             context.folder(),
-            Placeholders.words(root, "command", command, known),
+            Placeholders.template(root, "folder", places.ofServer()),
+            commands.isEmpty() ? List.of(List.of()) : commands,
             Placeholders.words(root, "arguments", root.text("arguments").orElse(""), known),
             environment(known),
             Placeholders.template(root, "prepare", known),
@@ -122,7 +128,8 @@ final class ServerDescriptionParser {
             data(),
             storedFiles(),
             new FileTemplateParser(context, known).parse(root, hasImage)),
-        startLimit(),
+        ofStart("within", isAttached() ? ATTACH_LIMIT : START_LIMIT),
+        ofStart("head-start", Duration.ZERO),
         expectedExit().isPresent() || isAlways(root, "restart", "never"),
         expectedExit(),
         machine(context));
@@ -169,7 +176,7 @@ final class ServerDescriptionParser {
     for (YamlNode each : root.elements("ports")) {
       if (each instanceof YamlNode.Mapping mapping) {
         for (Map.Entry<String, YamlNode.Entry> port : mapping.keys().entrySet()) {
-          ports.add(port(root, port.getKey(), port.getValue().value()));
+          ports.add(port(root, port.getKey(), port.getValue().value(), ports));
         }
       } else if (each instanceof YamlNode.Scalar scalar && !scalar.text().isEmpty()) {
         ports.add(new ServerPort(scalar.text()));
@@ -180,7 +187,8 @@ final class ServerDescriptionParser {
     return ports;
   }
 
-  private static ServerPort port(YamlFields root, String name, YamlNode value)
+  private static ServerPort port(
+      YamlFields root, String name, YamlNode value, List<ServerPort> earlier)
       throws MalformedYamlException {
     String text = value instanceof YamlNode.Scalar scalar ? scalar.text() : "";
     if (text.equals("optional")) {
@@ -189,8 +197,17 @@ final class ServerDescriptionParser {
     if (text.matches("\\d{1,5}") && Integer.parseInt(text) <= PORT_MAX) {
       return new ServerPort(name, false, OptionalInt.of(Integer.parseInt(text)));
     }
+    Matcher sum = DERIVED_PORT.matcher(text);
+    if (sum.matches()
+        && (sum.group(1).equals(ServerPort.OF_NODE)
+            || earlier.stream().anyMatch(it -> it.name().equals(sum.group(1))))) {
+      return new ServerPort(
+          name, false, OptionalInt.of(Integer.parseInt(sum.group(2))), sum.group(1));
+    }
     throw root.error(
-        "ports", "has '%s: %s'; use '%s: optional' or a port number".formatted(name, text, name));
+        "ports",
+        "has '%s: %s'; use '%1$s: optional', a port number, or an earlier port with an offset: \"{client|+1}\""
+            .formatted(name, text));
   }
 
   private Map<String, TextTemplate> environment(List<String> known) throws MalformedYamlException {
@@ -257,10 +274,9 @@ final class ServerDescriptionParser {
         .toList();
   }
 
-  private Duration startLimit() throws MalformedYamlException {
+  private Duration ofStart(String key, Duration usual) throws MalformedYamlException {
     List<YamlFields> parts = root.parts("start");
-    Duration usual = isAttached() ? ATTACH_LIMIT : START_LIMIT;
-    return parts.isEmpty() ? usual : duration(parts.getFirst(), "within", usual);
+    return parts.isEmpty() ? usual : duration(parts.getFirst(), key, usual);
   }
 
   static Duration duration(YamlFields part, String key, Duration usual)

@@ -169,9 +169,12 @@ public final class StoreDescriptionParser {
             .toList(),
         roles.stream()
             .filter(role -> !role.name().isEmpty())
-            .flatMap(role ->
-                new Placeholders(ports(role), List.of())
-                    .ofRole(role.name(), role.server().member().isPresent()).stream())
+            .flatMap(role -> {
+              Placeholders places = new Placeholders(ports(role), List.of());
+              return Stream.concat(
+                  places.ofRole(role.name(), role.server().member().isPresent()).stream(),
+                  role.nodes().stream().flatMap(places::ofNode));
+            })
             .toList());
   }
 

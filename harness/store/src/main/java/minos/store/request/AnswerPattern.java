@@ -17,4 +17,8 @@ public record AnswerPattern(
         && has.map(answer::holds).orElse(true)
         && !lacks.map(answer::holds).orElse(false);
   }
+
+  boolean needsText() {
+    return has.isPresent() || lacks.isPresent();
+  }
 }

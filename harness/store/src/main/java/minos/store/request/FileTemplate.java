@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 public record FileTemplate(String target, String text) {
   private static final Pattern BRACES =
-      Pattern.compile("\\{(\\{[a-z][\\w.|-]*\\})\\}|(?<!\\$)\\{[a-z][\\w.|-]*\\}");
+      Pattern.compile("\\{(\\{[a-z][\\w.|+;/-]*\\})\\}|(?<!\\$)\\{[a-z][\\w.|+;/-]*(?:\\| )?\\}");
 
   /** The placeholders of a line, as texts of their own. */
   public static List<TextTemplate> placeholders(String line) {

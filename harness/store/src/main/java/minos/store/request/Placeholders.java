@@ -81,6 +81,11 @@ public record Placeholders(List<String> ports, List<String> ofRoles) {
     return places.stream().map(place -> role + "." + place).toList();
   }
 
+  /** The placeholders by which others refer to a certain node, such as {@code n2.peer}. */
+  public Stream<String> ofNode(String node) {
+    return Stream.concat(Stream.of("address"), ports.stream()).map(place -> node + "." + place);
+  }
+
   /** The placeholders that refer to one server. */
   public List<String> ofServer() {
     List<String> places = new ArrayList<>(OF_SERVERS);
@@ -211,6 +216,9 @@ public record Placeholders(List<String> ports, List<String> ofRoles) {
   private static String advice(String place, List<String> known) {
     if (place.endsWith("." + MEMBERS)) {
       return "it needs a role of that name with the key 'member'";
+    }
+    if (place.matches("n\\d+\\..*")) {
+      return "it needs 'roles' with that many nodes, and a port of that name";
     }
     if (place.startsWith(MEMBERS) || place.startsWith(OTHERS) || place.equals(FIRST)) {
       return "'member:' defines how the command names another server";

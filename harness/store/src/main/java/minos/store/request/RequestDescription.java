@@ -2,7 +2,6 @@ package minos.store.request;
 
 import static minos.json.JsonTrees.JSON;
 
-import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -39,8 +38,12 @@ public record RequestDescription(
   private static final int HTTP_OK = 200;
   private static final int HTTP_OK_END = 300;
 
-  /** The position of a value in a JSON answer. */
-  public record Place(JsonPointer pointer, boolean base64) {}
+  /** The position of a value in a JSON answer; it may have the placeholder of the key. */
+  public record Place(TextTemplate pointer, boolean base64) {
+    JsonNode in(JsonNode answer, @Nullable Object key) {
+      return answer.at(pointer.fill(Map.of("key", String.valueOf(key))));
+    }
+  }
 
   public boolean isOk(RequestResult said) {
     if (!(said instanceof RequestResult.Answer answer) || anyFits(fail, answer)) {
@@ -85,7 +88,7 @@ public record RequestDescription(
   }
 
   private Completion understood(Op op, RequestResult.Answer answer, String node) {
-    if (anyFits(absent, answer)) {
+    if (anyFits(absent, answer) && !(returnsValue && isAmbiguous(answer))) {
       // Nothing to read or delete is a success; all other operations had nothing to change.
       return returnsValue || op.f().equals("delete")
           ? new Completion(Op.Type.OK, null, Map.of("node", node))
@@ -104,21 +107,41 @@ public record RequestDescription(
     }
   }
 
+  /** Whether a status alone is listed as {@code absent}, and the answer fits {@code fail}, too. */
+  private boolean isAmbiguous(RequestResult.Answer answer) {
+    return anyFits(fail, answer)
+        && absent.stream().noneMatch(it -> it.needsText() && it.fits(answer));
+  }
+
+  /** Whether the store answers for an absent key as it does when it cannot serve. */
+  public boolean hidesAbsence() {
+    return absent.stream().anyMatch(fail::contains);
+  }
+
+  /** Whether the description says what this status means. */
+  boolean names(int status) {
+    return patterns().anyMatch(it -> it.status().equals(Optional.of(status)));
+  }
+
+  private Stream<AnswerPattern> patterns() {
+    return Stream.of(ok, fail, absent).flatMap(List::stream);
+  }
+
   private String missing() {
     return value
         .map(place ->
             "which has no value at %s: correct 'value', or describe answers for missing keys with 'absent'"
-                .formatted(place.pointer()))
+                .formatted(place.pointer().text()))
         .orElse("which has no value: describe such answers with 'ok', 'fail' or 'absent'");
   }
 
   private @Nullable Object result(Op op, String text) throws JsonProcessingException {
     return switch (StoreOperations.result(op)) {
       case NONE -> op.value();
-      case NUMBER -> read(text);
+      case NUMBER -> read(op.key(), text);
       case LIST -> list(op, text);
-      case JSON -> json(text);
-      case OPTIONAL -> text.isBlank() ? op.value() : json(text);
+      case JSON -> json(op, text);
+      case OPTIONAL -> text.isBlank() ? op.value() : json(op, text);
     };
   }
 
@@ -126,7 +149,7 @@ public record RequestDescription(
    * An answer that is no JSON, such as {@code OK}, is a text, unless {@code value} names a part of
    * it.
    */
-  private @Nullable Object json(String text) throws JsonProcessingException {
+  private @Nullable Object json(Op op, String text) throws JsonProcessingException {
     JsonNode whole;
     try {
       whole = JSON.reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(text);
@@ -136,7 +159,7 @@ public record RequestDescription(
       }
       return text.strip();
     }
-    JsonNode found = value.map(place -> whole.at(place.pointer())).orElse(whole);
+    JsonNode found = value.map(place -> place.in(whole, op.key())).orElse(whole);
     if (found.isMissingNode()) {
       throw new IllegalArgumentException("no value");
     }
@@ -147,7 +170,7 @@ public record RequestDescription(
 
   private Object list(Op op, String text) throws JsonProcessingException {
     JsonNode whole = JSON.readTree(text);
-    JsonNode found = value.map(place -> whole.at(place.pointer())).orElse(whole);
+    JsonNode found = value.map(place -> place.in(whole, op.key())).orElse(whole);
     if (op.f().equals("read") && (text.isBlank() || whole.isNull() || found.isNull())) {
       return List.of(); // The key is absent.
     }
@@ -165,14 +188,14 @@ public record RequestDescription(
    *
    * @throws IllegalArgumentException if the answer has no value
    */
-  private @Nullable Object read(String text) throws JsonProcessingException {
+  private @Nullable Object read(@Nullable Object key, String text) throws JsonProcessingException {
     String whole = unquoted(text.strip());
     if (value.isEmpty() || number(whole) == null) {
       return number(whole);
     }
-    JsonNode found = JSON.readTree(text).at(value.get().pointer());
+    JsonNode found = value.get().in(JSON.readTree(text), key);
     if (found.isMissingNode() || found.isContainerNode()) {
-      throw new IllegalArgumentException("no value at " + value.get().pointer());
+      throw new IllegalArgumentException("no value");
     }
     return found.isNull()
         ? null
@@ -187,9 +210,7 @@ public record RequestDescription(
   /** Whether the outcome of an operation depends on more than the status of the answer. */
   boolean needsText(RequestResult.Answer answer) {
     return (returnsValue && isOk(answer) && !anyFits(absent, answer))
-        || Stream.of(ok, fail, absent)
-            .flatMap(List::stream)
-            .anyMatch(pattern -> pattern.has().isPresent() || pattern.lacks().isPresent());
+        || patterns().anyMatch(AnswerPattern::needsText);
   }
 
   /** Returns the number at {@code value} in the answer; 0 if there is none. */
@@ -197,7 +218,7 @@ public record RequestDescription(
     try {
       return said instanceof RequestResult.Answer answer
               && value.isPresent()
-              && read(answer.text()) instanceof Long number
+              && read(null, answer.text()) instanceof Long number
           ? number
           : 0;
     } catch (JsonProcessingException | IllegalArgumentException e) {

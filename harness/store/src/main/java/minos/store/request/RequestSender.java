@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import minos.cluster.UnreadableAnswerException;
 import minos.store.http.HttpClientPool;
 import minos.store.http.TlsSettings;
@@ -51,8 +52,19 @@ public final class RequestSender implements AutoCloseable {
    * @param patience time limit; commands get at least {@link #COMMAND_LIMIT}
    */
   public RequestResult ask(RequestTemplate request, Map<String, String> places, Duration patience) {
+    return ask(request, places, patience, status -> false);
+  }
+
+  /**
+   * @param follows whether to follow a redirect by 301 or 302
+   */
+  private RequestResult ask(
+      RequestTemplate request,
+      Map<String, String> places,
+      Duration patience,
+      IntPredicate follows) {
     return switch (request) {
-      case RequestTemplate.Http call -> ask(call, places, patience);
+      case RequestTemplate.Http call -> send(call, places, patience, follows);
       case RequestTemplate.Command command ->
           run(
               command.words().stream().map(word -> word.fill(places)).toList(),
@@ -69,7 +81,7 @@ public final class RequestSender implements AutoCloseable {
    */
   public RequestResult askWhole(
       RequestDescription call, Map<String, String> places, Duration patience) {
-    RequestResult result = ask(call.request(), places, patience);
+    RequestResult result = ask(call.request(), places, patience, status -> !call.names(status));
     if (!(result instanceof RequestResult.Answer answer)) {
       return result;
     }
@@ -103,13 +115,16 @@ public final class RequestSender implements AutoCloseable {
     }
   }
 
-  private RequestResult ask(
-      RequestTemplate.Http call, Map<String, String> places, Duration patience) {
+  private RequestResult send(
+      RequestTemplate.Http call,
+      Map<String, String> places,
+      Duration patience,
+      IntPredicate follows) {
     try {
       URI uri = URI.create(call.url().fill(places));
       for (int hops = 0; ; hops++) {
         HttpClientPool.Response response = http.send(request(call, uri, places), patience);
-        Optional<URI> onward = onward(response, uri);
+        Optional<URI> onward = onward(response, uri, follows);
         if (onward.isEmpty() || hops == HOPS_MAX) {
           return new RequestResult.Answer(
               response.status(),
@@ -153,9 +168,19 @@ public final class RequestSender implements AutoCloseable {
    * Returns the target of a redirect after which the request may be sent again, because the first
    * server did nothing.
    */
-  private static Optional<URI> onward(HttpClientPool.Response response, URI from) {
+  private static Optional<URI> onward(
+      HttpClientPool.Response response, URI from, IntPredicate follows) {
     return switch (response.status()) {
       case 307, 308 -> response.location().map(from::resolve);
+      // These also lead to the result of a change that was made, but not with the same path.
+      case 301, 302 ->
+          response
+              .location()
+              .map(from::resolve)
+              .filter(to ->
+                  follows.test(response.status())
+                      && from.getPath().equals(to.getPath())
+                      && !from.equals(to));
       default -> Optional.empty();
     };
   }

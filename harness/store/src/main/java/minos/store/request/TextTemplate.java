@@ -14,8 +14,9 @@ import java.util.stream.Stream;
 import minos.text.Base64Text;
 
 /**
- * A text with placeholders such as {@code {id}}, {@code {key|base64}} for base64, or {@code
- * {env.NAME}} for a variable of the environment. JSON objects never look like one.
+ * A text with placeholders such as {@code {id}}, or {@code {env.NAME}} for a variable of the
+ * environment. JSON objects never look like one. A bar converts the value: {@code {key|base64}},
+ * {@code {number|-1}} adds to a number, and {@code {members|;}} gives a list another separator.
  *
  * @param isScript whether a shell reads the text, so that values need quotation marks
  */
@@ -30,8 +31,8 @@ public record TextTemplate(String text, boolean isScript) {
    */
   private static final Pattern PLACE =
       Pattern.compile(
-          "\\{((?<!\\$\\{)(?:env\\.[A-Za-z_]\\w*|[a-z][a-z0-9_-]*(?:\\.[a-z][a-z0-9-]*)+(?:\\.\\.\\.)?)"
-              + "|[a-z][a-z0-9-]*(?:\\.link|\\.\\.\\.)?)(\\|base64)?\\}");
+          "\\{((?<!\\$\\{)(?:env\\.[A-Za-z_]\\w*|[a-z][a-z0-9_-]*(?:\\.[a-z][a-z0-9-]*)+(?:\\.\\.\\.)?)|[a-z][a-z0-9-]*(?:\\.link|\\.\\.\\.)?)(\\|base64|\\|[+-]\\d{1,5}|\\|[;"
+              + " /+])?\\}");
 
   /**
    * The names of lists of servers. The user wrote their elements, and may want the shell to split
@@ -133,9 +134,22 @@ public record TextTemplate(String text, boolean isScript) {
     if (value == null) {
       throw new IllegalArgumentException("no value for " + place.group());
     }
-    String encoded = place.group(2) == null ? value : Base64Text.encode(value);
-    return isScript && !LIST.matcher(name).matches()
+    String bar = place.group(2);
+    String encoded = bar == null ? value : converted(value, bar);
+    return isScript && (!LIST.matcher(name).matches() || "|;".equals(bar))
         ? ShellQuoting.quote(encoded, text.substring(0, place.start()))
         : encoded;
+  }
+
+  private static String converted(String value, String bar) {
+    if (bar.equals(BASE64)) {
+      return Base64Text.encode(value);
+    }
+    if (bar.length() == 2) {
+      return value.replace(",", bar.substring(1));
+    }
+    return value.matches("-?\\d{1,18}")
+        ? String.valueOf(Long.parseLong(value) + Long.parseLong(bar.substring(1)))
+        : value;
   }
 }

@@ -64,7 +64,7 @@ public final class AttachedWorld implements StoreWorld {
           ((Attachment.Addresses) role.start().attached().orElseThrow())
               .all()
               .get(role.index(node) - 1);
-      Map<String, Integer> ports = role.portNumbers(address.port());
+      Map<String, Integer> ports = role.portNumbers(node, address.port());
       ports.put(role.server().ports().getFirst().name(), address.port());
       locations.add(
           new ServerLocation(

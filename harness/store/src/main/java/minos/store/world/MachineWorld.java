@@ -113,7 +113,7 @@ public final class MachineWorld implements StoreWorld {
 
     for (String node : setup.nodes()) {
       RoleDescription role = store.roleOf(node);
-      Map<String, Integer> ports = role.portNumbers(ServerContainerSpecs.FIRST_PORT);
+      Map<String, Integer> ports = role.portNumbers(node, ServerContainerSpecs.FIRST_PORT);
       inside.add(
           new ServerLocation(
               node,

@@ -181,7 +181,7 @@ public final class PodWorld implements StoreWorld {
               selected.namespace(),
               selected.selector(),
               role.nodes(),
-              List.copyOf(role.portNumbers(0).values()),
+              List.copyOf(role.portNumbers("n1", 0).values()),
               role.role().isHit() ? setup.needs() : Set.of()));
     }
     Pods pods = Pods.attach(selections, time, setup.progress());
@@ -195,8 +195,8 @@ public final class PodWorld implements StoreWorld {
                 inside.size() + 1,
                 pods.node(node).host().address(),
                 Path.of("/"),
-                role.portNumbers(0),
-                role.portNumbers(0),
+                role.portNumbers(node, 0),
+                role.portNumbers(node, 0),
                 role.optionalPorts()));
       }
       pods.findProcesses(inside);

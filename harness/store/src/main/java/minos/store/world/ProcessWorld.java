@@ -14,6 +14,7 @@ import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
 import minos.host.clock.VdsoClock;
 import minos.host.cluster.ServerLocation;
+import minos.host.cluster.ServerPort;
 import minos.local.LocalProgram;
 import minos.process.OrphanProcessKiller;
 import minos.process.ProgramSystemUnderTest;
@@ -44,7 +45,8 @@ public final class ProcessWorld implements StoreWorld {
   public boolean runsSideBySide(StoreDescription store) {
     return store.roles().stream()
         .flatMap(role -> role.server().ports().stream())
-        .allMatch(port -> port.number().isEmpty());
+        .allMatch(port ->
+            port.number().isEmpty() || !List.of("", ServerPort.OF_NODE).contains(port.base()));
   }
 
   @Override

@@ -204,7 +204,7 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
    */
   private Map<String, Integer> ports(String node) {
     RoleDescription role = store.roleOf(node);
-    Map<String, Integer> ports = role.portNumbers(FIRST_PORT);
+    Map<String, Integer> ports = role.portNumbers(node, FIRST_PORT);
     service(node)
         .ifPresent(own ->
             ports.replaceAll((name, number) -> samePort(number, role.services().getFirst(), own)));

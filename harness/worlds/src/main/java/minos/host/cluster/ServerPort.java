@@ -1,5 +1,6 @@
 package minos.host.cluster;
 
+import java.util.Map;
 import java.util.OptionalInt;
 
 /**
@@ -7,10 +8,28 @@ import java.util.OptionalInt;
  *
  * @param optional whether some servers never listen on it, or only later
  * @param number fixed port number; if empty, Minos chooses a free one
+ * @param base an earlier port, or {@link #OF_NODE}, to which the number is added; empty for none
  */
-public record ServerPort(String name, boolean optional, OptionalInt number) {
+public record ServerPort(String name, boolean optional, OptionalInt number, String base) {
+  /** The base of a port that a server derives from its own number. */
+  public static final String OF_NODE = "number";
+
+  public ServerPort(String name, boolean optional, OptionalInt number) {
+    this(name, optional, number, "");
+  }
+
   /** Creates a port that every server must open; Minos chooses its number. */
   public ServerPort(String name) {
     this(name, false, OptionalInt.empty());
+  }
+
+  /**
+   * Its number at a node; empty if Minos may choose it.
+   *
+   * @param earlier the numbers of the node's ports before this one
+   */
+  public OptionalInt numberAt(int node, Map<String, Integer> earlier) {
+    int from = base.equals(OF_NODE) ? node : earlier.getOrDefault(base, 0);
+    return number.stream().map(offset -> from + offset).findFirst();
   }
 }

@@ -20,7 +20,7 @@ import minos.host.cluster.ListeningPorts;
 import minos.process.relay.SocketTable.End;
 
 /** Finds out which nodes opened the TCP connections on this machine, from Linux's /proc. */
-final class ConnectionOwners {
+public final class ConnectionOwners {
   static final String SOMEBODY_ELSE = "";
 
   private final Supplier<Map<String, List<Long>>> programs;
@@ -101,6 +101,11 @@ final class ConnectionOwners {
       }
     }
     return direct.stream().sorted().toList();
+  }
+
+  /** The ports on which a process listens. */
+  public static ListeningPorts listening(long process) throws IOException {
+    return new ConnectionOwners(() -> Map.of("", List.of(process))).listening();
   }
 
   /** The ports on which the nodes listen. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -41,6 +42,7 @@ import minos.time.Time;
 /** Ordinary servers on this machine, with a relay between them. */
 public final class RelayedServers implements Servers {
   private static final int RUNS = 250;
+  private static final int PORT_TRIES = 100;
 
   /**
    * The number of clusters that this process has started so far. Those that run at the same time
@@ -129,10 +131,10 @@ public final class RelayedServers implements Servers {
 
   private ServerLocation site(String node, Path folder, List<ServerPort> ports) throws IOException {
     int place = setup.nodes().indexOf(node) + 1;
-    Map<String, Integer> own = new LinkedHashMap<>();
+    Map<String, Integer> own = numbers(place, ports);
     Map<String, Integer> links = new LinkedHashMap<>();
     for (ServerPort port : ports) {
-      own.put(port.name(), port.number().isPresent() ? port.number().getAsInt() : FreePorts.find());
+
       links.put(port.name(), FreePorts.find());
     }
     // Only Linux offers all addresses of 127.0.0.0/8 without configuration.
@@ -148,6 +150,23 @@ public final class RelayedServers implements Servers {
             .map(ServerPort::name)
             .collect(Collectors.toSet());
     return new ServerLocation(node, place, address, data, own, links, optional);
+  }
+
+  /** Chooses again as long as a port that follows from a chosen one is taken. */
+  private static Map<String, Integer> numbers(int node, List<ServerPort> ports) throws IOException {
+    for (int tries = 0; tries < PORT_TRIES; tries++) {
+      Map<String, Integer> own = new LinkedHashMap<>();
+      boolean areFree = true;
+      for (ServerPort port : ports) {
+        OptionalInt given = port.numberAt(node, own);
+        areFree &= !own.containsKey(port.base()) || FreePorts.reserve(given.orElseThrow());
+        own.put(port.name(), given.isPresent() ? given.getAsInt() : FreePorts.find());
+      }
+      if (areFree) {
+        return own;
+      }
+    }
+    throw new IOException("a port that follows from another is taken, or is no port number");
   }
 
   /** Why network faults between servers are not available on this machine; empty if they are. */

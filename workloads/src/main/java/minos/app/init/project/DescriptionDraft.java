@@ -1,20 +1,26 @@
 package minos.app.init.project;
 
-import java.util.List;
+import static minos.app.init.project.DescriptionText.OPEN;
+import static minos.app.init.project.DescriptionText.quoted;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import minos.store.compose.ComposeService;
+import minos.yaml.MalformedYamlException;
 
 /**
- * Writes a first description of a store: values that were found in its project, each with the
- * place, and commented examples for everything else.
+ * Writes a description from the compose file or the Dockerfile of a project, and leaves open what
+ * they do not show.
  */
 public final class DescriptionDraft {
-  private static final int COMMENT_COLUMN = 40;
-
   /** Clients that Minos brings, by the usual port of their stores. */
-  private static final Map<String, String> CLIENTS =
+  public static final Map<String, String> CLIENTS =
       Map.of(
           "6379",
           "{redis: \"{address}:{client}\"}",
@@ -27,43 +33,45 @@ public final class DescriptionDraft {
           "3306",
           "{jdbc: \"jdbc:mysql://{address}:{client}/mysql\", user: root}");
 
-  private final StoreProject project;
-  private final StringBuilder text = new StringBuilder();
+  private final DescriptionText text;
 
-  private DescriptionDraft(StoreProject project) {
-    this.project = project;
+  private DescriptionDraft(Path folder) {
+    this.text = new DescriptionText(folder);
   }
 
-  /** Returns the content of the file. */
-  public static String of(StoreProject project) {
-    DescriptionDraft draft = new DescriptionDraft(project);
-    draft.line("# How Minos starts the servers of this store, and how it reads and writes there.");
-    draft.line("# Test it: minos try. Every key: docs/reference/store-descriptions.md of Minos.");
-    draft.line("name: " + quoted(project.name()));
-    draft.line("");
-    if (project.compose().isPresent()) {
-      draft.services(project.compose().get());
-    } else {
-      draft.server();
-      draft.addresses();
+  /**
+   * Returns the content of the file.
+   *
+   * @param warn receives why a compose file cannot be used
+   */
+  public static String of(Path folder, Consumer<String> warn) throws IOException {
+    DescriptionDraft draft = new DescriptionDraft(folder);
+    Path image = folder.resolve(DockerfileFacts.NAME);
+    Optional<ComposeCluster> compose = Optional.empty();
+    try {
+      compose =
+          ComposeCluster.in(folder).filter(it -> it.isCluster() || !Files.isRegularFile(image));
+    } catch (MalformedYamlException e) {
+      warn.accept("the compose file is not used: " + e.getMessage());
     }
-    Optional<ProjectFileMatch> port = draft.containerPort();
-    String client = port.map(it -> CLIENTS.getOrDefault(it.text(), "")).orElse("");
-    if (client.isEmpty()) {
-      draft.requests();
+    Optional<String> port = compose.flatMap(it -> it.ofClients().port());
+    if (compose.isPresent()) {
+      draft.services(compose.get());
+    } else if (Files.isRegularFile(image)) {
+      DockerfileFacts facts =
+          DockerfileFacts.of(Files.readString(image, StandardCharsets.ISO_8859_1));
+      port = facts.ports().stream().findFirst();
+      draft.container(facts, port);
     } else {
-      draft.line("");
-      draft.line("client: " + client, port.orElseThrow().place());
+      draft.text.line(
+          "command: ./store --port {client} --data {data}", OPEN + "what starts one server?");
+      draft.text.line("ports: [client]");
     }
+    port.map(CLIENTS::get)
+        .ifPresentOrElse(
+            client -> draft.text.line("client: " + client, "by its usual port"),
+            () -> openRequests(draft.text));
     return draft.text.toString();
-  }
-
-  private void line(String line) {
-    text.append(line).append('\n');
-  }
-
-  private void line(String line, String comment) {
-    line(line + " ".repeat(Math.max(1, COMMENT_COLUMN - line.length())) + "# " + comment);
   }
 
   /**
@@ -71,30 +79,30 @@ public final class DescriptionDraft {
    * addresses are in that file.
    */
   private void services(ComposeCluster compose) {
-    line("compose: " + compose.file(), "starts its services as they are");
+    text.line("compose: " + compose.file(), "starts its services as they are");
     if (!compose.ignored().isEmpty()) {
-      line("# Not applied: " + String.join(", ", compose.ignored()));
+      text.line("# Not applied: " + String.join(", ", compose.ignored()));
     }
     ServiceGroup ofClients = compose.ofClients();
     if (compose.groups().size() == 1) {
-      line("nodes: " + names(ofClients), "the services that are its nodes");
+      text.line("nodes: " + names(ofClients), "the services that are its nodes");
       port("", ofClients, true);
       return;
     }
-    line("roles:", "guessed from the names and images of the services");
+    text.line("roles:", "guessed from the names and images of the services");
     for (ServiceGroup group : compose.groups()) {
-      line(
+      text.line(
           "  " + quoted(group.name()) + ":",
           group.containers() + (group.containers() == 1 ? " container" : " containers"));
-      line("    nodes: " + names(group));
+      text.line("    nodes: " + names(group));
       switch (group.kind()) {
-        case JOB -> line("    once: true", "guessed: it ends when it has done its work");
+        case JOB -> text.line("    once: true", "guessed: it ends when it has done its work");
         case HELPER ->
-            line("    faults: none", "guessed: a helper, which is started but never hit");
+            text.line("    faults: none", "guessed: a helper, which is started but never hit");
         case GATEWAY, SERVER, COORDINATOR -> port("    ", group, group.equals(ofClients));
       }
     }
-    line("clients: " + quoted(ofClients.name()), "guessed: the role that clients talk to");
+    text.line("clients: " + quoted(ofClients.name()), "guessed: the role that clients talk to");
   }
 
   private static String names(ServiceGroup group) {
@@ -111,143 +119,35 @@ public final class DescriptionDraft {
         : port.equals(group.writtenPorts().stream().findFirst())) {
       return;
     }
-    line(
+    text.line(
         indent + "ports: [{client: " + port.orElse("8080") + "}]",
         port.isPresent()
             ? "guessed: the usual port of this store"
-            : "not found; write the port for clients");
+            : OPEN + "which port is for clients?");
   }
 
-  private void server() {
-    if (project.image().isPresent()) {
-      container(project.image().get());
-    } else {
-      program();
+  private void container(DockerfileFacts image, Optional<String> port) {
+    text.line("build: .", "each server is a container from " + DockerfileFacts.NAME);
+    if (!image.startsServer()) {
+      text.line("command: ./store", OPEN + "what starts one server? The image starts nothing");
     }
-    List<ServerSetting> variables =
-        project.source().settings().stream().filter(it -> !it.isOption()).toList();
-    if (!variables.isEmpty()) {
-      line("environment:");
-      variables.forEach(it -> line("  %s: \"%s\"".formatted(it.name(), it.value()), it.place()));
-    }
-  }
-
-  /**
-   * Writes the command that starts a server, with all options in its source code, or with the usual
-   * arguments if it reads them by position.
-   */
-  private void program() {
-    Optional<StartCommand> start = project.start();
-    Optional<ProjectFileMatch> arguments =
-        project.source().arguments().filter(it -> options().isEmpty());
-    String words = arguments.map(it -> " " + it.text()).orElse(options());
-    line(
-        "command: "
-            + start.map(it -> it.command() + words).orElse("./store --port {client} --data {data}"),
-        start
-            .map(StartCommand::place)
-            .orElse("not found; write the command that starts one server"));
-    arguments.ifPresent(it ->
-        line(
-            "# The program reads its arguments by position, see "
-                + it.place()
-                + ": put them in that order."));
-  }
-
-  private void container(DockerfileFacts image) {
-    line("build: .", "each server is a container from " + DockerfileFacts.NAME);
-    String command = project.start().map(StartCommand::command).orElse("./store");
-    if (image.startsServer()) {
-      line("# command: " + command, "to run it without containers, too");
-    } else {
-      line("command: " + command, "since the image starts nothing itself");
-    }
-    if (!options().isEmpty()) {
-      line("arguments:" + options());
-    }
-    if (!image.hasVolume() && !project.source().has(SettingPurpose.DATA)) {
-      line(
-          "# For power loss and full disks, the data must be on a volume: add VOLUME to the"
-              + " Dockerfile.");
+    text.line(
+        "ports: [{client: " + port.orElse("8080") + "}]",
+        port.isPresent() ? "the first that it exposes" : OPEN + "which port is for clients?");
+    text.line("member: '{address}:{client}'");
+    text.line("# environment: {PEERS: '{others}'}", OPEN + "how does a server learn its peers?");
+    if (!image.hasVolume()) {
+      text.line("# data: [/var/lib/store]", OPEN + "where is the data? Faults of disks need that");
     }
   }
 
-  private String options() {
-    return project.source().settings().stream()
-        .filter(ServerSetting::isOption)
-        .map(it -> " " + it.name() + " " + it.value())
-        .collect(Collectors.joining());
-  }
-
-  /** The port that the container has for clients. */
-  private Optional<ProjectFileMatch> containerPort() {
-    return project
-        .compose()
-        .flatMap(it -> it.ofClients().port().map(port -> new ProjectFileMatch(port, it.file())))
-        .or(() -> project.image().flatMap(it -> it.ports().stream().findFirst()));
-  }
-
-  private void ports() {
-    SourceFindings source = project.source();
-    boolean choosesPort = source.has(SettingPurpose.CLIENT_PORT, SettingPurpose.LISTEN_ADDRESS);
-    Optional<ProjectFileMatch> fixed = containerPort().or(source::port);
-    String client =
-        choosesPort || fixed.isEmpty() ? "client" : "{client: " + fixed.get().text() + "}";
-    line(
-        "ports: [" + client + (source.has(SettingPurpose.PEER_PORT) ? ", peer]" : "]"),
-        client.equals("client") ? "Minos chooses free ports" : fixed.orElseThrow().place());
-  }
-
-  private void addresses() {
-    ports();
-    SourceFindings source = project.source();
-    boolean hasPeerPort = source.has(SettingPurpose.PEER_PORT);
-    String member = "member: \"{address}:{%s.link}\"".formatted(hasPeerPort ? "peer" : "client");
-    if (source.hasPeers()) {
-      line(member, "one server in the list of peers");
-    } else {
-      line("");
-      line(
-          "# Servers that replicate need the addresses of the others. Put {others} into the command"
-              + " or");
-      line("# the environment, such as PEERS: \"{others}\", and say how to write one address:");
-      line("# " + member);
-    }
-  }
-
-  private void requests() {
-    SourceFindings source = project.source();
-    String path = source.keys().map(ProjectFileMatch::text).orElse("/");
-    String url = "http://{address}:{client}" + path + "{key}";
-    String place =
-        source.keys().map(ProjectFileMatch::place).orElse("not found; write the path of a key");
-    String write = source.putsKeys() || source.keys().isEmpty() ? "PUT " : "POST ";
-    line("");
-    line("# Requests of clients. Keys and values are whole numbers.");
-    line("read:");
-    line("  http: GET " + url, place);
-    line("  absent: 404", "response if the key does not exist");
-    line("  # value: /value", "where the value is in a JSON response");
-    line("write:");
-    line("  http: " + write + url);
-    line("  body: \"{value}\"", "such as '{\"value\": {value}}'");
-    line("");
-    line("# Compare-and-set finds bugs sooner, if the store has it:");
-    line("# cas:");
-    line("#   http: PUT " + url + "?old={old}");
-    line("#   body: \"{new}\"");
-    line("#   fail: 409", "response if the current value differs");
-    line("");
-    line("# Instead of http, a request can be a command: {command: \"./client get {key}\"}");
-    line("# For faults such as kill-leader, a request that succeeds only on the leader:");
-    line("# leads: {http: \"GET http://{address}:{client}/leader\"}");
-  }
-
-  private static String quoted(String name) {
-    String plain =
-        name.replaceAll("[^\\p{L}\\p{N} ._-]", "-").replaceFirst("^[^\\p{L}\\p{N}]+", "");
-    return plain.matches("[\\p{L}][\\p{L}\\p{N} _-]*")
-        ? plain
-        : "\"" + (plain.isBlank() ? "store" : plain) + "\"";
+  /** Writes requests as an example. */
+  public static void openRequests(DescriptionText text) {
+    text.line("read:", OPEN + "which request reads a key?");
+    text.line("  http: GET http://{address}:{client}/{key}");
+    text.line("  absent: 404");
+    text.line("write:", OPEN + "which request writes one?");
+    text.line("  http: PUT http://{address}:{client}/{key}");
+    text.line("  body: '{value}'");
   }
 }

@@ -9,35 +9,33 @@ import java.util.regex.Pattern;
 /**
  * The facts about the server that the last stage of a Dockerfile shows.
  *
- * @param ports numbers of its TCP ports, each with its line
+ * @param ports numbers of its TCP ports
  * @param hasVolume whether it keeps data in a volume
  * @param startsServer whether it has a command
  */
-record DockerfileFacts(List<ProjectFileMatch> ports, boolean hasVolume, boolean startsServer) {
+record DockerfileFacts(List<String> ports, boolean hasVolume, boolean startsServer) {
   static final String NAME = "Dockerfile";
 
   private static final Pattern INSTRUCTION = Pattern.compile("\\s*([A-Za-z]+)\\s+(.*)");
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w+)(?::-([^}]*))?\\}?");
 
   static DockerfileFacts of(String text) {
-    List<ProjectFileMatch> ports = new ArrayList<>();
+    List<String> ports = new ArrayList<>();
     boolean hasVolume = false;
     boolean startsServer = false;
-    List<String> lines = text.lines().toList();
-    for (int at = 0; at < lines.size(); at++) {
-      Matcher line = INSTRUCTION.matcher(lines.get(at));
+    for (String each : text.lines().toList()) {
+      Matcher line = INSTRUCTION.matcher(each);
       if (!line.matches()) {
         continue;
       }
-      String place = NAME + ":" + (at + 1);
+
       switch (line.group(1).toUpperCase(Locale.ROOT)) {
         case "FROM" -> {
           ports.clear();
           hasVolume = false;
           startsServer = false;
         }
-        case "EXPOSE" ->
-            numbers(line.group(2), text).forEach(it -> ports.add(new ProjectFileMatch(it, place)));
+        case "EXPOSE" -> ports.addAll(numbers(line.group(2), text));
         case "VOLUME" -> hasVolume = true;
         case "CMD", "ENTRYPOINT" -> startsServer = true;
         default -> {}

@@ -1,0 +1,60 @@
+package minos.app.init.project;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The commands in the Procfile and the README of a project, to offer them to the user. */
+public record DocumentedCommands(Path folder) {
+  public static final String PROCFILE = "Procfile";
+
+  private static final int OFFERS_MAX = 12;
+
+  /** A script by its name, or a program with something like a port. */
+  private static final Pattern START =
+      Pattern.compile(
+          "\\S*(start|run|cluster)\\S*\\.sh.*|(\\w+=\\S+"
+              + " +)*(\\.?/|\\$\\w+/|target/|(python3?|java|node|go run|cargo run)"
+              + " ).*\\b\\d{4,5}\\b.*");
+
+  /** The commands of a Procfile, without their names. */
+  public static List<String> ofProcfile(Path file) throws IOException {
+    return lines(file)
+        .filter(line -> line.matches("[\\w-]+:.+"))
+        .map(line -> line.split(":", 2)[1].strip())
+        .toList();
+  }
+
+  /** What may start servers, and then the {@code curl} commands. */
+  public List<String> find() throws IOException {
+    List<String> lines = new ArrayList<>();
+    for (String name : List.of("README.md", "README", "README.rst", "README.txt", "readme.md")) {
+      if (lines.isEmpty() && Files.isRegularFile(folder.resolve(name))) {
+        lines(folder.resolve(name))
+            .map(line -> line.replaceAll("^([$>] |`+)|`+$", ""))
+            .distinct()
+            .forEach(lines::add);
+      }
+    }
+    Stream<String> starts =
+        Files.isRegularFile(folder.resolve(PROCFILE))
+            ? Stream.of(PROCFILE)
+            : lines.stream().filter(START.asMatchPredicate());
+    Stream<String> requests =
+        lines.stream().filter(line -> line.matches("curl .*(localhost|127\\.0\\.0\\.1).*"));
+    return Stream.concat(starts.limit(OFFERS_MAX), requests.limit(OFFERS_MAX)).toList();
+  }
+
+  /** Joins lines that end with a backslash. */
+  private static Stream<String> lines(Path file) throws IOException {
+    return new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+        .replaceAll("\\\\\\r?\\n\\s*", " ")
+        .lines()
+        .map(String::strip);
+  }
+}

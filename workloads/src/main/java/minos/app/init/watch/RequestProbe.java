@@ -1,0 +1,233 @@
+package minos.app.init.watch;
+
+import static minos.app.init.project.DescriptionText.OPEN;
+import static minos.app.init.project.DescriptionText.quoted;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import minos.app.init.project.DescriptionText;
+import minos.cli.BadArguments;
+import minos.json.JsonTrees;
+import minos.store.request.RequestDescription;
+import minos.store.request.RequestResult;
+import minos.store.request.RequestResult.Answer;
+import minos.store.request.RequestSender;
+import minos.time.Polling;
+import minos.time.WallClock;
+
+/**
+ * Finds out from an example of a write and of a read where key and value go, and what the answers
+ * mean.
+ */
+final class RequestProbe {
+  /** A value to look for in answers and files. */
+  static final String VALUE = "73519046";
+
+  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration ELECTION_LIMIT = Duration.ofSeconds(20);
+
+  private final RequestSender sender;
+  private final List<Integer> ports;
+  private CurlCommand write;
+  private CurlCommand read;
+  private int leader;
+
+  /** New in each probe, since the cluster may have the data of an earlier one. */
+  private long key = WallClock.system().now().getEpochSecond() * 100;
+
+  /**
+   * @param ports for clients, of all servers
+   */
+  RequestProbe(RequestSender sender, List<Integer> ports, CurlCommand write, CurlCommand read) {
+    this.sender = sender;
+    this.ports = ports;
+    this.write = write;
+    this.read = read;
+  }
+
+  void describe(DescriptionText text) throws BadArguments {
+    placeKeyAndValue();
+    long known = key++;
+    Answer written = ask(write, leader, known);
+    boolean unused = Polling.untilAnswered(PATIENCE, () -> hasValue(leader, known));
+    Answer found = ask(read, leader, known);
+    Answer absent = ask(read, leader, key++);
+    // What a follower answers to a write counts only if the key is still absent a while later.
+    List<Answer> refusedReads = new ArrayList<>();
+    List<Answer> refusedWrites = new ArrayList<>();
+    for (int port : ports.stream().filter(it -> it != leader).limit(2).toList()) {
+      long fresh = key++;
+      Answer answer = ask(write, port, fresh);
+      if (!Polling.untilAnswered(
+          PATIENCE.dividedBy(2), () -> hasValue(leader, fresh) || hasValue(port, fresh))) {
+        refusedWrites.add(answer);
+      }
+      Stream.of(ask(read, port, known))
+          .filter(it -> !it.text().contains(VALUE))
+          .forEach(refusedReads::add);
+    }
+    text.line("read:");
+    read.describe(text, "  ", "{address}:{client}");
+    Optional<String> pointer = pointer(json(found));
+    if (pointer.isEmpty()) {
+      text.line("  # value: /value", OPEN + "where is " + VALUE + " in what the store " + found);
+    } else if (!pointer.get().isEmpty()) {
+      text.line("  value: " + quoted(pointer.get().replace("" + known, "{key}")));
+    }
+    describeAbsent(text, absent, found, refusedReads);
+    refusedReads.stream()
+        .limit(1)
+        .forEach(it -> describeRefusal(text, it, found, "a follower " + it));
+    text.line("write:");
+    write.describe(text, "  ", "{address}:{client}");
+    refusedWrites.stream()
+        .limit(1)
+        .forEach(it ->
+            describeRefusal(
+                text,
+                it,
+                written,
+                OPEN + "does such a write never take effect? It did not when a follower " + it));
+  }
+
+  /**
+   * The key is the last part that both examples have; the value is the one that the read returns.
+   */
+  private void placeKeyAndValue() throws BadArguments {
+    List<String> parts = write.parts().reversed();
+    List<String> ofRead = read.parts();
+    String name =
+        ofRead.reversed().stream()
+            .filter(parts::contains)
+            .findFirst()
+            .orElseThrow(() ->
+                new BadArguments(
+                    "--write and --read have no key in common; give them the same one"));
+    CurlCommand keyed = write.with(name, "{key}");
+    read = read.with(name, "{key}");
+    List<String> candidates = parts.stream().filter(it -> !ofRead.contains(it)).toList();
+    boolean isFound =
+        Polling.untilAnswered(
+            ELECTION_LIMIT,
+            () -> {
+              for (int port : ports) {
+                for (String candidate : candidates) {
+                  leader = port;
+                  write = keyed.with(candidate, "{value}");
+                  long fresh = key++;
+                  if (isSuccess(ask(write, port, fresh))
+                      && Polling.untilAnswered(
+                          PATIENCE.dividedBy(6), () -> hasValue(port, fresh))) {
+                    return true;
+                  }
+                }
+              }
+              return false;
+            });
+    CurlCommand example =
+        candidates.stream().findFirst().map(it -> keyed.with(it, "{value}")).orElse(keyed);
+    if (!isFound) {
+      throw new BadArguments(
+          "no server returned what --write wrote: to the write it %s, to the read it %s"
+              .formatted(ask(example, read.port(), key), ask(read, read.port(), key)));
+    }
+  }
+
+  /** A status alone describes it only if no other answer has that status. */
+  private void describeAbsent(
+      DescriptionText text, Answer absent, Answer found, List<Answer> refusals) {
+    JsonNode value = json(absent).at(pointer(json(found)).orElse(""));
+    if (isSuccess(absent) && (value.isNull() || (value.isTextual() && value.asText().isBlank()))) {
+      return; // An empty value means that anyway.
+    }
+    Answer rival =
+        refusals.stream().filter(it -> it.status() == absent.status()).findFirst().orElse(found);
+    String pattern =
+        rival.status() == absent.status() ? pattern(absent, rival) : "" + absent.status();
+    if (isSuccess(absent) && !pattern.contains("has")) {
+      pattern = "{status: %d, lacks: '\\d'}".formatted(absent.status());
+    }
+    text.line("  absent: " + pattern, "for an absent key, the store " + absent);
+  }
+
+  /** A wrong {@code fail} makes a correct store look wrong, so only a clear one is in force. */
+  private static void describeRefusal(
+      DescriptionText text, Answer refusal, Answer success, String comment) {
+    String pattern = pattern(refusal, success);
+    boolean isClear =
+        pattern.matches("(?i).*(leader|follower).*")
+            || !comment.startsWith(OPEN)
+            || (isSuccess(refusal) && pattern.contains("has"));
+    if (refusal.status() > 0) {
+      text.line((isClear ? "  " : "  # ") + "fail: " + pattern, comment);
+    }
+  }
+
+  /**
+   * The status of an answer, with words that the other lacks; those about the leader if it has any.
+   */
+  private static String pattern(Answer answer, Answer other) {
+    return Pattern.compile("[A-Za-z_][A-Za-z_ ]+[A-Za-z]")
+        .matcher(answer.text())
+        .results()
+        .map(MatchResult::group)
+        .filter(words -> !other.text().contains(words))
+        .max(
+            Comparator.comparing(
+                    (String words) -> words.matches("(?i).*(no.*(leader|found|exist)).*"))
+                .thenComparing(String::length))
+        .map(words -> "{status: %d, has: '%s'}".formatted(answer.status(), words))
+        .orElse(String.valueOf(answer.status()));
+  }
+
+  private static Optional<String> pointer(JsonNode node) {
+    if (node.isValueNode()) {
+      return Optional.of("").filter(any -> node.asText().strip().equals(VALUE));
+    }
+    Map<String, JsonNode> children = new LinkedHashMap<>();
+    node.properties().forEach(it -> children.put(it.getKey().replace("/", "~1"), it.getValue()));
+    IntStream.range(0, node.isArray() ? node.size() : 0)
+        .forEach(at -> children.put("" + at, node.get(at)));
+    return children.entrySet().stream()
+        .flatMap(it -> pointer(it.getValue()).map(rest -> "/" + it.getKey() + rest).stream())
+        .findFirst();
+  }
+
+  private static JsonNode json(Answer answer) {
+    try {
+      return answer.text().isBlank() ? JsonTrees.tree("") : JsonTrees.JSON.readTree(answer.text());
+    } catch (JsonProcessingException e) {
+      return JsonTrees.tree(answer.text());
+    }
+  }
+
+  private boolean hasValue(int port, long ofKey) {
+    return ask(read, port, ofKey).text().contains(VALUE);
+  }
+
+  private static boolean isSuccess(Answer answer) {
+    return answer.status() / 100 == 2;
+  }
+
+  /** Sends as a client of a run does; without an answer, the status is 0. */
+  private Answer ask(CurlCommand request, int port, long ofKey) {
+    RequestDescription call =
+        new RequestDescription(
+            request.template(), true, false, List.of(), List.of(), List.of(), Optional.empty());
+    RequestResult result =
+        sender.askWhole(
+            call, Map.of("client", "" + port, "key", "" + ofKey, "value", VALUE), PATIENCE);
+    return result instanceof Answer answer ? answer : new Answer(0, "", result.inWords());
+  }
+}

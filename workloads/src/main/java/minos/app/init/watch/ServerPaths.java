@@ -1,0 +1,138 @@
+package minos.app.init.watch;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Tells which of the paths that a server gets are its data, and which its configuration. */
+final class ServerPaths {
+  private static final Pattern PATH =
+      Pattern.compile("(?<![\\w:/.{}-])[\\w./][\\w./-]*(?![\\w./:=-])");
+  private static final String NO_CONFIGURATION = ".*\\.(py|[cm]?js|ts|rb|go|java|sh|log)";
+  private static final int CONFIGURATION_BYTES_MAX = 1 << 17;
+  private static final int DEPTH_MAX = 6;
+
+  private final WatchedServer server;
+  private final Instant firstWrite;
+
+  /** What stands for each path of its data. */
+  private final Map<Path, String> data = new LinkedHashMap<>();
+
+  ServerPaths(WatchedServer server, Instant firstWrite) {
+    this.server = server;
+    this.firstWrite = firstWrite;
+  }
+
+  /** The paths in a text that name small text files with one of the server's ports. */
+  List<String> configurations(String text) {
+    return PATH.matcher(text)
+        .results()
+        .map(MatchResult::group)
+        .filter(name -> {
+          File file = resolve(name).toFile();
+          boolean isSmall =
+              file.isFile()
+                  && file.length() < CONFIGURATION_BYTES_MAX
+                  && !name.matches(NO_CONFIGURATION);
+          String content = isSmall ? content(name) : "";
+          return !content.contains("\0")
+              && !content.startsWith("#!")
+              && server.ports().stream().anyMatch(port -> content.contains(port.toString()));
+        })
+        .distinct()
+        .toList();
+  }
+
+  String content(String name) {
+    return WatchedCluster.text(resolve(name));
+  }
+
+  /**
+   * Moves paths into {@code {data}}: those that the server has written to, and those that are its
+   * alone.
+   *
+   * @param ofOthers the same text of the other servers
+   */
+  String withData(String text, List<String> ofOthers) {
+    return PATH.matcher(text)
+        .replaceAll(found -> {
+          String name = found.group();
+          Path path = resolve(name);
+          boolean isFolder = Files.isDirectory(path);
+          boolean isId = text.substring(0, found.start()).matches("(?is).*(id|name)\\W+");
+          boolean isOwn =
+              !ofOthers.isEmpty()
+                  && ofOthers.stream().noneMatch(other -> other.contains(name))
+                  && (isFolder || (!Files.exists(path) && name.matches(".*(/.+|\\.[a-z]{2,4})")));
+          if (isId || server.folder().startsWith(path) || (!isOwn && written(path).isEmpty())) {
+            return name;
+          }
+          return data.computeIfAbsent(
+              path,
+              any ->
+                  isFolder && !data.containsValue("{data}")
+                      ? "{data}"
+                      : "{data}/" + path.getFileName());
+        });
+  }
+
+  /** Whether it keeps its data in its working directory, since no path names them. */
+  boolean writesToItsFolder() {
+    if (data.isEmpty()
+        && written(server.folder()).stream()
+            .anyMatch(it -> !it.toString().matches(".*\\.(out|log)") || hasValue(it))) {
+      data.put(server.folder(), "{data}");
+    }
+    return data.containsKey(server.folder());
+  }
+
+  /** A pattern for the files that got the value of a write. */
+  Optional<String> log() {
+    return data.entrySet().stream()
+        .flatMap(root ->
+            written(root.getKey()).stream()
+                .filter(ServerPaths::hasValue)
+                .map(file ->
+                    root.getValue() + file.toString().substring(root.getKey().toString().length())))
+        .map(name -> name.replaceAll("\\d[\\da-f-]*\\b|\\d+", "*"))
+        .findFirst();
+  }
+
+  private static boolean hasValue(Path file) {
+    try (InputStream in = Files.newInputStream(file)) {
+      return new String(in.readNBytes(1 << 20), StandardCharsets.ISO_8859_1)
+          .contains(RequestProbe.VALUE);
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private List<Path> written(Path path) {
+    try (Stream<Path> files =
+        Files.find(
+            path,
+            DEPTH_MAX,
+            (file, it) ->
+                it.isRegularFile() && it.lastModifiedTime().toInstant().isAfter(firstWrite))) {
+      return files.sorted().toList();
+    } catch (IOException | UncheckedIOException e) {
+      return List.of(); // Most words are no paths.
+    }
+  }
+
+  private Path resolve(String name) {
+    return server.folder().resolve(name).normalize();
+  }
+}

@@ -1,0 +1,206 @@
+package minos.app.init.watch;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import minos.cli.BadArguments;
+import minos.local.CommandSplitter;
+import minos.local.Folders;
+import minos.local.LocalProgram;
+import minos.process.OrphanProcessKiller;
+import minos.process.relay.ConnectionOwners;
+import minos.text.CrashReasonFinder;
+import minos.time.Polling;
+
+/**
+ * Runs the user's commands, finds their servers in Linux's /proc, and ends all that they have
+ * started.
+ */
+final class WatchedCluster implements AutoCloseable {
+  /** Runs a command; kills its process group when Minos closes the input, or dies. */
+  private static final String GUARD =
+      "(bash -c \"$0\" </dev/null; echo $? >\"$1\") & read _; kill -9 -$$";
+
+  /** Stands in for curl, whose process ends too soon to be seen, and records its arguments. */
+  private static final String CURL =
+      "#!/bin/sh\nprintf '%s\\0' \"$@\" >>\"$MINOS_WATCHED.curl\"\n"
+          + "printf '\\1' >>\"$MINOS_WATCHED.curl\"\nPATH=$MINOS_PATH exec curl \"$@\"\n";
+
+  /** Variables that shells and launchers set for themselves. */
+  private static final String NOISE =
+      "(?s)(_|(OLD)?PWD|SHLVL|PATH|(MINOS|npm|PYENV|MAKE|CARGO)\\w*|NODE|INIT_CWD|COLOR|EDITOR)=.*";
+
+  private static final Duration START_LIMIT = Duration.ofSeconds(30);
+
+  /**
+   * Without a new port for this long, a start is complete, and a first server has elected itself.
+   */
+  static final Duration QUIET = Duration.ofSeconds(3);
+
+  private final Path scratch = Folders.createTemporary("minos-init");
+  private final List<Started> commands = new ArrayList<>();
+
+  /**
+   * @param label marks its processes, also those that become daemons; the stem of its files
+   */
+  private record Started(String command, Process guard, String label) {}
+
+  /** Returns when the servers of the command listen, or when it has ended. */
+  void start(String command, Path folder) throws IOException, BadArguments {
+    BadArguments.unless(
+        Files.exists(Path.of("/proc/net/tcp")),
+        "--start needs Linux; write the description by hand");
+    boolean unused = Files.writeString(scratch.resolve("curl"), CURL).toFile().setExecutable(true);
+    String label = scratch.resolve(String.valueOf(commands.size())).toString();
+    Path exit = Path.of(label + ".exit");
+    File log = new File(label + ".log");
+    String path = System.getenv().getOrDefault("PATH", "");
+    Process guard =
+        LocalProgram.of("sh", "-c", GUARD, command, exit.toString())
+            .detached()
+            .in(folder)
+            .with(Map.of("MINOS_WATCHED", label, "MINOS_PATH", path, "PATH", scratch + ":" + path))
+            .with(OrphanProcessKiller.labels())
+            .builder()
+            .redirectErrorStream(true)
+            .redirectOutput(log)
+            .start();
+    Started started = new Started(command, guard, label);
+    commands.add(started);
+    unused =
+        Polling.until(
+            START_LIMIT,
+            () ->
+                !servers(started).isEmpty()
+                    || (Files.exists(exit) && processes(started).isEmpty()));
+    unused =
+        Polling.until(
+            START_LIMIT,
+            () -> {
+              List<WatchedServer> before = servers(started);
+              Polling.pause(QUIET);
+              return before.equals(servers(started))
+                  && processes(started).stream()
+                      .noneMatch(it -> read(it, "comm").equals("sleep\n"));
+            });
+    String code = Files.exists(exit) ? Files.readString(exit).strip() : "0";
+    BadArguments.unless(
+        code.equals("0"),
+        "--start %s: exited with code %s: %s"
+            .formatted(command, code, CrashReasonFinder.in(text(log.toPath()))));
+  }
+
+  /** In the order of their starts. */
+  List<WatchedServer> servers() throws IOException, BadArguments {
+    List<WatchedServer> all = new ArrayList<>();
+    for (Started started : commands) {
+      List<WatchedServer> own = servers(started);
+      for (WatchedServer server : own) {
+        // Such as Redis, which shows "redis-server *:6379".
+        boolean isRetitled = server.words().size() == 1 && server.words().getFirst().contains(" ");
+        BadArguments.unless(
+            !isRetitled || own.size() == 1,
+            "'%s' hides its command line; give a --start for each server"
+                .formatted(server.words().getFirst()));
+        all.add(
+            isRetitled
+                ? new WatchedServer(
+                    List.of(),
+                    CommandSplitter.of(started.command()),
+                    server.folder(),
+                    server.ports())
+                : server);
+      }
+    }
+    BadArguments.unless(
+        !all.isEmpty(),
+        "--start: no process of these commands listens on a TCP port; for containers, run init"
+            + " without --start");
+    return all;
+  }
+
+  private static List<WatchedServer> servers(Started started) throws IOException {
+    List<WatchedServer> servers = new ArrayList<>();
+    for (ProcessHandle process : processes(started)) {
+      List<Integer> ports =
+          List.copyOf(ConnectionOwners.listening(process.pid()).addresses().keySet());
+      // Workers inherit the sockets of their server, and the program of "go run" is temporary.
+      if (!ports.isEmpty() && servers.stream().noneMatch(it -> it.ports().equals(ports))) {
+        boolean isTemporary = process.info().command().orElse("").contains("/go-build");
+        servers.add(server(isTemporary ? process.parent().orElse(process) : process, ports));
+      }
+    }
+    return servers;
+  }
+
+  private static WatchedServer server(ProcessHandle process, List<Integer> ports)
+      throws IOException {
+    List<String> variables =
+        Stream.of(read(process, "environ").split("\0"))
+            .filter(it -> it.matches("(?s)\\w+=.*") && !it.matches(NOISE))
+            .filter(it -> !it.split("=", 2)[1].equals(System.getenv(it.split("=", 2)[0])))
+            .sorted()
+            .toList();
+    Path folder = new File("/proc/" + process.pid() + "/cwd").getCanonicalFile().toPath();
+    return new WatchedServer(
+        variables, List.of(read(process, "cmdline").split("\0")), folder, ports);
+  }
+
+  /** The arguments of each curl that the commands have run. */
+  List<List<String>> requests() {
+    return commands.stream()
+        .flatMap(it -> Stream.of(text(Path.of(it.label() + ".curl")).split("\1")))
+        .map(call -> List.of(call.split("\0")))
+        .distinct()
+        .toList();
+  }
+
+  /** Those in the session of a command, or with its label. */
+  private static List<ProcessHandle> processes(Started started) {
+    long session = started.guard().pid();
+    return ProcessHandle.allProcesses()
+        .filter(it -> it.pid() != session)
+        .filter(it ->
+            read(it, "stat").matches("(?s).*\\) [^Z] \\d+ \\d+ " + session + " .*")
+                || read(it, "environ").contains("MINOS_WATCHED=" + started.label() + "\0"))
+        .sorted()
+        .toList();
+  }
+
+  private static String read(ProcessHandle process, String file) {
+    return text(Path.of("/proc", String.valueOf(process.pid()), file));
+  }
+
+  /** Empty if the file is gone, as those of a process may be at any time. */
+  static String text(Path file) {
+    try {
+      return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      return "";
+    }
+  }
+
+  @Override
+  public void close() {
+    for (Started started : commands) {
+      // Until none is left, since a script may start a server again.
+      boolean unused =
+          Polling.until(
+              QUIET,
+              () ->
+                  processes(started).stream()
+                      .filter(ProcessHandle::destroyForcibly)
+                      .toList()
+                      .isEmpty());
+      started.guard().destroyForcibly();
+    }
+    Folders.deleteTemporary(scratch);
+  }
+}

@@ -1,0 +1,317 @@
+package minos.app.init.watch;
+
+import static minos.app.init.project.DescriptionText.OPEN;
+import static minos.app.init.project.DescriptionText.quoted;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import minos.app.init.project.DescriptionDraft;
+import minos.app.init.project.DescriptionText;
+import minos.cli.BadArguments;
+import minos.local.ShellText;
+import minos.store.request.RequestSender;
+import minos.time.WallClock;
+
+/** Writes the description of a store from what its running cluster shows. */
+public final class WatchedDescription {
+  private static final String CLIENT = "client";
+
+  /** A request, the answer by which a protocol is known, and the usual port of that protocol. */
+  private static final List<List<String>> PROTOCOLS =
+      List.of(
+          List.of("*1\r\n$4\r\nPING\r\n", "[+$-].*", "6379"),
+          List.of("GET /version HTTP/1.0\r\n\r\n", ".*etcdserver.*", "2379"),
+          List.of("\0\0\0\b\4\322\26/", "[SN]", "5432"),
+          List.of("", ".*_password.*", "3306"));
+
+  private static final int ANSWER_MILLIS = 500;
+
+  private final Path project;
+  private final List<WatchedServer> servers;
+  private final DescriptionText text;
+
+  /** By server, the numbers of its ports by name. */
+  private final List<Map<String, Integer>> ports = new ArrayList<>();
+
+  private final PlaceholderFinder finder;
+
+  /**
+   * @param client the port for clients of any server; ports correspond by their order
+   */
+  private WatchedDescription(Path project, List<WatchedServer> all, int client)
+      throws BadArguments {
+    WatchedServer asked =
+        all.stream()
+            .filter(it -> it.ports().contains(client))
+            .findFirst()
+            .orElseThrow(() ->
+                new BadArguments(
+                    "--write: no server of --start listens on port %d, but on %s"
+                        .formatted(client, all.stream().map(WatchedServer::ports).toList())));
+    this.project = project;
+    this.text = new DescriptionText(project);
+    this.servers = all.stream().filter(it -> it.ports().size() == asked.ports().size()).toList();
+    all.stream()
+        .filter(it -> !servers.contains(it))
+        .forEach(it ->
+            text.line(
+                "# "
+                    + OPEN
+                    + "does this need a role of its own? "
+                    + it.words().getFirst()
+                    + ", ports "
+                    + it.ports()));
+    for (WatchedServer server : servers) {
+      List<Integer> rest = new ArrayList<>(server.ports());
+      Map<String, Integer> named =
+          new LinkedHashMap<>(Map.of(CLIENT, rest.remove(asked.ports().indexOf(client))));
+      rest.forEach(
+          port -> named.put(named.size() == 1 ? "peer" : "port-" + (named.size() + 1), port));
+      ports.add(named);
+    }
+    this.finder = new PlaceholderFinder(ports);
+  }
+
+  /**
+   * Starts the user's cluster, watches it, ends it, and returns the content of the file.
+   *
+   * @param examples the commands of {@code --write} and {@code --read}, or none
+   */
+  public static String of(
+      Path project, List<String> starts, List<String> examples, Consumer<String> progress)
+      throws IOException, BadArguments {
+    List<CurlCommand> requests =
+        examples.isEmpty()
+            ? List.of()
+            : List.of(
+                CurlCommand.of("--write", examples.getFirst()),
+                CurlCommand.of("--read", examples.getLast()));
+    try (WatchedCluster cluster = new WatchedCluster();
+        RequestSender sender = new RequestSender(project, Optional.empty())) {
+      Instant began = WallClock.system().now();
+      for (String command : starts) {
+        progress.accept("running " + command);
+        cluster.start(command, project);
+      }
+      List<WatchedServer> all = cluster.servers();
+      progress.accept(
+          "watching servers with the ports " + all.stream().map(WatchedServer::ports).toList());
+      List<Integer> offered = all.getFirst().ports();
+      Optional<Map.Entry<Integer, String>> known =
+          offered.stream()
+              .filter(any -> requests.isEmpty())
+              .flatMap(port -> client(port).map(it -> Map.entry(port, it)).stream())
+              .findFirst();
+      int port =
+          requests.isEmpty()
+              ? known.map(Map.Entry::getKey).orElse(offered.getFirst())
+              : requests.getFirst().port();
+      WatchedDescription description = new WatchedDescription(project, all, port);
+      DescriptionText clients = new DescriptionText();
+      Instant firstWrite = requests.isEmpty() ? began : WallClock.system().now();
+      if (!requests.isEmpty()) {
+        new RequestProbe(
+                sender, description.numbers(CLIENT), requests.getFirst(), requests.getLast())
+            .describe(clients);
+      } else if (known.isPresent()) {
+        clients.line("client: " + known.get().getValue());
+        clients.line(
+            "operations: [read, write]",
+            "the client has more; remove this line if the store has them, too");
+      } else {
+        DescriptionDraft.openRequests(clients);
+      }
+      description.servers(firstWrite);
+      description.joins(cluster.requests());
+      return description.text + "\n" + clients;
+    }
+  }
+
+  /** The client of Minos for the protocol on a port. */
+  private static Optional<String> client(int port) {
+    for (List<String> protocol : PROTOCOLS) {
+      try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+        socket.setSoTimeout(ANSWER_MILLIS);
+        socket.getOutputStream().write(protocol.get(0).getBytes(StandardCharsets.ISO_8859_1));
+        byte[] answer = new byte[1 << 10];
+        int length = Math.max(0, socket.getInputStream().read(answer));
+        if (new String(answer, 0, length, StandardCharsets.ISO_8859_1)
+            .matches("(?s)" + protocol.get(1))) {
+          return Optional.ofNullable(DescriptionDraft.CLIENTS.get(protocol.get(2)));
+        }
+      } catch (IOException e) {
+        // It waits for another protocol.
+      }
+    }
+    return Optional.empty();
+  }
+
+  private void servers(Instant firstWrite) {
+    List<ServerPaths> paths = servers.stream().map(it -> new ServerPaths(it, firstWrite)).toList();
+    List<String> commands = new ArrayList<>(commands());
+    Map<String, String> templates = new LinkedHashMap<>();
+    List<String> given = new ArrayList<>(List.of(commands.getLast()));
+    List<List<String>> files = each(at -> paths.get(at).configurations(commands.get(at)));
+    for (int file = 0; file < Collections.min(files.stream().map(List::size).toList()); file++) {
+      int index = file;
+      List<String> seen = each(at -> paths.get(at).content(files.get(at).get(index)));
+      given.add(seen.getLast());
+      List<String> forms = finder.generalize(withData(paths, seen), false);
+      for (int at = 0; at < servers.size(); at++) {
+        int form = Math.min(at, forms.size() - 1);
+        String name =
+            (forms.size() == 1 ? "" : "n" + (form + 1) + "-")
+                + Path.of(files.getFirst().get(index)).getFileName();
+        templates.put(name, forms.get(form));
+        commands.set(at, commands.get(at).replace(files.get(at).get(index), "{data}/" + name));
+      }
+    }
+    List<String> forms = finder.generalize(withData(paths, commands), templates.isEmpty());
+    text.line(forms.size() == 1 ? "command: " + quoted(forms.getFirst()) : "command:");
+    if (forms.size() > 1) {
+      forms.forEach(form -> text.line("  - " + quoted(form)));
+      text.line(
+          "start: {head-start: %ds}".formatted(WatchedCluster.QUIET.toSeconds()),
+          "the first server starts alone");
+    }
+    if (paths.getFirst().writesToItsFolder()) {
+      text.line("folder: '{data}'", "servers write to their working directory");
+    }
+    ports(String.join(" ", given));
+    finder.member().ifPresent(member -> text.line("member: " + quoted(member)));
+    text.line("roles: {server: {count: %d}}".formatted(servers.size()), "as many as were seen");
+    if (!templates.isEmpty()) {
+      text.line("templates:");
+      templates.forEach(
+          (name, content) -> text.line("  " + name + ": |2\n" + content.indent(4).stripTrailing()));
+    }
+    paths
+        .getFirst()
+        .log()
+        .ifPresent(log -> text.line("files: {log: '" + log + "'}", "a written value went there"));
+  }
+
+  /** The commands as they would be typed in the folder of the project. */
+  private List<String> commands() {
+    boolean hasVariables = servers.stream().anyMatch(it -> !it.variables().isEmpty());
+    List<List<String>> commands =
+        each(at -> {
+          List<String> words = new ArrayList<>(hasVariables ? List.of("env") : List.of());
+          words.addAll(servers.get(at).variables());
+          servers
+              .get(at)
+              .words()
+              .forEach(word -> words.add(fromProject(servers.get(at).folder(), word)));
+          return words;
+        });
+    // A first server often takes the default of a port, and then gets the option that the last has.
+    List<String> first = commands.getFirst();
+    List<String> last = commands.getLast();
+    for (int at = 1; at < last.size(); at++) {
+      for (List<Integer> numbers : ports.getFirst().keySet().stream().map(this::numbers).toList()) {
+        String own = numbers.getFirst().toString();
+        String word = last.get(at).replace(numbers.getLast().toString(), own);
+        if (!word.equals(last.get(at)) && !first.toString().contains(own)) {
+          int from = last.get(at - 1).startsWith("-") && !word.startsWith("-") ? at - 1 : at;
+          first.addAll(
+              Math.min(from, first.size()),
+              from < at ? List.of(last.get(from), word) : List.of(word));
+        }
+      }
+    }
+    return commands.stream().map(ShellText::words).toList();
+  }
+
+  private String fromProject(Path folder, String word) {
+    Path file = word.length() > 255 || word.isEmpty() ? folder : folder.resolve(word).normalize();
+    boolean isMoved = word.startsWith("/") || !folder.equals(project);
+    return isMoved && Files.isRegularFile(file) && file.startsWith(project)
+        ? "./" + project.relativize(file)
+        : word;
+  }
+
+  private List<String> withData(List<ServerPaths> paths, List<String> texts) {
+    return each(at ->
+        paths
+            .get(at)
+            .withData(
+                texts.get(at),
+                IntStream.range(0, texts.size())
+                    .filter(it -> it != at)
+                    .mapToObj(texts::get)
+                    .toList()));
+  }
+
+  /**
+   * A port that a server is not given follows from one that it is given, or from its number.
+   *
+   * @param given the command and the files of the last server
+   */
+  private void ports(String given) {
+    List<String> named =
+        ports.getLast().keySet().stream()
+            .filter(name -> given.contains(numbers(name).getLast().toString()))
+            .toList();
+    List<String> entries = new ArrayList<>(named);
+    for (String name :
+        ports.getLast().keySet().stream().filter(it -> !named.contains(it)).toList()) {
+      Optional<String> sum =
+          named.stream()
+              .flatMap(base -> PlaceholderFinder.sum(base, numbers(name), numbers(base)).stream())
+              .findFirst()
+              .or(() -> PlaceholderFinder.sum("number", numbers(name), each(at -> at + 1)));
+      if (sum.isEmpty()) {
+        text.line(
+            "# %show do the servers learn the ports %s? Pass {%s} to them"
+                .formatted(OPEN, numbers(name), name));
+      }
+      entries.add("{%s: %s}".formatted(name, sum.map(DescriptionText::quoted).orElse("optional")));
+    }
+    text.line("ports: " + entries);
+  }
+
+  /** A request of the start that tells a server about another makes that one join. */
+  private void joins(List<List<String>> calls) {
+    List<CurlCommand> joins =
+        calls.stream()
+            .flatMap(call -> CurlCommand.of(call).stream())
+            .map(it ->
+                new CurlCommand(
+                    it.method(),
+                    it.port(),
+                    finder.withPorts(it.path()),
+                    it.headers(),
+                    finder.withPorts(it.body())))
+            .filter(it -> (it.path() + it.body()).matches(".*\\{n\\d.*"))
+            .toList();
+    if (!joins.isEmpty()) {
+      text.line("setup:", "further servers need further steps");
+    }
+    for (CurlCommand join : joins) {
+      text.line("  - within: 20s");
+      join.describe(text, "    ", finder.withPorts("127.0.0.1:" + join.port()));
+    }
+  }
+
+  private List<Integer> numbers(String port) {
+    return ports.stream().map(it -> it.getOrDefault(port, 0)).toList();
+  }
+
+  private <T> List<T> each(IntFunction<T> ofServer) {
+    return IntStream.range(0, servers.size()).mapToObj(ofServer).toList();
+  }
+}
