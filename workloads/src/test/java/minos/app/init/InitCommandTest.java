@@ -2,24 +2,32 @@ package minos.app.init;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import minos.cli.Console;
 import minos.cluster.StoreChoices;
+import minos.local.FreePorts;
 import minos.store.StoreTrial;
+import minos.systems.InstalledInterpreter;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 @DisplayName("minos init")
@@ -37,69 +45,6 @@ class InitCommandTest {
   }
 
   @Test
-  void describes_servers_that_read_environment_variables() throws Exception {
-    write(
-        "server.py",
-        """
-        port = int(os.environ.get("PORT", "8080"))
-        peers = os.getenv("KV_PEERS", "").split(",")
-        node = int(os.environ["NODE_ID"])
-        @app.route("/kv/<key>", methods=["PUT"])
-        """);
-
-    String description = described();
-
-    assertContains(description, "command: python3 server.py ", "# server.py");
-    assertContains(description, "  PORT: \"{client}\"", "# server.py:1");
-    assertContains(description, "  KV_PEERS: \"{others}\"", "# server.py:2");
-    assertContains(description, "  NODE_ID: \"{number}\"", "# server.py:3");
-    assertContains(description, "member: \"{address}:{client.link}\"", "");
-    assertContains(description, "  http: GET http://{address}:{client}/kv/{key}", "# server.py:4");
-  }
-
-  @Test
-  void passes_the_options_of_a_program_in_Go() throws Exception {
-    write("go.mod", "module example.org/me/kvd/v2\n");
-    write(
-        "main.go",
-        """
-        port := flag.Int("port", 8080, "")
-        raft := flag.Int("raft-port", 9090, "")
-        peers := flag.String("peers", "", "")
-        http.HandleFunc("/keys/", serve)
-        """);
-
-    String description = described();
-
-    assertContains(
-        description, "command: ./kvd --port {client} --raft-port {peer} --peers {others}", "");
-    assertContains(description, "ports: [client, peer]", "");
-    assertContains(description, "member: \"{address}:{peer.link}\"", "");
-    assertTrue(out.toString().contains("\n  go build -o kvd .\n  ./minos try "), out::toString);
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "port, folder, others = int(sys.argv[1]), sys.argv[2], sys.argv[3:] | {client} {data}"
-            + " {others...}",
-        "node_id, peers, port = int(sys.argv[1]), sys.argv[2], int(sys.argv[3]) | {number} {others}"
-            + " {client}",
-        "dataDir, port = sys.argv[1], sys.argv[2] | {data} {client}",
-        "colour, port = sys.argv[1], sys.argv[2] | {client} {data}",
-      })
-  void passes_arguments_by_position_as_the_variables_for_them_show(String code, String arguments)
-      throws Exception {
-    write("store.py", code + "\n");
-
-    String description = described();
-
-    assertContains(description, "command: python3 store.py " + arguments, "# store.py");
-    assertEquals(arguments.contains("others"), description.contains("\nmember: "), description);
-  }
-
-  @Test
   void starts_containers_where_it_finds_a_Dockerfile() throws Exception {
     write(
         "Dockerfile",
@@ -111,13 +56,11 @@ class InitCommandTest {
         EXPOSE ${PORT}/tcp 9090
         ENTRYPOINT ["/store"]
         """);
-    write("main.rs", "args.get(\"--peers\")");
 
     String description = described();
 
     assertContains(description, "build: .", "# each server is a container from Dockerfile");
-    assertContains(description, "arguments: --peers {others}", "");
-    assertContains(description, "ports: [{client: 8080}]", "# Dockerfile:5");
+    assertContains(description, "ports: [{client: 8080}]", "exposes");
   }
 
   @Test
@@ -170,23 +113,107 @@ class InitCommandTest {
   void takes_the_client_of_Minos_for_a_store_with_a_known_port() throws Exception {
     write("compose.yaml", "services: {cache: {image: valkey, ports: [\"6379:6379\"]}}\n");
 
-    assertContains(described(), "client: {redis: \"{address}:{client}\"}", "# compose.yaml");
+    assertContains(described(), "client: {redis: \"{address}:{client}\"}", "by its usual port");
   }
 
   @Test
-  void knows_the_jar_of_a_Maven_project() throws Exception {
+  void offers_the_commands_of_the_README_and_runs_none() throws Exception {
     write(
-        "pom.xml",
+        "README.md",
         """
-        <project>
-          <parent><artifactId>parent</artifactId><version>9</version></parent>
-          <artifactId>kv</artifactId>
-          <version>1.2</version>
-          <dependencies><dependency><artifactId>other</artifactId></dependency></dependencies>
-        </project>
+        Build it with make.
+            $ ./kv --port 8001 \\
+                --data d1
+            curl localhost:8001/kv/a
         """);
+    write("kv", "#!/bin/sh\ntouch started\n");
+    assertTrue(folder.resolve("kv").toFile().setExecutable(true));
 
-    assertContains(described(), "command: java -jar target/kv-1.2.jar", "# pom.xml");
+    assertContains(described(), "command: ./store", "OPEN: what starts one server?");
+    assertTrue(
+        out.toString()
+            .contains("   1  ./kv --port 8001  --data d1\n   2  curl localhost:8001/kv/a\n"),
+        out::toString);
+    assertFalse(Files.exists(folder.resolve("started")));
+  }
+
+  /** Only the first server takes writes; all listen on a second port, and redirect reads. */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void describes_the_cluster_that_it_has_watched_tries_that_and_ends_all_servers()
+      throws Exception {
+    String unused = InstalledInterpreter.needed("python3");
+    write(
+        "kv.py",
+        """
+        import json, os, socket, sys
+        from http.server import *
+        port, data, leader, values = int(sys.argv[2]), sys.argv[3], sys.argv[5:], {}
+        os.makedirs(data, exist_ok=True)
+        peer = socket.create_server(("127.0.0.1", port + 1))
+        class Handler(BaseHTTPRequestHandler):
+            def do_GET(self):
+                _, f, key, *value = self.path.split("/")
+                status, body = 200, json.dumps({key: values.get(key)})
+                if leader:
+                    status, body = (503, "not the leader") if f == "set" else (302, "")
+                elif f == "set":
+                    values[key] = value[0]
+                    with open(data + "/wal-1", "a") as log: log.write(value[0])
+                elif key not in values:
+                    status, body = 404, ""
+                self.send_response(status)
+                self.send_header("Location", "http://" + "".join(leader) + self.path)
+                self.send_header("Content-Length", len(body))
+                self.end_headers()
+                self.wfile.write(body.encode())
+        HTTPServer(("127.0.0.1", port), Handler).serve_forever()
+        """);
+    int first = FreePorts.find();
+    int second = IntStream.range(0, 4).map(any -> freePort()).max().orElseThrow();
+    write(
+        "start.sh",
+        """
+        python3 kv.py kv0 %d one &
+        python3 kv.py kv1 %d two --join localhost:%1$d &
+        """
+            .formatted(first, second));
+    String url = "curl localhost:" + first;
+
+    int code = run("--start", "sh start.sh", "--write", url + "/set/a/b", "--read", url + "/get/a");
+
+    assertEquals(0, code, out::toString);
+    String description = Files.readString(folder.resolve("minos.yaml"));
+    assertContains(description, "  - ", " kv.py kv1 {client} {data} --join 127.0.0.1:{n1.client}");
+    assertContains(description, "start: {head-start: 3s}", "");
+    assertContains(description, "ports: [client, {peer: '{client|+1}'}]", "");
+    assertContains(description, "files: {log: '{data}/wal-*'}", "");
+    assertContains(description, "  value: /{key}", "");
+    assertContains(description, "  absent: 404", "");
+    assertContains(description, "  http: GET http://{address}:{client}/set/{key}/{value}", "");
+    assertContains(description, "  fail: {status: 503, has: 'not the leader'} # OPEN", "");
+    assertThrows(
+        IOException.class, () -> new Socket(InetAddress.getLoopbackAddress(), first).close());
+  }
+
+  private static int freePort() {
+    return assertDoesNotThrow(FreePorts::find);
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void names_a_start_that_fails_and_writes_nothing() {
+    assertEquals(1, run("--start", "echo no such option >&2; exit 3"));
+
+    assertTrue(out.toString().endsWith("exited with code 3: no such option\n"), out::toString);
+    assertFalse(Files.exists(folder.resolve("minos.yaml")));
+  }
+
+  @Test
+  void needs_both_examples() {
+    assertEquals(1, run("--start", "true", "--write", "curl localhost:1/a -d b"));
+
+    assertEquals("minos: --write and --read need each other, and --start\n", out.toString());
   }
 
   @Test
@@ -219,7 +246,7 @@ class InitCommandTest {
     assertTrue(lines.stream().anyMatch(line -> line.startsWith(begin) && line.endsWith(end)), text);
   }
 
-  private int run() {
+  private int run(String... options) {
     PrintWriter writer = new PrintWriter(out, true);
     Console console = new Console(writer, writer, false, false, 100);
     return new CommandLine(new InitCommand(console))
@@ -227,6 +254,8 @@ class InitCommandTest {
           console.complain(String.valueOf(e.getMessage()));
           return 1;
         })
-        .execute(folder.resolve("minos.yaml").toString());
+        .execute(
+            Stream.concat(Stream.of(options), Stream.of(folder + "/minos.yaml"))
+                .toArray(String[]::new));
   }
 }

@@ -94,7 +94,7 @@ class TryCommandTest {
         program.replace("values[url.path] = value", "raise ValueError('no field \"value\"')"));
     String store = Files.readString(PROGRAMS.resolve("store.yaml"));
     Path file = folder.resolve("store.yaml");
-    Files.writeString(file, store.replace("store.py", server.toString()));
+    Files.writeString(file, store.replace("store.py", server.toString()) + "takeover: 100ms\n");
 
     int code = run(file);
 
@@ -102,6 +102,20 @@ class TryCommandTest {
     assertTrue(
         out.toString().matches("(?s).*\nn1: .*ValueError: no field \"value\".*\n\nSome answers .*"),
         out::toString);
+  }
+
+  @Test
+  void objects_to_servers_that_form_no_cluster() throws Exception {
+    String store = Files.readString(PROGRAMS.resolve("store.yaml"));
+    Path file = folder.resolve("store.yaml");
+    Files.writeString(
+        file,
+        store.replace("store.py", PROGRAMS + "/store.py").replace("{others...}", "")
+            + "takeover: 200ms\nroles: {server: {count: 2}}\n");
+
+    assertEquals(2, run(file), out::toString);
+    assertTrue(
+        out.toString().matches("(?s).*read 9 at n2.*the servers form no cluster.*"), out::toString);
   }
 
   @Test

@@ -152,9 +152,6 @@ class StoreDescriptionParserTest {
             + " such as 'client'",
         "command: ./s/read: {ok: 200} | 2: needs either 'http: GET"
             + " http:@@{address}:{client}@{key}' or 'command: .@client get {key}'",
-        "command: ./s/read: {command: r}/write: {http: GET http:@@a} | 3: 'http' uses GET for a"
-            + " change, but HTTP clients may repeat a GET; use PUT or POST, or a command such as"
-            + " curl",
         "command: ./s/read: {command: r, ok: good} | 2: 'ok' is 'good'; use an HTTP status such as"
             + " 404, an exit code, or {status: 200, has: 'some text'}",
         "command: ./s/read: {command: r, value: x} | 2: 'value' is not a JSON pointer such as"

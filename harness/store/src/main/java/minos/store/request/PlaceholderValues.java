@@ -12,12 +12,19 @@ import java.util.stream.Stream;
  */
 public record PlaceholderValues(Map<String, String> single, Map<String, List<String>> lists) {
 
-  /** Lists are joined by commas, and by blanks if their name ends with {@code ...}. */
+  /**
+   * Lists are joined by commas, and by blanks if their name ends with {@code ...}, or by what
+   * follows a bar.
+   */
   public Map<String, String> texts() {
     Map<String, String> texts = new HashMap<>();
     lists.forEach((name, list) -> {
       texts.put(name, String.join(",", list));
       texts.put(name + Placeholders.APART, String.join(" ", list));
+      TextTemplate.SEPARATORS
+          .chars()
+          .mapToObj(Character::toString)
+          .forEach(by -> texts.put(name + "|" + by, String.join(by, list)));
     });
     texts.putAll(single);
     return texts;

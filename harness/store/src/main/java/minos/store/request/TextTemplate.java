@@ -23,6 +23,7 @@ import minos.text.Base64Text;
 public record TextTemplate(String text, boolean isScript) {
   public static final String BASE64 = "|base64";
 
+  static final String SEPARATORS = "; /+";
   private static final String ENVIRONMENT = "env.";
 
   /**
@@ -135,7 +136,7 @@ public record TextTemplate(String text, boolean isScript) {
       throw new IllegalArgumentException("no value for " + place.group());
     }
     String bar = place.group(2);
-    String encoded = bar == null ? value : converted(value, bar);
+    String encoded = bar == null ? value : values.getOrDefault(name + bar, converted(value, bar));
     return isScript && (!LIST.matcher(name).matches() || "|;".equals(bar))
         ? ShellQuoting.quote(encoded, text.substring(0, place.start()))
         : encoded;
@@ -145,10 +146,8 @@ public record TextTemplate(String text, boolean isScript) {
     if (bar.equals(BASE64)) {
       return Base64Text.encode(value);
     }
-    if (bar.length() == 2) {
-      return value.replace(",", bar.substring(1));
-    }
-    return value.matches("-?\\d{1,18}")
+
+    return bar.length() > 2 && value.matches("-?\\d{1,18}")
         ? String.valueOf(Long.parseLong(value) + Long.parseLong(bar.substring(1)))
         : value;
   }

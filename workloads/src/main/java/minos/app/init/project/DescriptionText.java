@@ -43,7 +43,7 @@ public final class DescriptionText {
       return value;
     }
     return value.contains("\n")
-        ? JsonTrees.text(JsonTrees.tree(value))
+        ? JsonTrees.tree(value).toString()
         : "'" + value.replace("'", "''") + "'";
   }
 

@@ -121,7 +121,7 @@ record CurlCommand(String method, int port, String path, List<String> headers, S
       text.line(indent + "body: " + quoted(body));
     }
     if (!headers.isEmpty()) {
-      text.line(indent + "headers: " + JsonTrees.text(JsonTrees.tree(headers)));
+      text.line(indent + "headers: " + JsonTrees.tree(headers));
     }
   }
 }

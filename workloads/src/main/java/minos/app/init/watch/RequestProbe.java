@@ -88,7 +88,9 @@ final class RequestProbe {
     describeAbsent(text, absent, found, refusedReads);
     refusedReads.stream()
         .limit(1)
-        .forEach(it -> describeRefusal(text, it, found, "a follower " + it));
+        .forEach(it ->
+            describeRefusal(
+                text, it, it.status() == absent.status() ? absent : found, "a follower " + it));
     text.line("write:");
     write.describe(text, "  ", "{address}:{client}");
     refusedWrites.stream()
@@ -155,7 +157,7 @@ final class RequestProbe {
         refusals.stream().filter(it -> it.status() == absent.status()).findFirst().orElse(found);
     String pattern =
         rival.status() == absent.status() ? pattern(absent, rival) : "" + absent.status();
-    if (isSuccess(absent) && !pattern.contains("has")) {
+    if (isSuccess(absent) && rival.equals(found) && !pattern.contains("has")) {
       pattern = "{status: %d, lacks: '\\d'}".formatted(absent.status());
     }
     text.line("  absent: " + pattern, "for an absent key, the store " + absent);

@@ -35,7 +35,7 @@ final class WatchedCluster implements AutoCloseable {
 
   /** Variables that shells and launchers set for themselves. */
   private static final String NOISE =
-      "(?s)(_|(OLD)?PWD|SHLVL|PATH|(MINOS|npm|PYENV|MAKE|CARGO)\\w*|NODE|INIT_CWD|COLOR|EDITOR)=.*";
+      "(?s)(_|(OLD)?PWD|SHLVL|PATH|(MINOS|NODE_CHANNEL|npm|PYENV|MAKE|CARGO)\\w*|NODE|INIT_CWD|COLOR|EDITOR)=.*";
 
   private static final Duration START_LIMIT = Duration.ofSeconds(30);
 

@@ -129,14 +129,14 @@ public final class WatchedDescription {
             .describe(clients);
       } else if (known.isPresent()) {
         clients.line("client: " + known.get().getValue());
-        clients.line(
-            "operations: [read, write]",
-            "the client has more; remove this line if the store has them, too");
+        if (known.get().getValue().contains("redis")) {
+          clients.line(
+              "operations: [read, write]", "remove this line if the store has scripts and lists");
+        }
       } else {
         DescriptionDraft.openRequests(clients);
       }
-      description.servers(firstWrite);
-      description.joins(cluster.requests());
+      description.servers(firstWrite, description.joins(cluster.requests()));
       return description.text + "\n" + clients;
     }
   }
@@ -160,7 +160,7 @@ public final class WatchedDescription {
     return Optional.empty();
   }
 
-  private void servers(Instant firstWrite) {
+  private void servers(Instant firstWrite, List<CurlCommand> joins) {
     List<ServerPaths> paths = servers.stream().map(it -> new ServerPaths(it, firstWrite)).toList();
     List<String> commands = new ArrayList<>(commands());
     Map<String, String> templates = new LinkedHashMap<>();
@@ -184,6 +184,8 @@ public final class WatchedDescription {
     text.line(forms.size() == 1 ? "command: " + quoted(forms.getFirst()) : "command:");
     if (forms.size() > 1) {
       forms.forEach(form -> text.line("  - " + quoted(form)));
+    }
+    if (forms.size() > 1 || !joins.isEmpty()) {
       text.line(
           "start: {head-start: %ds}".formatted(WatchedCluster.QUIET.toSeconds()),
           "the first server starts alone");
@@ -203,6 +205,7 @@ public final class WatchedDescription {
         .getFirst()
         .log()
         .ifPresent(log -> text.line("files: {log: '" + log + "'}", "a written value went there"));
+    setup(joins);
   }
 
   /** The commands as they would be typed in the folder of the project. */
@@ -285,19 +288,21 @@ public final class WatchedDescription {
   }
 
   /** A request of the start that tells a server about another makes that one join. */
-  private void joins(List<List<String>> calls) {
-    List<CurlCommand> joins =
-        calls.stream()
-            .flatMap(call -> CurlCommand.of(call).stream())
-            .map(it ->
-                new CurlCommand(
-                    it.method(),
-                    it.port(),
-                    finder.withPorts(it.path()),
-                    it.headers(),
-                    finder.withPorts(it.body())))
-            .filter(it -> (it.path() + it.body()).matches(".*\\{n\\d.*"))
-            .toList();
+  private List<CurlCommand> joins(List<List<String>> calls) {
+    return calls.stream()
+        .flatMap(call -> CurlCommand.of(call).stream())
+        .map(it ->
+            new CurlCommand(
+                it.method(),
+                it.port(),
+                finder.withPorts(it.path()),
+                it.headers(),
+                finder.withPorts(it.body())))
+        .filter(it -> (it.path() + it.body()).matches(".*\\{n\\d.*"))
+        .toList();
+  }
+
+  private void setup(List<CurlCommand> joins) {
     if (!joins.isEmpty()) {
       text.line("setup:", "further servers need further steps");
     }
