@@ -1,6 +1,9 @@
 package minos.app.init;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -131,21 +134,25 @@ final class InitCommand implements Callable<Integer> {
   }
 
   /** Runs nothing that the user has not chosen. */
-  private void offer(List<String> offers) {
+  private void offer(List<String> offers) throws IOException {
     console.say(
         "Minos can watch your cluster: init --start COMMAND --write 'curl ...' --read 'curl ...'");
     for (int at = 0; at < offers.size(); at++) {
       console.say("%4d  %s".formatted(at + 1, Paint.harmless(offers.get(at))));
     }
-    if (console.live() && System.console() != null) {
-      starts = ask("What starts the cluster? Numbers, a command, or Enter to skip: ", offers);
-      write = starts.isEmpty() ? "" : String.join("", ask("Which curl writes a key? ", offers));
-      read = write.isEmpty() ? "" : String.join("", ask("Which curl reads it? ", offers));
+    if (console.live()) {
+      BufferedReader in =
+          new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+      starts = ask(in, "What starts the cluster? Numbers, a command, or Enter to skip: ", offers);
+      write = starts.isEmpty() ? "" : String.join("", ask(in, "Which curl writes a key? ", offers));
+      read = write.isEmpty() ? "" : String.join("", ask(in, "Which curl reads it? ", offers));
     }
   }
 
-  private static List<String> ask(String question, List<String> offers) {
-    String answer = Objects.requireNonNullElse(System.console().readLine(question), "").strip();
+  private List<String> ask(BufferedReader in, String question, List<String> offers)
+      throws IOException {
+    console.print(question);
+    String answer = Objects.requireNonNullElse(in.readLine(), "").strip();
     return Stream.of(answer.split(answer.matches("[\\d ,]+") ? "[ ,]+" : "\n"))
         .filter(it -> !it.isEmpty())
         .map(it ->

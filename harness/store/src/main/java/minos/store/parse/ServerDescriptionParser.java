@@ -206,8 +206,9 @@ final class ServerDescriptionParser {
     }
     throw root.error(
         "ports",
-        "has '%s: %s'; use '%1$s: optional', a port number, or an earlier port with an offset: \"{client|+1}\""
-            .formatted(name, text));
+        text.contains("{")
+            ? "has '%s: %s'; add to an earlier port like this: '{client|+1}'".formatted(name, text)
+            : "has '%s: %s'; use '%1$s: optional' or a port number".formatted(name, text));
   }
 
   private Map<String, TextTemplate> environment(List<String> known) throws MalformedYamlException {

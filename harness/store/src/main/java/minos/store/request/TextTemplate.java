@@ -32,8 +32,9 @@ public record TextTemplate(String text, boolean isScript) {
    */
   private static final Pattern PLACE =
       Pattern.compile(
-          "\\{((?<!\\$\\{)(?:env\\.[A-Za-z_]\\w*|[a-z][a-z0-9_-]*(?:\\.[a-z][a-z0-9-]*)+(?:\\.\\.\\.)?)|[a-z][a-z0-9-]*(?:\\.link|\\.\\.\\.)?)(\\|base64|\\|[+-]\\d{1,5}|\\|[;"
-              + " /+])?\\}");
+          "\\{((?<!\\$\\{)(?:env\\.[A-Za-z_]\\w*|[a-z][a-z0-9_-]*(?:\\.[a-z][a-z0-9-]*)+(?:\\.\\.\\.)?)|[a-z][a-z0-9-]*(?:\\.link|\\.\\.\\.)?)(\\|base64|\\|[+-]\\d{1,5}|\\|["
+              + SEPARATORS
+              + "])?\\}");
 
   /**
    * The names of lists of servers. The user wrote their elements, and may want the shell to split

@@ -62,7 +62,8 @@ final class RequestProbe {
     Answer written = ask(write, leader, known);
     boolean unused = Polling.untilAnswered(PATIENCE, () -> hasValue(leader, known));
     Answer found = ask(read, leader, known);
-    Answer absent = ask(read, leader, key++);
+    long unknown = key++;
+    Answer absent = ask(read, leader, unknown);
     // What a follower answers to a write counts only if the key is still absent a while later.
     List<Answer> refusedReads = new ArrayList<>();
     List<Answer> refusedWrites = new ArrayList<>();
@@ -85,7 +86,8 @@ final class RequestProbe {
     } else if (!pointer.get().isEmpty()) {
       text.line("  value: " + quoted(pointer.get().replace("" + known, "{key}")));
     }
-    describeAbsent(text, absent, found, refusedReads);
+    String place = pointer.orElse("").replace("" + known, "" + unknown);
+    describeAbsent(text, absent, found, place, refusedReads);
     refusedReads.stream()
         .limit(1)
         .forEach(it ->
@@ -148,8 +150,8 @@ final class RequestProbe {
 
   /** A status alone describes it only if no other answer has that status. */
   private void describeAbsent(
-      DescriptionText text, Answer absent, Answer found, List<Answer> refusals) {
-    JsonNode value = json(absent).at(pointer(json(found)).orElse(""));
+      DescriptionText text, Answer absent, Answer found, String place, List<Answer> refusals) {
+    JsonNode value = json(absent).at(place);
     if (isSuccess(absent) && (value.isNull() || (value.isTextual() && value.asText().isBlank()))) {
       return; // An empty value means that anyway.
     }
@@ -158,7 +160,12 @@ final class RequestProbe {
     String pattern =
         rival.status() == absent.status() ? pattern(absent, rival) : "" + absent.status();
     if (isSuccess(absent) && rival.equals(found) && !pattern.contains("has")) {
-      pattern = "{status: %d, lacks: '\\d'}".formatted(absent.status());
+      // Its status is that of every read, so only the whole answer tells it apart.
+      pattern =
+          "{status: %d, has: %s}"
+              .formatted(
+                  absent.status(),
+                  quoted("^\\s*" + Pattern.quote(absent.text().strip()) + "\\s*$"));
     }
     text.line("  absent: " + pattern, "for an absent key, the store " + absent);
   }
@@ -188,7 +195,7 @@ final class RequestProbe {
         .max(
             Comparator.comparing(
                     (String words) -> words.matches("(?i).*(no.*(leader|found|exist)).*"))
-                .thenComparing(String::length))
+                .thenComparingInt(String::length))
         .map(words -> "{status: %d, has: '%s'}".formatted(answer.status(), words))
         .orElse(String.valueOf(answer.status()));
   }

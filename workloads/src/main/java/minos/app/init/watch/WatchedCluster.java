@@ -30,8 +30,12 @@ final class WatchedCluster implements AutoCloseable {
 
   /** Stands in for curl, whose process ends too soon to be seen, and records its arguments. */
   private static final String CURL =
-      "#!/bin/sh\nprintf '%s\\0' \"$@\" >>\"$MINOS_WATCHED.curl\"\n"
-          + "printf '\\1' >>\"$MINOS_WATCHED.curl\"\nPATH=$MINOS_PATH exec curl \"$@\"\n";
+      """
+      #!/bin/sh
+      printf '%s\\0' "$@" >>"$MINOS_WATCHED.curl"
+      printf '\\1' >>"$MINOS_WATCHED.curl"
+      PATH=$MINOS_PATH exec curl "$@"
+      """;
 
   /** Variables that shells and launchers set for themselves. */
   private static final String NOISE =

@@ -78,7 +78,8 @@ public final class WatchedDescription {
     for (WatchedServer server : servers) {
       List<Integer> rest = new ArrayList<>(server.ports());
       Map<String, Integer> named =
-          new LinkedHashMap<>(Map.of(CLIENT, rest.remove(asked.ports().indexOf(client))));
+          new LinkedHashMap<>(
+              Map.of(CLIENT, rest.remove(/* index */ asked.ports().indexOf(client))));
       rest.forEach(
           port -> named.put(named.size() == 1 ? "peer" : "port-" + (named.size() + 1), port));
       ports.add(named);
