@@ -30,6 +30,22 @@ scenarios:
     concurrency: 6
     keys: 2
     set: "reads-after-write=3"
+  - name: "known bug: a watch is told of progress before it has got the changes up to there, and misses a deletion at the revision of a compaction"
+    system: "etcd@3.4.23"
+    workload: revisions
+    nodes: 3
+    faults: none
+    time: 8s
+    rate: 400
+    expect: invalid
+    attempts: 3
+  - name: "without the bug: a watch is told of progress before it has got the changes up to there, and misses a deletion at the revision of a compaction"
+    system: "etcd@3.5.30"
+    workload: revisions
+    nodes: 3
+    faults: none
+    time: 8s
+    rate: 400
   - name: "known bug: members answer with old values after a commit on another one, without any fault"
     system: "galera@10.11"
     workload: read-write
@@ -237,6 +253,22 @@ scenarios:
     time: 100s
     rate: 30
     in: docker
+  - name: "known bug: at the level SERIALIZABLE, two transactions can each miss what the other has inserted"
+    system: "postgresql@12.3"
+    workload: txn-list-append
+    nodes: 1
+    faults: none
+    time: 20s
+    rate: 0
+    expect: invalid
+    attempts: 3
+  - name: "without the bug: at the level SERIALIZABLE, two transactions can each miss what the other has inserted"
+    system: "postgresql@13.23"
+    workload: txn-list-append
+    nodes: 1
+    faults: none
+    time: 20s
+    rate: 0
   - name: "known bug: clients read a new value from a replica, and later the old one from another server"
     system: "postgresql@15"
     workload: read-write

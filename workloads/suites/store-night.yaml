@@ -27,6 +27,7 @@ matrix:
     faults: [partition-one, kill-one]
     fault-interval: 30s
     rate: 2000
+    concurrency: 60
     seed: 8001..8100
   - faults:
       - partition

@@ -6,7 +6,7 @@ description: postgresql.yaml
 promise: a commit waits for a synchronous replica
 versions:
   "12.3": {conda: [postgresql=12.3, tzdata=2024b], maven: "org.postgresql:postgresql:42.7.13@jar", description: serializable.yaml}
-  "12.4": {conda: [postgresql=12.4, tzdata=2024b], maven: "org.postgresql:postgresql:42.7.13@jar", description: serializable.yaml}
+  "13.23": {conda: postgresql=13.23, maven: "org.postgresql:postgresql:42.7.13@jar", description: serializable.yaml}
   "15": {debian: postgresql-15, release: bookworm, maven: "org.postgresql:postgresql:42.7.13@jar"}
 bugs:
   - version: "12.3"
@@ -15,7 +15,7 @@ bugs:
     fixed: "12.4"
     report: https://jepsen.io/analyses/postgresql-12.3
     run: {workload: txn-list-append, nodes: 1, faults: none, time: 20s, rate: 0}
-    clean: {version: "12.4"}
+    clean: {version: "13.23"}
   - version: "15"
     violation: clients read a new value from a replica, and later the old one from another server
     shows: [stale read, reads that exclude each other, no order]

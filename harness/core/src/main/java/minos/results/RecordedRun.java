@@ -3,11 +3,15 @@ package minos.results;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import minos.fault.schedule.FaultScript;
 import minos.history.History;
+import minos.history.Op;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.HistoryReader;
 import minos.run.Test;
+import minos.run.WorkloadSettings;
 
 /**
  * A recorded run, with everything needed to repeat all or part of it.
@@ -37,6 +41,23 @@ public record RecordedRun(
     } catch (MalformedHistoryException e) {
       throw new FileAccessException(String.valueOf(e.getMessage()));
     }
+  }
+
+  /** Its test, without ballast if the run ended before that began. */
+  public Test testAsFarAsRun() {
+    Test test = info.test();
+    WorkloadSettings settings = test.clients().settings();
+    long last =
+        history.ops().stream().filter(op -> !op.isByNemesis()).mapToLong(Op::time).max().orElse(0);
+    boolean hadNone =
+        test.deployment().nodes() > 1
+            && test.faults().script().filter(FaultScript::repeats).isEmpty()
+            && last < test.time().toNanos() / 2;
+    Map<String, String> others = new TreeMap<>(settings.values());
+    others.put(WorkloadSettings.BALLAST, "off");
+    return hadNone && settings.ballastBytes().isPresent()
+        ? test.with(test.clients().with(new WorkloadSettings(others)))
+        : test;
   }
 
   private static List<FaultScript.Entry> faults(RunFolder folder, RunInfo info)

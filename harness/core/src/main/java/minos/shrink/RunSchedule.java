@@ -3,7 +3,6 @@ package minos.shrink;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,13 +22,11 @@ import minos.fault.FaultType;
 import minos.fault.schedule.FaultScript;
 import minos.history.History;
 import minos.history.Op;
-import minos.results.RecordedRun;
 import minos.run.ClientPlan;
 import minos.run.OpScript;
 import minos.run.PartSeeds;
 import minos.run.PartSeeds.Part;
 import minos.run.Test;
-import minos.run.WorkloadSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,27 +122,6 @@ public record RunSchedule(
         test.clients().concurrency(),
         test.seed(Part.NETWORK),
         Optional.empty());
-  }
-
-  /** The test of a recorded run, without ballast if the run ended before that began. */
-  public static Test patternOf(RecordedRun run) {
-    Test test = run.info().test();
-    WorkloadSettings settings = test.clients().settings();
-    long last =
-        run.history().ops().stream()
-            .filter(op -> !op.isByNemesis())
-            .mapToLong(Op::time)
-            .max()
-            .orElse(0);
-    boolean hadNone =
-        test.deployment().nodes() > 1
-            && test.faults().script().filter(FaultScript::repeats).isEmpty()
-            && last < test.time().toNanos() / 2;
-    Map<String, String> others = new TreeMap<>(settings.values());
-    others.put(WorkloadSettings.BALLAST, "off");
-    return hadNone && settings.ballastBytes().isPresent()
-        ? test.with(test.clients().with(new WorkloadSettings(others)))
-        : test;
   }
 
   private static OpScript scriptOf(Test test, History history, boolean asking) {

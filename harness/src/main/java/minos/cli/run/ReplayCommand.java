@@ -230,7 +230,7 @@ public final class ReplayCommand implements Callable<Integer> {
    * since another node may lead now; others repeat theirs, since new ones would depend on timing.
    */
   private Test asRecorded(RecordedRun run) throws BadArguments {
-    Test test = RunSchedule.patternOf(run);
+    Test test = run.testAsFarAsRun();
     SystemUnderTest system = catalogue.system(test.deployment());
     RunSchedule schedule =
         RunSchedule.of(run.info().testAsRun(), run.history(), run.faults(), true).byRole(system);

@@ -42,7 +42,7 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
   /** Returns the exit code. */
   int run(RecordedRun recorded, Workload workload, SystemUnderTest system)
       throws FileAccessException {
-    Test test = RunSchedule.patternOf(recorded);
+    Test test = recorded.testAsFarAsRun();
     Verdict verdict = check(recorded, RunChecker.of(workload, test.workloadOptions()));
     // Wrong ballast and replicas that differ are not in the history.
     boolean byClients =

@@ -12,6 +12,7 @@ import minos.cluster.World;
 import minos.run.RunOption;
 import minos.run.RunOptions;
 import minos.run.Test;
+import minos.store.description.StoreWorkloads;
 import minos.suite.SuiteCase;
 
 /** Parses the options of cases as {@code minos run} would. */
@@ -46,6 +47,15 @@ public final class CaseParser {
       systems.put(key, system);
     }
     return system;
+  }
+
+  /** Whether the case has a workload that exists, but that its store does not support. */
+  boolean lacksWorkload(SuiteCase one) throws BadArguments {
+    String workload = one.option(RunOptions.WORKLOAD.name());
+    return StoreWorkloads.isInstalled(workload)
+        && system(one.option(SuiteCase.SYSTEM), one.option(SuiteCase.PROGRAM))
+            .refuses(workload)
+            .isPresent();
   }
 
   /** Adds the name of the store to the case. */

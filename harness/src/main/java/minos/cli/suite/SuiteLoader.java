@@ -61,7 +61,7 @@ final class SuiteLoader {
     try {
       Suite suite = reader.read(source.file(), source.text());
       SuitePlan plan = SuitePlan.of(suite);
-      requireRunnable(plan, choice, options);
+      requireRunnable(plan, suite.mustRun().share() < 1, choice, options);
       rejectUnmatchedPatterns(
           source.file(),
           suite,
@@ -85,15 +85,20 @@ final class SuiteLoader {
   /**
    * Rejects mistakes in the file. A case that only the chosen store does not support is not a
    * mistake.
+   *
+   * @param expectsSkips whether the file is meant for stores that lack some of its workloads
    */
-  private static void requireRunnable(SuitePlan plan, StoreOverride choice, CaseParser options)
+  private static void requireRunnable(
+      SuitePlan plan, boolean expectsSkips, StoreOverride choice, CaseParser options)
       throws BadArguments {
     Optional<BadArguments> unserved = Optional.empty();
     boolean canRun = false;
     for (SuiteCase ofFile : plan.cases()) {
       Optional<SuiteCase> chosen = choice.applyTo(ofFile);
       Optional<BadArguments> obstacle = chosen.flatMap(one -> obstacle(one, options));
-      if (obstacle.isPresent() && (choice.isNone() || obstacle(ofFile, options).isPresent())) {
+      if (obstacle.isPresent()
+          && !(expectsSkips && options.lacksWorkload(ofFile))
+          && (choice.isNone() || obstacle(ofFile, options).isPresent())) {
         throw obstacle.get();
       }
       canRun |= chosen.isPresent() && obstacle.isEmpty();

@@ -60,10 +60,11 @@ public final class ScriptText {
   }
 
   private static String action(FaultScript.Entry entry) {
-    if (!(entry.fault() instanceof Fault.Resolved(Fault as, FaultValue value))) {
+    if (!(entry.fault() instanceof Fault.Resolved chosen)) {
       return entry.fault().label();
     }
-    String type = as.type().label();
+    String type = chosen.type().label();
+    FaultValue value = chosen.value();
     return switch (value) {
       case FaultValue.CutLinks(Grudge grudge) -> type + " " + links(grudge, entry.leader());
       case FaultValue.Changes(Map<String, NodeChange> changes) ->

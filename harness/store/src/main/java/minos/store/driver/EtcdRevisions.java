@@ -15,8 +15,6 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import minos.history.Op;
 import minos.json.JsonTrees;
-import minos.model.Call;
-import minos.model.EtcdCalls;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +55,7 @@ final class EtcdRevisions implements AutoCloseable {
   Object result(Op op, DriverSettings.Server server) throws IOException, InterruptedException {
     JsonNode argument = JsonTrees.tree(op.value());
     return switch (op.f()) {
-      case "txn" -> transaction(op, server, argument);
+      case "txn" -> transaction(server, argument);
       case "range" -> range(server, argument);
       case "compact" -> compact(server, revision(argument));
       case "watch" -> watch(server, argument);
@@ -73,12 +71,16 @@ final class EtcdRevisions implements AutoCloseable {
     return Math.max(compacted.get(), latest.get() - argument.path("back").asLong());
   }
 
-  private Object transaction(Op op, DriverSettings.Server server, JsonNode transaction)
+  private Object transaction(DriverSettings.Server server, JsonNode transaction)
       throws IOException {
     JsonNode answer = send(server, "/v3/kv/txn", requests.transaction(transaction));
     Map<String, Object> result = requests.results(answer);
     result.put("revision", revisionOf(answer));
-    if (!EtcdCalls.changes(new Call("txn", op.value(), true, result)).isEmpty()) {
+    if (answer
+        .path("responses")
+        .valueStream()
+        .anyMatch(step ->
+            step.has("response_put") || step.at("/response_delete_range/deleted").asLong() > 0)) {
       lastChange.accumulateAndGet(revisionOf(answer), Math::max);
     }
     return result;
