@@ -30,7 +30,7 @@ scenarios:
     concurrency: 6
     keys: 2
     set: "reads-after-write=3"
-  - name: "known bug: a watch is told of progress before it has got the changes up to there, and misses a deletion at the revision of a compaction"
+  - name: "known bug: watches miss changes, or are told of progress too early"
     system: "etcd@3.4.23"
     workload: revisions
     nodes: 3
@@ -39,7 +39,7 @@ scenarios:
     rate: 400
     expect: invalid
     attempts: 3
-  - name: "without the bug: a watch is told of progress before it has got the changes up to there, and misses a deletion at the revision of a compaction"
+  - name: "without the bug: watches miss changes, or are told of progress too early"
     system: "etcd@3.5.30"
     workload: revisions
     nodes: 3

@@ -8,9 +8,9 @@ versions:
   3.5.30: {debian: [etcd-server, etcd-client], release: sid}
 bugs:
   - version: 3.4.23
-    violation: a watch is told of progress before it has got the changes up to there, and misses a deletion at the revision of a compaction
+    violation: watches miss changes, or are told of progress too early
     shows: [that it had all changes up to revision, it has missed that change]
-    fixed: 3.4.38
+    fixed: 3.4.34
     report: https://github.com/etcd-io/etcd/issues/15220
     run: {workload: revisions, nodes: 3, faults: none, time: 8s, rate: 400}
     clean: {version: 3.5.30}

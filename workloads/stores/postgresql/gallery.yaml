@@ -3,7 +3,7 @@
 # answers with old values. Each operation is one transaction; Minos neither caches nor retries. The report shows the same cause with
 # larger transactions: primary and replicas do not agree on when a transaction becomes visible.
 description: postgresql.yaml
-promise: a commit waits for a synchronous replica
+promise: isolation, and commits that wait for a replica
 versions:
   "12.3": {conda: [postgresql=12.3, tzdata=2024b], maven: "org.postgresql:postgresql:42.7.13@jar", description: serializable.yaml}
   "13.23": {conda: postgresql=13.23, maven: "org.postgresql:postgresql:42.7.13@jar", description: serializable.yaml}

@@ -56,8 +56,19 @@ public record Scenario(List<String> about, Test test, int failed, int runs) {
     }
   }
 
-  /** Its options, with the types of its faults in place of its script. */
-  public RunDescription options() {
+  /**
+   * Its options, with the types of its faults in place of its script. Chosen ones take precedence,
+   * but not those without which it is another test: suites and JUnit name their defaults for them.
+   */
+  public RunDescription options(RunDescription chosen) {
+    boolean isShorter =
+        chosen.find(RunOptions.TIME).filter(time -> time.compareTo(test.time()) < 0).isPresent();
+    RunDescription free =
+        chosen.without(RunOptions.FAULT_SCRIPT, RunOptions.NODES, RunOptions.WORKLOAD);
+    return (isShorter ? free.without(RunOptions.TIME) : free).withDefaults(recordedOptions());
+  }
+
+  private RunDescription recordedOptions() {
     List<String> types =
         test.faults().script().stream()
             .flatMap(script -> script.entries().stream())

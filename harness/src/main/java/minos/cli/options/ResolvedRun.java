@@ -33,7 +33,6 @@ import minos.results.Scenario;
 import minos.run.DescribedStore;
 import minos.run.FaultPlan;
 import minos.run.RunDescription;
-import minos.run.RunOptions;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.run.WorkloadSettings;
@@ -57,8 +56,7 @@ public record ResolvedRun(
   /** Resolves the options that the user gave. */
   public static ResolvedRun of(RunDescription given, InstalledExtensions catalogue)
       throws BadArguments {
-    RunDescription all =
-        FaultOptions.scenario(given).map(it -> given.withDefaults(it.options())).orElse(given);
+    RunDescription all = FaultOptions.scenario(given).map(it -> it.options(given)).orElse(given);
     return of(given, catalogue.system(all.get(SYSTEM), words(all.get(PROGRAM))), catalogue);
   }
 
@@ -72,13 +70,7 @@ public record ResolvedRun(
     RunDescription options =
         SystemDefaults.withOptionsOf(
             named,
-            scenario
-                .map(it ->
-                    given
-                        .without(RunOptions.FAULT_SCRIPT)
-                        .withDefaults(it.options())
-                        .withDefault(FAIL_FAST, true))
-                .orElse(given));
+            scenario.map(it -> it.options(given).withDefault(FAIL_FAST, true)).orElse(given));
     requireInRange(options);
     SystemUnderTest system = InstalledExtensions.chosen(named, options.storeChoices());
     String wanted = options.find(WORKLOAD).or(system::workload).orElse(options.get(WORKLOAD));

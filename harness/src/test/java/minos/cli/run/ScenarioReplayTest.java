@@ -60,7 +60,14 @@ class ScenarioReplayTest {
             .run("replay", file.toString(), "--times", "2", "--results", folder.toString());
     TestCommandLine.Result run =
         TestCommandLine.withoutDocker()
-            .run("run", "--fault-script", file.toString(), "--results", folder.toString());
+            .run(
+                "run",
+                "--fault-script",
+                file.toString(),
+                "--nodes",
+                "5",
+                "--results",
+                folder.toString());
 
     assertTrue(
         replay.out().contains("failed 9 of 10 before, 0 of 2 now"), replay.out() + replay.err());
