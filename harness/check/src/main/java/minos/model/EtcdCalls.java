@@ -39,14 +39,23 @@ public final class EtcdCalls {
 
   /** The keys and values that a transaction may put, in either branch. */
   public static List<Map.Entry<String, Object>> puts(Call call) {
-    return Stream.of("then", "else")
-        .flatMap(branch -> list(map(call.argument()).get(branch)).stream())
-        .map(EtcdCalls::list)
-        .filter(step -> "put".equals(part(step, 0)))
+    return possibleSteps(call, "put")
         .map(step ->
             Map.<String, Object>entry(
                 text(part(step, 1)), Objects.requireNonNullElse(part(step, 2), "")))
         .toList();
+  }
+
+  /** The keys that a transaction may delete, in either branch. */
+  public static List<String> deletes(Call call) {
+    return possibleSteps(call, "delete").map(step -> text(part(step, 1))).toList();
+  }
+
+  private static Stream<List<?>> possibleSteps(Call call, String kind) {
+    return Stream.of("then", "else")
+        .flatMap(branch -> list(map(call.argument()).get(branch)).stream())
+        .<List<?>>map(EtcdCalls::list)
+        .filter(step -> kind.equals(part(step, 0)));
   }
 
   /** The values that a call has certainly left, by key; null for a key that it has deleted. */

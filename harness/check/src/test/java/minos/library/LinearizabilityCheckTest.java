@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import javax.tools.ToolProvider;
 import minos.check.Validity;
@@ -118,7 +119,10 @@ class LinearizabilityCheckTest {
   @Test
   void does_not_pass_what_it_could_not_check() {
     Model<Long> broken =
-        Model.of("broken", () -> 0L, (state, call) -> Optional.of((Long) call.result() + 1));
+        Model.of(
+            "broken",
+            () -> 0L,
+            (state, call) -> Optional.of((Long) Objects.requireNonNull(call.result()) + 1));
     LinearizabilityCheck check = LinearizabilityCheck.of(broken, Histories.of(List.of(WRITE)));
 
     assertEquals(Validity.UNKNOWN, check.verdict().validity(), check.toString());

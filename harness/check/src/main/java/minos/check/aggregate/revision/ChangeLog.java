@@ -7,6 +7,7 @@ import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import minos.check.aggregate.ObjectHistory;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ final class ChangeLog {
   private final ObjectHistory part;
   private final Violations violations;
   private final Map<Object, Integer> writers = new HashMap<>();
+  private final Map<String, Integer> firstDoubtfulDelete = new HashMap<>();
   private final Map<Object, Change> byValue = new HashMap<>();
   private final NavigableMap<Long, Map<String, Change>> byRevision = new TreeMap<>();
   private final Map<String, NavigableMap<Long, Change>> byKey = new HashMap<>();
@@ -41,6 +43,21 @@ final class ChangeLog {
     }
   }
 
+  /** Notes a deletion of unknown outcome; to be called in the order of the invocations. */
+  void mayDelete(int operation, String key) {
+    firstDoubtfulDelete.putIfAbsent(key, operation);
+  }
+
+  /** Whether a deletion of unknown outcome has begun before an operation ended. */
+  boolean mayBeDeleted(String key, int operation) {
+    Integer delete = firstDoubtfulDelete.get(key);
+    return delete != null && part.invoked(delete) < part.completed(operation);
+  }
+
+  Set<String> keys() {
+    return byKey.keySet();
+  }
+
   /** Adds all changes of an acknowledged transaction. */
   void addAll(int transaction, long revision, Map<String, @Nullable Object> changes) {
     changes.forEach((key, value) -> add(new Change(transaction, revision, key, value)));
@@ -58,6 +75,16 @@ final class ChangeLog {
   void add(Change change) {
     Object value = change.value();
     if (value != null && !hasWriter(change, value)) {
+      return;
+    }
+    if (value == null
+        && !isWrite(part.f(change.source()))
+        && !owners.containsKey(change.revision())
+        && !mayBeDeleted(change.key(), change.source())) {
+      violations.add(
+          Violations.Rule.ONE_HISTORY,
+          change.describe(part) + ", which nobody made.",
+          change.source());
       return;
     }
     Map<String, Change> same =

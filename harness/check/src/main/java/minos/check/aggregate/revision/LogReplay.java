@@ -69,23 +69,50 @@ final class LogReplay {
         entries = null;
       }
       log.owner(revision).ifPresent(owner -> check(owner, revision - 1));
-      log.at(revision).forEach(this::apply);
+      apply(revision);
       reads.getOrDefault(revision, List.of()).forEach(read -> check(read, revision));
       previous = revision;
     }
     return unchecked;
   }
 
-  private void apply(Change change) {
-    Object value = change.value();
-    if (entries != null) {
-      entries.compute(
+  /**
+   * A transaction of unknown outcome must have had its whole effect, and a deletion needs a key.
+   */
+  private void apply(long revision) {
+    Map<String, EtcdStore.Entry> before = entries;
+    if (before == null) {
+      return;
+    }
+    Map<String, EtcdStore.Entry> after = new TreeMap<>(before);
+    for (Change change : log.at(revision)) {
+      Object value = change.value();
+      after.compute(
           change.key(),
           (key, old) ->
               value == null
                   ? null
-                  : new EtcdStore.Entry(
-                      value, change.revision(), old == null ? 1 : old.version() + 1, 0));
+                  : new EtcdStore.Entry(value, revision, old == null ? 1 : old.version() + 1, 0));
+    }
+    entries = after;
+    EtcdStore.State state = new EtcdStore.State(revision - 1, before, Set.of());
+    for (Change change : log.owner(revision).isPresent() ? List.<Change>of() : log.at(revision)) {
+      boolean fits =
+          log.writer(change)
+              .filter(writer -> part.f(writer).equals("txn"))
+              .map(writer ->
+                  MODEL
+                      .step(state, Call.of(part.operation(writer)))
+                      .filter(it -> it.entries().equals(after))
+                      .isPresent())
+              .orElse(change.value() != null || before.containsKey(change.key()));
+      if (!fits) {
+        violations.add(
+            Violations.Rule.RESULTS,
+            "%s, but no transaction makes that revision of %s."
+                .formatted(change.describe(part), MODEL.describe(state)),
+            change.source());
+      }
     }
   }
 

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import minos.check.aggregate.CheckFindings;
@@ -57,6 +58,9 @@ public final class WatchCheck {
     watches.forEach(watch -> watch.changes().forEach(check.log::add));
     results.forEach(check::learnFound);
     watches.forEach(watch -> watch.check(part, check.log, check.violations));
+    watches.stream()
+        .filter(watch -> part.f(watch.operation()).equals(ALL))
+        .forEach(check::checkEnd);
     check.checkRealTime();
     check.checkResults(results, watches);
     check.checkLost();
@@ -72,6 +76,9 @@ public final class WatchCheck {
       log.mayWrite(operation, part.element(operation));
     } else if (part.f(operation).equals("txn")) {
       EtcdCalls.puts(call(operation)).forEach(put -> log.mayWrite(operation, put.getValue()));
+      if (part.isUnknown(operation)) {
+        EtcdCalls.deletes(call(operation)).forEach(key -> log.mayDelete(operation, key));
+      }
     }
   }
 
@@ -146,15 +153,17 @@ public final class WatchCheck {
     for (int operation : results) {
       Call call = call(operation);
       EtcdCalls.found(call).forEach(found -> checkLatest(operation, found));
+      EtcdStore.allEntries(call).ifPresent(all -> checkAbsent(operation, all.keySet()));
       if (EtcdCalls.changes(call).isEmpty()) {
         replay.read(operation, EtcdCalls.readAt(call).orElseThrow());
       }
     }
     int unchecked = replay.run();
+    // The first read of all keys has nothing to be compared with.
     if (unchecked == results.size()) {
       findings.unsure(
-          "Not checked against the model: no read of all keys was followed by another operation.");
-    } else if (unchecked > 0) {
+          "Not checked against the model: begin with a range of {}, which reads all keys.");
+    } else if (unchecked > 1) {
       findings.note(
           "%,d of %,d results were checked only for stale values: no watch had passed their revisions."
               .formatted(unchecked, results.size()));
@@ -178,7 +187,43 @@ public final class WatchCheck {
                 last.source()));
   }
 
-  /** Transactions tell their revisions, so the other rules find what they have lost. */
+  private void checkAbsent(int read, Set<String> present) {
+    long revision = Objects.requireNonNull(revisions.get(read));
+    log.keys().stream()
+        .sorted()
+        .filter(key -> !present.contains(key) && !log.mayBeDeleted(key, read))
+        .flatMap(key -> log.last(key, revision).stream())
+        .filter(last -> last.value() != null)
+        .findFirst()
+        .ifPresent(last ->
+            violations.add(
+                Violations.Rule.RESULTS,
+                "%s did not find %s at revision %d, but %s."
+                    .formatted(part.describe(read), last.key(), revision, last.describe(part)),
+                read,
+                last.source()));
+  }
+
+  /** A final watch must reach each transaction that was acknowledged before it began. */
+  private void checkEnd(WatchResult all) {
+    long reached = all.reached(all.changes().size());
+    log.revisions().tailSet(reached, false).stream()
+        .flatMap(revision -> log.owner(revision).stream())
+        .filter(owner -> part.completed(owner) < part.invoked(all.operation()))
+        .findFirst()
+        .ifPresent(owner ->
+            violations.add(
+                Violations.Rule.NONE_MISSED,
+                "%s ended at revision %d, but %s had made revision %d before."
+                    .formatted(
+                        part.describe(all.operation()),
+                        reached,
+                        part.describe(owner),
+                        revisions.get(owner)),
+                all.operation(),
+                owner));
+  }
+
   private void checkLost() {
     List<Integer> last = part.okByEnd(ALL);
     if (last.isEmpty() || (part.okByEnd(WRITE).isEmpty() && part.okByEnd("txn").isEmpty())) {
