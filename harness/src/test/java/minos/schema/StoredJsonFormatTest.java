@@ -27,11 +27,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 @DisplayName("A JSON file that Minos stored")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class StoredJsonFormatTest {
-  /**
-   * Files of the docker command, of etcd's robustness tests and of Node.js, which Minos only reads.
-   */
+  /** Files of the docker command and of etcd's robustness tests, which Minos only reads. */
   private static final Set<String> OF_OTHERS =
-      Set.of("config.json", "meta.json", "operations.json", "package.json");
+      Set.of("config.json", "meta.json", "operations.json");
 
   /** Files of lines share the version of the {@code run.json} or {@code suite.json} beside them. */
   private static final Set<String> LINES =
