@@ -1,4 +1,5 @@
-# One PostgreSQL, whose transactions are serializable.
+# One PostgreSQL, whose transactions are serializable. Not for containers: the build of conda-forge finds its time zones only in the
+# folder into which it was fetched.
 name: PostgreSQL
 as-root: never
 prepare: initdb --no-sync --auth=trust --username=postgres --locale=C --encoding=UTF8 {data}/db

@@ -60,7 +60,7 @@ class NoContainersTest {
       assertEquals(254, exit, run.said());
       assertEquals(
           "minos: --workload queue: etcd supports only cas-register, key-value, lin-kv,"
-              + " read-write, read-write-delete, register, set, watch",
+              + " read-write, read-write-delete, register, revisions, set, watch",
           run.complaints());
     }
   }

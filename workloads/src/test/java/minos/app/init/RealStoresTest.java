@@ -40,7 +40,11 @@ class RealStoresTest {
   void is_short_and_good_for_processes_and_containers(Path file) throws IOException {
     var worlds = new ExecSystem().bringing(List.of(file.toString())).worlds();
 
-    assertTrue(worlds.contains(World.DOCKER), worlds::toString);
+    // The PostgreSQL of conda-forge finds its time zones only in the folder into which it was
+    // fetched.
+    assertTrue(
+        worlds.contains(World.DOCKER) || file.endsWith("postgresql/serializable.yaml"),
+        worlds::toString);
     assertTrue(
         worlds.contains(World.PROCESS)
             || Files.readString(file.resolveSibling("gallery.yaml"))
