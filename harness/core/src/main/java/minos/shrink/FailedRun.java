@@ -7,6 +7,7 @@ import minos.check.Counterexamples;
 import minos.check.Verdict;
 import minos.cluster.Mishap;
 import minos.history.History;
+import minos.history.Op;
 import minos.history.Operation;
 
 /**
@@ -35,6 +36,28 @@ public record FailedRun<R>(
         .map(Counterexample::core)
         .min(Comparator.comparingInt(List::size))
         .orElse(List.of());
+  }
+
+  /** A copy whose schedule has the operations that the workload has generated. */
+  FailedRun<R> withItsOperations() {
+    List<Op> ops =
+        history.operations().stream()
+            .map(Operation::invocation)
+            .map(op -> RunSchedule.at(op, op.time(), op.process() % schedule.clients()))
+            .toList();
+    RunSchedule fixed =
+        new RunSchedule(
+            ops,
+            List.of(),
+            schedule.faults(),
+            schedule.nodes(),
+            schedule.firstNode(),
+            schedule.clients(),
+            schedule.seed(),
+            schedule.mishaps());
+    return schedule.load().isEmpty()
+        ? this
+        : new FailedRun<>(fixed, history, contradiction, mishaps, recording);
   }
 
   /** When the last operation began. */

@@ -89,7 +89,8 @@ public final class RealTrials<R> implements Trials {
           ? NearestFaults.of(recorded, load(MEAN_TIMES, LOAD_MAX))
           : List.of();
     }
-    List<Reduction> causes = new ArrayList<>(ReductionsToContradiction.of(smallest));
+    List<Reduction> causes =
+        new ArrayList<>(ReductionsToContradiction.of(smallest.withItsOperations()));
     if (smallest.equals(recorded)) {
       causes.add(new Reduction("the whole run", whole));
       return causes;
