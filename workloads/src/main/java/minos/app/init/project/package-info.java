@@ -1,6 +1,6 @@
 /**
  * Reads the files of a user's project and drafts a store description from them. First: {@link
- * minos.app.init.project.StoreProject}.
+ * minos.app.init.project.DescriptionDraft}.
  */
 @NullMarked
 package minos.app.init.project;
