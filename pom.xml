@@ -43,12 +43,14 @@
 
     <!--
       Tests that need a Docker engine, or thousands of sockets, run in verify only; -Dgroups=docker -DexcludedGroups= runs them alone.
-      Those that take ten seconds or more are tagged "long" and run with -Plong only, as CI does.
+      Those that take ten seconds or more are tagged "long" and run with -Plong only.
     -->
     <excludedGroups>docker,load,long</excludedGroups>
 
     <!-- For each test; raise it for longer searches, such as -Dhistories=1000000 -Dtest.timeout=5h. -->
     <test.timeout>10m</test.timeout>
+    <!-- Without the second compiler and parallel garbage collection, the tests need 40 % less processor time. -->
+    <test.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.options>
     <documentation.phase>install</documentation.phase>
 
     <archunit.version>1.5.0</archunit.version>
@@ -321,6 +323,9 @@
           <compilerArgs>
             <!-- Texts are put together without a bootstrap of each place: Minos starts sooner. -->
             <arg>-XDstringConcat=inline</arg>
+            <!-- Halves the processor time of a javac that lives for seconds. -->
+            <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:+UseSerialGC</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -349,8 +354,7 @@
         <configuration>
           <!-- Many tests wait for servers and clocks, so that two classes at a time are over much sooner, on two cores as well. -->
           <forkCount>2</forkCount>
-          <!-- Without the second compiler and parallel garbage collection, these tests need 40 % less processor time. -->
-          <argLine>${test.exports} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+          <argLine>${test.exports} ${test.options}</argLine>
           <environmentVariables>
             <!-- Its image would have to be pulled. Testcontainers then cleans up when the JVM ends. -->
             <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
@@ -373,13 +377,11 @@
 
   <profiles>
     <profile>
-      <!-- The tests that take longest, after all others. -->
+      <!-- The tests that mvn verify leaves out, and those that it skips without an engine. -->
       <id>long</id>
       <properties>
-        <!-- Tests on random histories run once only, with all histories. -->
-        <excludedGroups>docker,load,long,random</excludedGroups>
-        <!-- .ci/nightly skips none. -->
-        <test.skipped>nightly</test.skipped>
+        <long.groups>long | docker</long.groups>
+        <long.skipped>nightly</long.skipped>
       </properties>
       <build>
         <plugins>
@@ -388,35 +390,15 @@
             <artifactId>maven-surefire-plugin</artifactId>
             <executions>
               <execution>
-                <id>long</id>
-                <phase>integration-test</phase>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <excludedGroups>alone,${test.skipped}</excludedGroups>
-                  <groups>long | random</groups>
-                  <!-- They compute for minutes: here the second compiler pays. -->
-                  <argLine>${test.exports}</argLine>
-                  <reportNameSuffix>long</reportNameSuffix>
-                  <systemPropertyVariables>
-                    <!-- Ten times as many random histories. -->
-                    <minos.long>true</minos.long>
-                  </systemPropertyVariables>
-                </configuration>
+                <id>default-test</id>
+                <phase>none</phase>
               </execution>
               <execution>
-                <!-- Beside other tests, their nodes get too little processor time to elect a leader. -->
-                <id>alone</id>
-                <phase>integration-test</phase>
-                <goals>
-                  <goal>test</goal>
-                </goals>
+                <id>docker</id>
                 <configuration>
-                  <excludedGroups>${test.skipped}</excludedGroups>
-                  <groups>alone</groups>
-                  <forkCount>1</forkCount>
-                  <reportNameSuffix>alone</reportNameSuffix>
+                  <excludedGroups>alone,${long.skipped}</excludedGroups>
+                  <groups>${long.groups}</groups>
+                  <reportNameSuffix>long</reportNameSuffix>
                 </configuration>
               </execution>
             </executions>
@@ -425,30 +407,18 @@
       </build>
     </profile>
     <profile>
-      <!-- A javac that lives for seconds starts best without its second compiler. -->
-      <id>short-lived-javac</id>
-      <activation>
-        <property>
-          <name>!lint</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
-              </compilerArgs>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
+      <!-- With long: no test is left out, random tests try ten times as many cases, and the jars of Javadoc are built. -->
+      <id>nightly</id>
+      <properties>
+        <long.groups>long | docker | random</long.groups>
+        <long.skipped>none-such</long.skipped>
+        <!-- They compute for minutes: here the second compiler pays. -->
+        <test.options>-Dminos.long=true</test.options>
+        <documentation.phase>verify</documentation.phase>
+      </properties>
     </profile>
     <profile>
-      <!-- What belongs to a jar in a repository, and takes minutes: only for install and deploy, and with -Dlint. -->
+      <!-- What belongs to a jar in a repository, and takes minutes: only for install and deploy, and at night. -->
       <id>documentation</id>
       <activation>
         <property>
@@ -518,17 +488,13 @@
       </build>
     </profile>
     <profile>
-      <!-- Error Prone, NullAway and javac's own warnings, in CI and with -Dlint: they more than double the time to compile. -->
+      <!-- Error Prone, NullAway and javac's own warnings about code and comments, in CI and with -Dlint: they more than double the time to compile. -->
       <id>lint</id>
       <activation>
         <property>
           <name>lint</name>
         </property>
       </activation>
-      <properties>
-        <!-- Javadoc checks the links in comments. -->
-        <documentation.phase>verify</documentation.phase>
-      </properties>
       <build>
         <plugins>
           <plugin>
@@ -537,6 +503,7 @@
             <configuration>
               <compilerArgs combine.children="append">
                 <arg>-Xlint:all,-processing,-serial,-exports,-requires-automatic,-module</arg>
+                <arg>-Xdoclint:all/protected,-missing</arg>
                 <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>

@@ -176,6 +176,33 @@
 
   <profiles>
     <profile>
+      <id>long</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Beside other tests, their nodes get too little processor time to elect a leader. -->
+                <id>alone</id>
+                <phase>integration-test</phase>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <excludedGroups>${long.skipped}</excludedGroups>
+                  <groups>alone</groups>
+                  <forkCount>1</forkCount>
+                  <reportNameSuffix>alone</reportNameSuffix>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- What people install: see docs/install.md. A quick build leaves it out. -->
       <id>archive</id>
       <activation>
