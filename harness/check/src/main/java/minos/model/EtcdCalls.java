@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,23 @@ public final class EtcdCalls {
   public static Optional<Long> revision(Call call) {
     Object told = call.result() instanceof Map<?, ?> result ? result.get("revision") : null;
     return Optional.ofNullable(told).map(EtcdCalls::number);
+  }
+
+  /** Whether the model knows each field of a result, and that of a read says what it has found. */
+  public static boolean tellsAll(Call call) {
+    return switch (call.f()) {
+      case "range" -> tellsAll(result(call));
+      case "txn" ->
+          Set.of("revision", "succeeded", "results").containsAll(result(call).keySet())
+              && list(result(call).get("results")).stream()
+                  .allMatch(told -> !(told instanceof Map<?, ?> range) || tellsAll(range));
+      default -> true;
+    };
+  }
+
+  private static boolean tellsAll(Map<?, ?> range) {
+    return Set.of("revision", "at", "count", "found").containsAll(range.keySet())
+        && (range.get("count") != null || range.get("found") != null);
   }
 
   /**

@@ -89,6 +89,22 @@ class InferredVerdictTest {
         "| 0 | counter | 0 inc nil; 0 add 3; 1 read nil > ok 4",
         "| 2 | ignores what read returns, such as nil | 0 add 1; 1 read nil > ok [1]; 1 read nil",
         "| 0 | grow-only-set | 1 read nil > ok []; 1 read nil; 0 add 1; 1 read nil > ok [1]",
+        "| 2 | pairs of reads with balances | 0 transfer {:from 0 :to 1 :amount 1}; 1 read nil > ok"
+            + " {0 4 1 9}",
+        "| 2 | pairs of reads with balances | 0 transfer {:from 0 :to 1 :amount 1}; 1 read nil; 1"
+            + " read nil > ok {}",
+        "| 0 | bank | 1 read nil > ok {0 5 1 8}; 0 transfer {:from 0 :to 1 :amount 1}; 1 read nil >"
+            + " ok {0 4 1 9}",
+        "| 2 | reads that find the record | 1 read nil > ok []; 0 upsert nil > ok 7",
+        "| 0 | upsert | 0 upsert nil > ok 7; 1 read nil > ok [7]",
+        "| 2 | add-returns-count | 0 inc nil > ok 0; 0 inc nil > ok 0; 1 read nil > ok 2",
+        "| 2 | UNKNOWN | 0 put 0; 0 put 1 > ok 0; 0 put 2 > ok 0; 1 get nil > ok 2",
+        "| 0 | key-value | 0 put 1 > ok 0; 0 put 2 > ok 0; 1 get nil > ok 2",
+        "| 2 | ignores what generate returns | 0 generate nil > ok 1; 0 generate nil",
+        "| 2 | ignores what range returns | 0 range {} > ok {:revision 1 :kvs [[:a 7 1 1]]}",
+        "| 0 | etcd | 0 range {} > ok {:revision 1 :found []}",
+        "| 2 | --checks at-least-once | 0 enqueue 1; 1 dequeue nil > info; 2 drain nil > ok []",
+        "| 1 | Never dequeued | 0 enqueue 1; 2 drain nil > ok []",
         "| 2 | total-queue:strict | 0 enqueue 1; 1 dequeue nil > ok 1; 1 drain nil > ok [1]"
       })
   void is_not_valid_without_evidence(

@@ -237,7 +237,7 @@ public final class CheckOptions {
             ? AggregateCheckInference.of(columns, test)
             : Optional.empty();
     if (aggregate.isPresent()) {
-      return ChosenChecker.ofAggregate(aggregate.get());
+      return ChosenChecker.ofAggregate(aggregate.get(), test);
     }
     Optional<Isolation> level =
         model == null && !consistency.isSet()

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import minos.check.Checker;
 import minos.check.aggregate.AggregateChecks;
+import minos.cli.check.infer.JepsenTest;
 import minos.report.terminal.VerdictLine;
 import minos.run.Workload;
 
@@ -22,9 +23,12 @@ public record ChosenChecker(Checker checker, AssumedModel model, String property
         VerdictLine.property(checker.name()));
   }
 
-  /** The aggregate check that fits the operations, and its strict form if it has one. */
-  static List<ChosenChecker> ofAggregate(String check) {
-    return Stream.of(check, check + ":strict")
+  /** The aggregate check that fits the operations, its strict form if it has one, and its rival. */
+  static List<ChosenChecker> ofAggregate(String check, JepsenTest test) {
+    // Jepsen counts an element as lost even if a dequeue of unknown outcome may have taken it.
+    boolean hasRival = check.equals("total-queue") && test.results().isEmpty();
+    return Stream.of(check, check + ":strict", "at-least-once")
+        .limit(hasRival ? 3 : 2)
         .flatMap(name ->
             AggregateChecks.named(name).stream()
                 .map(checker ->

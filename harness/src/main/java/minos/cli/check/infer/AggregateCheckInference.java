@@ -44,19 +44,29 @@ public final class AggregateCheckInference {
     return Optional.ofNullable(new AggregateCheckInference(columns, test).check());
   }
 
-  /**
-   * Says what the history lacks to be one of this check's workload, if its operations could as well
-   * be those of a register whose reads return rows.
-   */
+  /** Says what the history lacks for this check to find anything, such as a second total. */
   public static Optional<String> missingEvidence(Columns columns, String check) {
-    AggregateCheckInference history = new AggregateCheckInference(columns, JepsenTest.NONE);
-    if (check.startsWith("causal-reverse")
-        && history.all("read", found -> found instanceof List<?> all && all.size() < 2)) {
-      return Optional.of("is about reads of several elements, and the history has none");
-    }
-    return check.equals("dirty-read") && history.has("read", "write") && !history.hasFailedWrite()
-        ? Optional.of("is about failed writes, and the history has none")
-        : Optional.empty();
+    return Optional.ofNullable(new AggregateCheckInference(columns, JepsenTest.NONE).lack(check))
+        .map("is about %s, and the history has none"::formatted);
+  }
+
+  private @Nullable String lack(String check) {
+    long filledReads =
+        results("read").stream()
+            .filter(found -> !List.of().equals(found) && !Map.of().equals(found))
+            .count();
+    return switch (check) {
+      // Its operations could as well be those of a register whose reads return rows.
+      case "causal-reverse", "causal-reverse:strict" ->
+          all("read", found -> found instanceof List<?> all && all.size() < 2)
+              ? "reads of several elements"
+              : null;
+      case "dirty-read" -> has("read", "write") && !hasFailedWrite() ? "failed writes" : null;
+      case "bank", "bank:negative-balances" ->
+          filledReads < 2 ? "pairs of reads with balances" : null;
+      case "upsert" -> filledReads == 0 ? "reads that find the record" : null;
+      default -> null;
+    };
   }
 
   private boolean hasFailedWrite() {

@@ -14,6 +14,8 @@ import minos.history.Values;
 import minos.model.AddAndGetCounter;
 import minos.model.Call;
 import minos.model.Elements;
+import minos.model.EtcdCalls;
+import minos.model.EtcdStore;
 import minos.model.FencedLock;
 import minos.model.KeyValue;
 import minos.model.Models;
@@ -39,6 +41,7 @@ public record IgnoredResults(Columns columns) {
       case MultiRegister usesAll -> Optional.empty();
       case VersionedRegister usesAll -> Optional.empty();
       case VersionedKeyValue usesAll -> Optional.empty();
+      case EtcdStore store -> ofOk(call -> !EtcdCalls.tellsAll(call));
       case AddAndGetCounter counter -> ofNilReads();
       case OldValueStore store ->
           ofUpdates(call -> new KeyValue().deed(call.f()).orElse(null) == store.returning());
@@ -54,7 +57,16 @@ public record IgnoredResults(Columns columns) {
    */
   public Optional<String> ofCheck(String name) {
     return ofUpdates(call -> name.equals("monotonic"))
-        .or(() -> name.matches("dirty-read|sequential") ? ofUnwritten() : Optional.empty());
+        .or(() -> name.matches("dirty-read|sequential") ? ofUnwritten() : Optional.empty())
+        .or(() ->
+            name.equals("unique-ids") ? ofOk(call -> call.result() == null) : Optional.empty());
+  }
+
+  private Optional<String> ofOk(Predicate<Call> isIgnored) {
+    return first(
+        IntStream.range(0, columns.size())
+            .boxed()
+            .filter(one -> columns.isOk(one) && isIgnored.test(Call.of(columns.operation(one)))));
   }
 
   private Optional<String> ofUpdates(Predicate<Call> isUsed) {

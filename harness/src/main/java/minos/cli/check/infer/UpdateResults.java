@@ -43,24 +43,22 @@ record UpdateResults(List<Integer> telling, boolean areOldValues, boolean hasFir
                     && columns.result(one) != columns.argument(one))
             .toArray();
     Values values = columns.values();
+    BitSet written = new BitSet();
+    for (int one = 0; one < columns.size() && differing.length > 0; one++) {
+      written.set(columns.argument(one));
+      written.set(Math.max(Values.NIL, values.second(columns.argument(one))));
+    }
     int empty = values.find("");
     IntPredicate isNothing =
         one -> columns.result(one) == Values.NIL || columns.result(one) == empty;
     List<Integer> telling =
         Arrays.stream(differing)
             .filter(isNothing.negate())
-            .filter(one ->
-                !ACKNOWLEDGEMENTS.contains(
-                    String.valueOf(values.get(columns.result(one))).toLowerCase(Locale.ROOT)))
+            .filter(one -> !isAcknowledgement(columns, one, written))
             .boxed()
             .toList();
     if (telling.isEmpty()) {
       return new UpdateResults(telling, false, false);
-    }
-    BitSet written = new BitSet();
-    for (int one = 0; one < columns.size(); one++) {
-      written.set(columns.argument(one));
-      written.set(Math.max(Values.NIL, values.second(columns.argument(one))));
     }
     long all =
         IntStream.range(0, columns.size())
@@ -74,6 +72,16 @@ record UpdateResults(List<Integer> telling, boolean areOldValues, boolean hasFir
                         ? isOldText(columns, one)
                         : written.get(columns.result(one)));
     return new UpdateResults(telling, areOld, Arrays.stream(differing).anyMatch(isNothing));
+  }
+
+  /** A 0 may as well be the count before an addition, and any written value the one replaced. */
+  private static boolean isAcknowledgement(Columns columns, int update, BitSet written) {
+    String f = columns.fAt(columns.f(update));
+    String result =
+        String.valueOf(columns.values().get(columns.result(update))).toLowerCase(Locale.ROOT);
+    return ACKNOWLEDGEMENTS.contains(result)
+        && !(result.equals("0") && f.matches("add|inc|increment|decrement"))
+        && !(written.get(columns.result(update)) && f.matches("put|write"));
   }
 
   /** Some stores return the text after the append instead. */
