@@ -172,10 +172,7 @@ class RepeatCommandBuilderTest {
             suite.append("    %s: '%s'\n".formatted(name, value.replace("'", "''"))));
 
     List<SuiteCase> cases =
-        new SuiteParser(
-                new SuiteParser.Options(CaseParser.optionNames(), Map.of()),
-                (word, known) -> "unknown " + word,
-                file -> "")
+        new SuiteParser(new SuiteParser.Options(CaseParser.optionNames(), Map.of()), file -> "")
             .read("s.yaml", suite.toString())
             .scenarios();
 

@@ -19,7 +19,6 @@ import minos.suite.Suite;
 import minos.suite.SuiteCase;
 import minos.suite.SuitePlan;
 import minos.suite.file.SuiteParser;
-import minos.text.ClosestMatch;
 import minos.yaml.MalformedYamlException;
 
 /**
@@ -55,9 +54,8 @@ final class SuiteLoader {
     SuiteSource source = SuiteSource.find(named);
     SuiteParser reader =
         new SuiteParser(
-            new SuiteParser.Options(CaseParser.optionNames(), usual()),
-            (word, known) -> ClosestMatch.unknownMessage("key", word, known),
-            source.neighbours());
+            new SuiteParser.Options(CaseParser.optionNames(), usual()), source.neighbours());
+
     try {
       Suite suite = reader.read(source.file(), source.text());
       SuitePlan plan = SuitePlan.of(suite);

@@ -37,9 +37,7 @@ record SuiteSource(String file, String text, SuiteParser.FileReader neighbours) 
         return new SuiteSource(
             named + ENDING,
             packed.get(),
-            other ->
-                packed(other)
-                    .orElseThrow(() -> new SuiteParser.FileReader.Missing("no such file")));
+            other -> packed(other).orElseThrow(() -> new FileAccessException("no such file")));
       }
     }
     throw new BadArguments(
@@ -50,7 +48,7 @@ record SuiteSource(String file, String text, SuiteParser.FileReader neighbours) 
   }
 
   private static SuiteSource onDisk(Path file) throws FileAccessException {
-    return new SuiteSource(file.toString(), text(file), SuiteSource::neighbour);
+    return new SuiteSource(file.toString(), text(file), other -> text(Path.of(other)));
   }
 
   private static String text(Path file) throws FileAccessException {
@@ -58,14 +56,6 @@ record SuiteSource(String file, String text, SuiteParser.FileReader neighbours) 
       return Files.readString(file);
     } catch (IOException e) {
       throw FileAccessException.reading(file, e);
-    }
-  }
-
-  private static String neighbour(String file) throws SuiteParser.FileReader.Missing {
-    try {
-      return text(Path.of(file));
-    } catch (FileAccessException e) {
-      throw new SuiteParser.FileReader.Missing(String.valueOf(e.getMessage()));
     }
   }
 

@@ -4,14 +4,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import minos.suite.CaseMatrix;
 import minos.suite.SuiteCase;
-import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 
 /**
@@ -60,8 +61,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> usual) {
   private static final Pattern RANGE = Pattern.compile("(\\d{1,18})\\.\\.(\\d{1,18})");
   private static final long SEEDS_MAX = 100_000;
 
-  static SuiteOptionsParser of(YamlFields root, SuiteParser.Options options)
-      throws MalformedYamlException {
+  static SuiteOptionsParser of(YamlFields root, SuiteParser.Options options) {
     List<String> names =
         Stream.concat(FIRST.stream(), options.names().stream()).distinct().toList();
     Map<String, List<String>> values = new LinkedHashMap<>();
@@ -75,8 +75,8 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> usual) {
   }
 
   /** Parses a scenario into one case for each of its seeds. */
-  List<SuiteCase> scenario(YamlFields part, String suite) throws MalformedYamlException {
-    part.requireKnownKeys(with(List.of("name", EXPECT, ATTEMPTS, IF_AVAILABLE)));
+  List<SuiteCase> scenario(YamlFields part, String suite) {
+    part.requireKnownKeys(with("name", EXPECT, ATTEMPTS, IF_AVAILABLE));
     String name = part.required("name", "'stale reads of a deposed leader'");
     Map<String, List<String>> values = all(given(part));
     for (Map.Entry<String, List<String>> option : values.entrySet()) {
@@ -94,14 +94,14 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> usual) {
                   options,
                   expectation(part),
                   part.flag(IF_AVAILABLE),
-                  where(part))
+                  part.place())
               .withAttempts(attempts(part)));
     }
     return cases;
   }
 
-  CaseMatrix block(YamlFields part) throws MalformedYamlException {
-    part.requireKnownKeys(with(List.of(EXPECT, IF_AVAILABLE, EXCLUDE, INCLUDE)));
+  CaseMatrix block(YamlFields part) {
+    part.requireKnownKeys(with(EXPECT, IF_AVAILABLE, EXCLUDE, INCLUDE));
     Map<String, List<String>> values = all(given(part));
     CaseMatrix plain = blockOf(part, values);
     List<Map<String, List<String>>> excludes = new ArrayList<>();
@@ -125,7 +125,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> usual) {
    * nothing.
    */
   private Map<String, List<String>> parseExclusion(
-      YamlFields exclude, Map<String, List<String>> values) throws MalformedYamlException {
+      YamlFields exclude, Map<String, List<String>> values) {
     Map<String, List<String>> given = given(exclude);
     for (Map.Entry<String, List<String>> option : given.entrySet()) {
       List<String> here = values.getOrDefault(option.getKey(), List.of());
@@ -141,10 +141,9 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> usual) {
     return given;
   }
 
-  private CaseMatrix blockOf(YamlFields part, Map<String, List<String>> values)
-      throws MalformedYamlException {
+  private CaseMatrix blockOf(YamlFields part, Map<String, List<String>> values) {
     return new CaseMatrix(
-        values, List.of(), List.of(), expectation(part), part.flag(IF_AVAILABLE), where(part));
+        values, List.of(), List.of(), expectation(part), part.flag(IF_AVAILABLE), part.place());
   }
 
   private Map<String, List<String>> all(Map<String, List<String>> given) {
@@ -170,9 +169,9 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> usual) {
     return new LinkedHashMap<>(ordered);
   }
 
-  private Map<String, List<String>> given(YamlFields part) throws MalformedYamlException {
+  private Map<String, List<String>> given(YamlFields part) {
     Map<String, List<String>> given = new LinkedHashMap<>();
-    for (String option : part.mapping().keys().keySet()) {
+    for (String option : part.keys()) {
       if (!names.contains(option)) {
         continue;
       }
@@ -188,8 +187,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> usual) {
     return given;
   }
 
-  private static List<String> seeds(YamlFields part, List<String> texts)
-      throws MalformedYamlException {
+  private static List<String> seeds(YamlFields part, List<String> texts) {
     List<String> seeds = new ArrayList<>();
     for (String text : texts) {
       Matcher range = RANGE.matcher(text);
@@ -202,9 +200,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> usual) {
               "is %s; expected a range from the lower to the higher seed, with at most %s seeds"
                   .formatted(text, SEEDS_MAX));
         }
-        for (long seed = first; seed <= last; seed++) {
-          seeds.add(Long.toString(seed));
-        }
+        LongStream.rangeClosed(first, last).mapToObj(Long::toString).forEach(seeds::add);
       } else if (text.matches("-?\\d{1,18}")) {
         seeds.add(text);
       } else {
@@ -216,38 +212,25 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> usual) {
     return seeds;
   }
 
-  private static SuiteCase.Expectation expectation(YamlFields part) throws MalformedYamlException {
-    String text = part.text(EXPECT).orElse("valid");
-    return switch (text) {
-      case "valid" -> SuiteCase.Expectation.VALID;
-      case "invalid" -> SuiteCase.Expectation.INVALID;
-      default ->
-          throw part.error(
-              EXPECT, "is '" + text + "'; expected valid, or invalid for a planted flaw");
-    };
+  private static SuiteCase.Expectation expectation(YamlFields part) {
+    return SuiteCase.Expectation.valueOf(
+        part.matching(EXPECT, "valid|invalid", "expected valid, or invalid for a planted flaw")
+            .orElse("valid")
+            .toUpperCase(Locale.ROOT));
   }
 
-  private static int attempts(YamlFields part) throws MalformedYamlException {
-    String text = part.text(ATTEMPTS).orElse("1");
-    if (!text.matches("[1-9]\\d?")) {
-      throw part.error(ATTEMPTS, "is '" + text + "'; expected a number from 1 to 99");
-    }
-    return Integer.parseInt(text);
+  private static int attempts(YamlFields part) {
+    return Integer.parseInt(
+        part.matching(ATTEMPTS, "[1-9]\\d?", "expected a number from 1 to 99").orElse("1"));
   }
 
-  private List<String> with(List<String> more) {
-    List<String> known = new ArrayList<>(names);
-    known.addAll(more);
-    return known;
+  private List<String> with(String... more) {
+    return Stream.concat(names.stream(), Stream.of(more)).toList();
   }
 
   /** Resolves a file name relative to the suite's file. */
   static String resolve(String suite, String file) {
     int slash = suite.lastIndexOf('/');
     return file.startsWith("/") || slash < 0 ? file : suite.substring(0, slash + 1) + file;
-  }
-
-  static String where(YamlFields part) {
-    return part.file() + ":" + part.mapping().line();
   }
 }

@@ -4,29 +4,25 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import minos.results.FileAccessException;
 import minos.suite.CaseMatrix;
 import minos.suite.Quarantine;
+import minos.suite.RequiredCases;
 import minos.suite.Suite;
+import minos.suite.Suite.Tolerance;
 import minos.suite.SuiteCase;
 import minos.time.Durations;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
+import minos.yaml.YamlNode;
 import minos.yaml.YamlParser;
 
-/**
- * Parses a suite file. Does not check the values of options, which {@code minos run} does.
- *
- * @param unknown makes the message for an unknown word from the word and the known ones
- */
-public record SuiteParser(
-    Options options,
-    BiFunction<String, Collection<String>, String> unknown,
-    FileReader neighbours) {
+/** Parses a suite file. Does not check the values of options, which {@code minos run} does. */
+public record SuiteParser(Options options, FileReader neighbours) {
   private static final String ALSO = "also";
   private static final String MUST_RUN = "must-run";
   private static final List<String> KEYS =
@@ -44,7 +40,6 @@ public record SuiteParser(
           "matrix",
           "quarantine");
   private static final int CASES_MAX = 100_000;
-  private static final int RETRIES_MAX = 10;
 
   /**
    * The options that cases can have, without their dashes.
@@ -55,14 +50,7 @@ public record SuiteParser(
 
   /** Reads a file that a suite includes. */
   public interface FileReader {
-    String read(String file) throws Missing;
-
-    /** The file cannot be read; the message says why. */
-    final class Missing extends Exception {
-      public Missing(String message) {
-        super(message);
-      }
-    }
+    String read(String file) throws FileAccessException;
   }
 
   /** The cases and quarantines of one file. */
@@ -72,25 +60,17 @@ public record SuiteParser(
   /**
    * @param file the name in error messages
    */
-  public Suite read(String file, String text) throws MalformedYamlException {
+  public Suite read(String file, String text) {
     YamlFields root = root(file, text);
     String name = root.required("suite", "nightly");
-    if (!name.matches("[A-Za-z0-9_-]+")) {
-      throw root.error("suite", "is '" + name + "'; use only letters, digits, - and _");
-    }
-    Content content = content(root, name);
-    List<SuiteCase> scenarios = new ArrayList<>();
-    List<CaseMatrix> blocks = new ArrayList<>();
-    List<Quarantine> quarantine = new ArrayList<>();
-    for (String other : root.texts(ALSO)) {
-      Content more = also(root, name, other);
-      scenarios.addAll(more.scenarios());
-      blocks.addAll(more.blocks());
-      quarantine.addAll(more.quarantine());
-    }
-    scenarios.addAll(content.scenarios());
-    blocks.addAll(content.blocks());
-    quarantine.addAll(content.quarantine());
+    root.matching("suite", "[A-Za-z0-9_-]+", "use only letters, digits, - and _");
+    Content own = content(root, name);
+    List<Content> all =
+        Stream.concat(
+                root.texts(ALSO).stream().map(other -> also(root, name, other)), Stream.of(own))
+            .toList();
+    List<SuiteCase> scenarios = all.stream().flatMap(it -> it.scenarios.stream()).toList();
+    List<CaseMatrix> blocks = all.stream().flatMap(it -> it.blocks.stream()).toList();
     if (scenarios.isEmpty() && blocks.isEmpty()) {
       throw new MalformedYamlException(
           file, 1, "nothing to run; add scenarios, a matrix, or another suite under 'also'");
@@ -100,73 +80,57 @@ public record SuiteParser(
         scenarios,
         blocks,
         duration(root, "budget"),
-        MustRunParser.of(root, MUST_RUN),
-        retries(root),
-        RegressionToleranceParser.of(root),
-        quarantine,
-        seedsFromCommit(root));
+        mustRun(root),
+        root.matching("retries", "0{0,2}\\d|0?10", "expected a number from 0 to 10")
+            .map(Integer::parseInt)
+            .orElse(1),
+        tolerance(root),
+        all.stream().flatMap(it -> it.quarantine.stream()).toList(),
+        root.matching("seeds", "file|commit", "expected file or commit")
+            .equals(Optional.of("commit")));
   }
 
-  private static boolean seedsFromCommit(YamlFields root) throws MalformedYamlException {
-    String source = root.text("seeds").orElse("file");
-    if (!List.of("file", "commit").contains(source)) {
-      throw root.error("seeds", "is '" + source + "'; expected file or commit");
-    }
-    return source.equals("commit");
-  }
-
-  private YamlFields root(String file, String text) throws MalformedYamlException {
+  private YamlFields root(String file, String text) {
     YamlFields root =
-        YamlFields.of(
-            file,
-            YamlParser.read(file, text, "a suite needs scenarios or a matrix"),
-            "the file",
-            unknown);
+        YamlFields.of(file, YamlParser.read(file, text, "a suite needs scenarios or a matrix"));
     root.requireKnownKeys(KEYS);
     return root;
   }
 
-  private Content also(YamlFields root, String suite, String other) throws MalformedYamlException {
+  private Content also(YamlFields root, String suite, String other) {
     String file = SuiteOptionsParser.resolve(root.file(), other);
     try {
       YamlFields content = root(file, neighbours.read(file));
-      if (content.node(ALSO).isPresent()) {
+      if (content.has(ALSO)) {
         throw content.error(
             ALSO,
             "is not allowed in a file that another suite includes; name these files there, too");
       }
       return content(content, suite);
-    } catch (FileReader.Missing e) {
+    } catch (FileAccessException e) {
       throw root.error(ALSO, "names " + other + ": " + e.getMessage());
     }
   }
 
-  private Content content(YamlFields root, String suite) throws MalformedYamlException {
+  private Content content(YamlFields root, String suite) {
     SuiteOptionsParser parser = SuiteOptionsParser.of(root, options);
     List<SuiteCase> scenarios = new ArrayList<>();
-    for (YamlFields part : root.parts("scenarios")) {
-      scenarios.addAll(parser.scenario(part, suite));
-    }
+    root.parts("scenarios").forEach(part -> scenarios.addAll(parser.scenario(part, suite)));
     List<CaseMatrix> blocks = new ArrayList<>();
     for (YamlFields part : root.parts("matrix")) {
       CaseMatrix block = parser.block(part);
       if (CaseMatrix.size(block.options()) > CASES_MAX) {
-        throw new MalformedYamlException(
-            root.file(),
-            part.mapping().line(),
+        throw part.error(
             "the matrix has more than " + CASES_MAX + " runs; use fewer seeds or values");
       }
       blocks.add(block);
     }
-    List<Quarantine> quarantine = new ArrayList<>();
-    for (YamlFields part : root.parts("quarantine")) {
-      quarantine.add(quarantine(part));
-    }
-    return new Content(scenarios, blocks, quarantine);
+    return new Content(
+        scenarios, blocks, root.parts("quarantine").stream().map(SuiteParser::quarantine).toList());
   }
 
-  private static Quarantine quarantine(YamlFields part) throws MalformedYamlException {
-    part.requireKnownKeys(List.of("cases", "owner", "reason", "expires"));
+  private static Quarantine quarantine(YamlFields part) {
+    part.requireKnownKeys("cases", "owner", "reason", "expires");
     String expires = part.required("expires", "2027-01-31");
     try {
       return new Quarantine(
@@ -174,29 +138,61 @@ public record SuiteParser(
           part.required("owner", "anna"),
           part.required("reason", "'#123: leases'"),
           LocalDate.parse(expires),
-          SuiteOptionsParser.where(part));
+          part.place());
     } catch (DateTimeParseException e) {
       throw part.error("expires", "is '" + expires + "'; write a date like 2027-01-31");
     }
   }
 
-  private static int retries(YamlFields root) throws MalformedYamlException {
-    Optional<String> text = root.text("retries");
-    if (text.isPresent()
-        && (!text.get().matches("\\d{1,3}") || Integer.parseInt(text.get()) > RETRIES_MAX)) {
-      throw root.error(
-          "retries", "is '" + text.get() + "'; expected a number from 0 to " + RETRIES_MAX);
-    }
-    return text.map(Integer::parseInt).orElse(1);
-  }
-
-  private static Optional<Duration> duration(YamlFields root, String key)
-      throws MalformedYamlException {
+  private static Optional<Duration> duration(YamlFields root, String key) {
     Optional<String> text = root.text(key);
     try {
       return text.map(Durations::parse);
     } catch (IllegalArgumentException e) {
       throw root.error(key, "is '" + text.orElse("") + "'; expected a duration, such as 30m or 6h");
     }
+  }
+
+  /** A share such as {@code 80%}, names of cases, or both. */
+  private static RequiredCases mustRun(YamlFields root) {
+    if (!root.has(MUST_RUN)) {
+      return RequiredCases.ALL;
+    }
+    if (root.node(MUST_RUN).orElseThrow() instanceof YamlNode.Scalar) {
+      return new RequiredCases(shareOfCases(root, MUST_RUN), List.of());
+    }
+    YamlFields part = root.firstPart(MUST_RUN);
+    part.requireKnownKeys("share", "cases");
+    return new RequiredCases(shareOfCases(part, "share"), part.texts("cases"));
+  }
+
+  /** 0 if the key is missing: if cases are named, no others have to run. */
+  private static double shareOfCases(YamlFields part, String key) {
+    return part.matching(key, "(100|\\d{1,2})%", "expected a share from 0% to 100%, such as 80%")
+        .map(SuiteParser::fraction)
+        .orElse(0.0);
+  }
+
+  private static Tolerance tolerance(YamlFields root) {
+    Tolerance usual = Tolerance.DEFAULT;
+    if (root.parts("tolerance").isEmpty()) {
+      return usual;
+    }
+    YamlFields part = root.firstPart("tolerance");
+    part.requireKnownKeys("availability", "recovery", "p99", "check");
+    return new Tolerance(
+        share(part, "availability").orElse(usual.availability()),
+        share(part, "recovery").orElse(usual.recovery()),
+        share(part, "p99").orElse(usual.p99()),
+        share(part, "check").orElse(usual.check()));
+  }
+
+  private static Optional<Double> share(YamlFields part, String key) {
+    return part.matching(key, "\\d{1,5}%", "expected a share, such as 50%")
+        .map(SuiteParser::fraction);
+  }
+
+  private static double fraction(String percent) {
+    return Integer.parseInt(percent.replace("%", "")) / 100.0;
   }
 }

@@ -8,6 +8,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import minos.results.FileAccessException;
 import minos.suite.Suite;
 import minos.suite.SuiteCase;
 import minos.suite.SuitePlan;
@@ -123,7 +124,7 @@ class SuiteParserTest {
           suite: a | 1: nothing to run; add scenarios, a matrix, or another suite under 'also'
           matrix: {} | 1: 'suite' is missing; add it, such as 'suite: nightly'
           suite: a b/matrix: {} | 1: 'suite' is 'a b'; use only letters, digits, - and _
-          suite: a/matrx: {} | 2: unknown matrx of [suite, about, also, budget, must-run, retries, seeds, tolerance, defaults, scenarios, matrix, quarantine]
+          suite: a/matrx: {} | 2: unknown key 'matrx'; did you mean 'matrix'? (known: suite, about, also, budget, must-run, retries, seeds, tolerance, defaults, scenarios, matrix, quarantine)
           suite: a/suite: b | 2: 'suite' again, first in line 1; keep one
           suite: a/budget: soon/matrix: {} | 2: 'budget' is 'soon'; expected a duration, such as 30m or 6h
           suite: a/retries: -1/matrix: {} | 2: 'retries' is '-1'; expected a number from 0 to 10
@@ -175,19 +176,16 @@ class SuiteParserTest {
   }
 
   private static Suite read(String text) throws MalformedYamlException {
-    return new SuiteParser(
-            new SuiteParser.Options(List.of(), USUAL),
-            (word, known) -> "unknown " + word + " of " + known,
-            SuiteParserTest::neighbour)
+    return new SuiteParser(new SuiteParser.Options(List.of(), USUAL), SuiteParserTest::neighbour)
         .read("x/nightly.yaml", text);
   }
 
-  private static String neighbour(String file) throws SuiteParser.FileReader.Missing {
+  private static String neighbour(String file) throws FileAccessException {
     return switch (file) {
       case "x/canary.yaml" ->
           "suite: canary\nscenarios:\n  - { name: a, flaw: RD01, expect: invalid }\n";
       case "x/nested.yaml" -> "suite: nested\nalso: canary.yaml\n";
-      default -> throw new SuiteParser.FileReader.Missing("cannot read " + file);
+      default -> throw new FileAccessException("cannot read " + file);
     };
   }
 }

@@ -33,7 +33,6 @@ import minos.store.request.ReaderPositions;
 import minos.store.world.StoreWorld;
 import minos.time.Time;
 import minos.untested.NotTested;
-import minos.yaml.MalformedYamlException;
 
 /**
  * The system for any store that a {@link StoreDescription} describes, in any {@link StoreWorld}.
@@ -53,12 +52,8 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
    * @param text its content
    */
   public static DescribedStoreSystem described(String file, String text) {
-    try {
-      return new DescribedStoreSystem(
-          StoreDescriptionParser.read(file, text, Path.of(""), StoreChoices.NONE));
-    } catch (MalformedYamlException e) {
-      throw new IllegalStateException(e);
-    }
+    return new DescribedStoreSystem(
+        StoreDescriptionParser.read(file, text, Path.of(""), StoreChoices.NONE));
   }
 
   @Override

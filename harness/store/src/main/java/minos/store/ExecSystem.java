@@ -22,7 +22,6 @@ import minos.store.description.StoreDescription;
 import minos.store.parse.StoreDescriptionParser;
 import minos.store.world.StoreWorld;
 import minos.time.Time;
-import minos.yaml.MalformedYamlException;
 
 /**
  * The entry {@code exec} of the catalogue: what is known of any described store. Its program makes
@@ -47,8 +46,6 @@ public class ExecSystem implements SystemUnderTest {
     String file = String.join(" ", program);
     try {
       return new DescribedStoreSystem(StoreDescriptionParser.read(Path.of(file)));
-    } catch (MalformedYamlException e) {
-      throw new IllegalArgumentException(e.getMessage(), e);
     } catch (IOException | InvalidPathException e) {
       throw new IllegalArgumentException(
           "--program "

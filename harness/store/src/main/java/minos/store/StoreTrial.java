@@ -37,7 +37,6 @@ import minos.text.MinosCommandName;
 import minos.time.Polling;
 import minos.time.RealTime;
 import minos.untested.NotTestedText;
-import minos.yaml.MalformedYamlException;
 
 /**
  * Tries out a store description: starts servers, performs each operation, and shows the request,
@@ -81,8 +80,6 @@ public record StoreTrial(StoreDescription store) {
     try {
       return new StoreTrial(
           StoreDescriptionParser.reread(StoreDescriptionParser.read(file), choices));
-    } catch (MalformedYamlException e) {
-      throw new IllegalArgumentException(e.getMessage(), e);
     } catch (IOException e) {
       throw new IllegalArgumentException(
           "cannot read the store description %s; %s init writes one"

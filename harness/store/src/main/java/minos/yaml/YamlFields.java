@@ -5,7 +5,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
+import minos.text.ClosestMatch;
 
 /**
  * Reads the values of a YAML mapping by key; every error names the line.
@@ -15,12 +17,17 @@ import java.util.function.BiFunction;
 public record YamlFields(
     String file, YamlNode.Mapping mapping, BiFunction<String, Collection<String>, String> unknown) {
 
+  /** The top level of a file. */
+  public static YamlFields of(String file, YamlNode root) {
+    return of(
+        file, root, "the file", (key, known) -> ClosestMatch.unknownMessage("key", key, known));
+  }
+
   public static YamlFields of(
       String file,
       YamlNode node,
       String what,
-      BiFunction<String, Collection<String>, String> unknown)
-      throws MalformedYamlException {
+      BiFunction<String, Collection<String>, String> unknown) {
     if (node instanceof YamlNode.Mapping mapping) {
       return new YamlFields(file, mapping, unknown);
     }
@@ -31,13 +38,30 @@ public record YamlFields(
   }
 
   /** Rejects unknown keys. */
-  public void requireKnownKeys(Collection<String> known) throws MalformedYamlException {
+  public void requireKnownKeys(Collection<String> known) {
     for (Map.Entry<String, YamlNode.Entry> key : mapping.keys().entrySet()) {
       if (!known.contains(key.getKey())) {
         throw new MalformedYamlException(
             file, key.getValue().line(), unknown.apply(key.getKey(), known));
       }
     }
+  }
+
+  public void requireKnownKeys(String... known) {
+    requireKnownKeys(List.of(known));
+  }
+
+  /** In the order of the file. */
+  public Set<String> keys() {
+    return mapping.keys().keySet();
+  }
+
+  public boolean has(String key) {
+    return mapping.keys().containsKey(key);
+  }
+
+  public boolean hasMapping(String key) {
+    return node(key).orElse(null) instanceof YamlNode.Mapping;
   }
 
   public Optional<YamlNode> node(String key) {
@@ -50,65 +74,86 @@ public record YamlFields(
   }
 
   /** The value of a key; empty if the key is missing. */
-  public Optional<String> text(String key) throws MalformedYamlException {
+  public Optional<String> text(String key) {
     Optional<YamlNode> node = node(key);
-    if (node.isEmpty()) {
-      return Optional.empty();
+    if (node.isPresent() && node.get().text().isEmpty()) {
+      throw error(key, "is " + describe(node.get()) + "; expected one value");
     }
-    if (node.get() instanceof YamlNode.Scalar scalar && !scalar.text().isEmpty()) {
-      return Optional.of(scalar.text());
-    }
-    throw error(key, "is " + describe(node.get()) + "; expected one value");
+    return node.map(YamlNode::text);
   }
 
-  public String required(String key, String example) throws MalformedYamlException {
+  /**
+   * The value of a key, which must match a regular expression.
+   *
+   * @param advice what to write instead of a value that does not
+   */
+  public Optional<String> matching(String key, String regex, String advice) {
     Optional<String> text = text(key);
-    if (text.isEmpty()) {
-      throw new MalformedYamlException(
-          file,
-          mapping.line(),
-          "'" + key + "' is missing; add it, such as '" + key + ": " + example + "'");
+    if (text.isPresent() && !text.get().matches(regex)) {
+      throw error(key, "is '" + text.get() + "'; " + advice);
     }
-    return text.get();
+    return text;
   }
 
-  public boolean flag(String key) throws MalformedYamlException {
-    Optional<String> text = text(key);
-    if (text.isPresent() && !List.of("true", "false").contains(text.get())) {
-      throw error(key, "is '" + text.get() + "'; expected true or false");
-    }
-    return text.map(Boolean::parseBoolean).orElse(false);
+  public String required(String key, String example) {
+    return text(key)
+        .orElseThrow(
+            () -> error("'%s' is missing; add it, such as '%1$s: %2$s'".formatted(key, example)));
+  }
+
+  public boolean flag(String key) {
+    return Boolean.parseBoolean(matching(key, "true|false", "expected true or false").orElse(""));
   }
 
   /** The value of a key, or its list of values, as texts; empty if the key is missing. */
-  public List<String> texts(String key) throws MalformedYamlException {
+  public List<String> texts(String key) {
     List<String> texts = new ArrayList<>();
     for (YamlNode each : elements(key)) {
-      if (!(each instanceof YamlNode.Scalar scalar) || scalar.text().isEmpty()) {
+      if (each.text().isEmpty()) {
         throw new MalformedYamlException(
             file,
             each.line(),
             "'" + key + "' holds " + describe(each) + "; expected one value, or a list of values");
       }
-      texts.add(scalar.text());
+      texts.add(each.text());
     }
-    if (texts.isEmpty() && node(key).isPresent()) {
+    if (texts.isEmpty() && has(key)) {
       throw error(key, "is an empty list; remove it, or add a value");
     }
     return texts;
   }
 
-  /** The mapping under a key, or its list of mappings; empty if the key is missing. */
-  public List<YamlFields> parts(String key) throws MalformedYamlException {
-    List<YamlFields> parts = new ArrayList<>();
-    for (YamlNode each : elements(key)) {
-      parts.add(part(key, each));
+  /**
+   * The same, if each must be one of some names.
+   *
+   * @param what such a name stands for, such as {@code role}
+   */
+  public List<String> names(String key, String what, Collection<String> known) {
+    for (String name : texts(key)) {
+      if (!known.contains(name)) {
+        throw error(key, "has an " + ClosestMatch.unknownMessage(what, name, known));
+      }
     }
-    return parts;
+    return texts(key);
+  }
+
+  /** The mapping under a key, or its list of mappings; empty if the key is missing. */
+  public List<YamlFields> parts(String key) {
+    return elements(key).stream().map(each -> part(key, each)).toList();
+  }
+
+  /** The mapping under a key that is there, or the first of its list. */
+  public YamlFields firstPart(String key) {
+    return parts(key).stream().findFirst().orElseGet(() -> part(key));
+  }
+
+  /** The mapping under a key that is there. */
+  public YamlFields part(String key) {
+    return part(key, node(key).orElseThrow());
   }
 
   /** A mapping that stands somewhere below a key. */
-  public YamlFields part(String key, YamlNode node) throws MalformedYamlException {
+  public YamlFields part(String key, YamlNode node) {
     return of(file, node, "'" + key + "'", unknown);
   }
 
@@ -124,13 +169,20 @@ public record YamlFields(
     return file + ":" + line(key);
   }
 
+  /** The file and the line of the whole mapping. */
+  public String place() {
+    return file + ":" + mapping.line();
+  }
+
+  public MalformedYamlException error(String what) {
+    return new MalformedYamlException(file, mapping.line(), what);
+  }
+
   public MalformedYamlException error(String key, String what) {
     return new MalformedYamlException(file, line(key), "'" + key + "' " + what);
   }
 
   private static String describe(YamlNode node) {
-    return node instanceof YamlNode.Scalar scalar && scalar.text().isEmpty()
-        ? "empty"
-        : node.kind();
+    return node instanceof YamlNode.Scalar && node.text().isEmpty() ? "empty" : node.kind();
   }
 }

@@ -27,6 +27,11 @@ public sealed interface YamlNode {
   /** A value, and the line of its key. */
   record Entry(int line, YamlNode value) {}
 
+  /** The text of a scalar; empty for other nodes. */
+  default String text() {
+    return "";
+  }
+
   /** The kind of node, for error messages. */
   default String kind() {
     return switch (this) {

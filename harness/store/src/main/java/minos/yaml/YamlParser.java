@@ -50,19 +50,16 @@ public final class YamlParser {
    * @param file named in errors
    * @param needs what the file must contain, for the message about an empty one
    */
-  public static YamlNode read(String file, String text, String needs)
-      throws MalformedYamlException {
+  public static YamlNode read(String file, String text, String needs) {
     return read(file, text, needs, false);
   }
 
   /** Reads a file of another program: it may contain aliases, and blanks around a value count. */
-  public static YamlNode readWithAliases(String file, String text, String needs)
-      throws MalformedYamlException {
+  public static YamlNode readWithAliases(String file, String text, String needs) {
     return read(file, text, needs, true);
   }
 
-  private static YamlNode read(String file, String text, String needs, boolean hasAliases)
-      throws MalformedYamlException {
+  private static YamlNode read(String file, String text, String needs, boolean hasAliases) {
     try (YAMLParser parser = FACTORY.createParser(text)) {
       YamlParser yaml = new YamlParser(file, parser, hasAliases);
       if (parser.nextToken() == null) {
@@ -96,7 +93,7 @@ public final class YamlParser {
         file, line, "invalid YAML: " + firstLine(e.getOriginalMessage()));
   }
 
-  private YamlNode node() throws IOException, MalformedYamlException {
+  private YamlNode node() throws IOException {
     Object anchor = parser.getObjectId();
     long before = characters;
     characters += SEPARATOR_CHARACTERS;
@@ -107,7 +104,7 @@ public final class YamlParser {
     return node;
   }
 
-  private YamlNode content() throws IOException, MalformedYamlException {
+  private YamlNode content() throws IOException {
     int line = line();
     return switch (parser.currentToken()) {
       case START_OBJECT -> new YamlNode.Mapping(line, mapping());
@@ -120,7 +117,7 @@ public final class YamlParser {
     };
   }
 
-  private YamlNode scalar(int line) throws IOException, MalformedYamlException {
+  private YamlNode scalar(int line) throws IOException {
     if (parser instanceof YAMLParser yaml && yaml.isCurrentAlias()) {
       return aliased(parser.getText());
     }
@@ -128,7 +125,7 @@ public final class YamlParser {
     return new YamlNode.Scalar(line, hasAliases ? parser.getText() : parser.getText().strip());
   }
 
-  private YamlNode aliased(String name) throws MalformedYamlException {
+  private YamlNode aliased(String name) {
     AnchoredNode same = hasAliases ? anchors.get(name) : null;
     if (same == null) {
       throw malformed("aliases (*" + name + ") are not supported; repeat the value");
@@ -142,7 +139,7 @@ public final class YamlParser {
     return same.node();
   }
 
-  private Map<String, YamlNode.Entry> mapping() throws IOException, MalformedYamlException {
+  private Map<String, YamlNode.Entry> mapping() throws IOException {
     Map<String, YamlNode.Entry> keys = new LinkedHashMap<>();
     while (parser.nextToken() != JsonToken.END_OBJECT) {
       String key = parser.currentName();
@@ -158,7 +155,7 @@ public final class YamlParser {
     return keys;
   }
 
-  private List<YamlNode> elements() throws IOException, MalformedYamlException {
+  private List<YamlNode> elements() throws IOException {
     List<YamlNode> elements = new ArrayList<>();
     while (parser.nextToken() != JsonToken.END_ARRAY) {
       elements.add(node());

@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import minos.text.ClosestMatch;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 import minos.yaml.YamlNode;
@@ -49,8 +48,7 @@ public record ComposeFile(
    * @param chosen variables that take precedence over those, and over the environment
    * @throws MalformedYamlException with one line that names the mistake and its line
    */
-  public static ComposeFile read(Path path, Map<String, String> chosen)
-      throws IOException, MalformedYamlException {
+  public static ComposeFile read(Path path, Map<String, String> chosen) throws IOException {
     // First, since it refuses files whose aliases multiply.
     YamlNode written =
         YamlParser.readWithAliases(
@@ -71,16 +69,17 @@ public record ComposeFile(
 
   /** Reads a file without Compose. */
   static ComposeFile unresolved(Path path, YamlNode written, Map<String, String> chosen, String why)
-      throws IOException, MalformedYamlException {
+      throws IOException {
     Map<String, String> variables = variables(path, chosen);
-    YamlFields root = fields(path, written);
+    YamlFields root = YamlFields.of(path.toString(), written);
     variables.putIfAbsent("COMPOSE_PROJECT_NAME", project(path, root));
     YamlFields resolved =
-        fields(path, new ComposeVariables(path.toString(), variables).resolve(written));
+        YamlFields.of(
+            path.toString(), new ComposeVariables(path.toString(), variables).resolve(written));
     for (YamlFields all : resolved.parts(SERVICES)) {
-      for (String name : all.mapping().keys().keySet()) {
+      for (String name : all.keys()) {
         for (YamlFields service : all.parts(name)) {
-          if (service.node("extends").isPresent()) {
+          if (service.has("extends")) {
             throw service.error("extends", "needs Docker Compose, but " + why);
           }
         }
@@ -100,9 +99,8 @@ public record ComposeFile(
   }
 
   private static ComposeFile parse(
-      Path path, YamlNode tree, Map<String, String> variables, List<String> ignored)
-      throws MalformedYamlException {
-    YamlFields root = fields(path, tree);
+      Path path, YamlNode tree, Map<String, String> variables, List<String> ignored) {
+    YamlFields root = YamlFields.of(path.toString(), tree);
     if (root.parts(SERVICES).isEmpty()) {
       throw new MalformedYamlException(
           path.toString(),
@@ -110,13 +108,13 @@ public record ComposeFile(
           "has no 'services'"
               + ignored.stream().map(what -> " without " + what).collect(Collectors.joining()));
     }
-    YamlFields all = root.parts(SERVICES).getFirst();
+    YamlFields all = root.firstPart(SERVICES);
     Map<String, ComposeService> services = new LinkedHashMap<>();
     Set<Set<String>> networks = new HashSet<>();
-    for (String name : all.mapping().keys().keySet()) {
+    for (String name : all.keys()) {
       ComposeServiceParser parser =
           new ComposeServiceParser(
-              name, all.line(name), all.parts(name).getFirst(), folder(path), variables);
+              name, all.line(name), all.firstPart(name), folder(path), variables);
       services.put(name, parser.parse());
       networks.add(parser.networks());
     }
@@ -171,19 +169,11 @@ public record ComposeFile(
     return node instanceof YamlNode.Mapping mapping ? mapping.keys() : Map.of();
   }
 
-  private static YamlFields fields(Path path, YamlNode tree) throws MalformedYamlException {
-    return YamlFields.of(
-        path.toString(),
-        tree,
-        "the file",
-        (key, known) -> ClosestMatch.unknownMessage("key", key, known));
-  }
-
   private static Path folder(Path path) {
     return Objects.requireNonNullElse(path.toAbsolutePath().getParent(), path);
   }
 
-  private static String project(Path path, YamlFields root) throws MalformedYamlException {
+  private static String project(Path path, YamlFields root) {
     return root.text("name")
         .orElse(String.valueOf(folder(path).normalize().getFileName()))
         .toLowerCase(Locale.ROOT)
@@ -201,7 +191,7 @@ public record ComposeFile(
   }
 
   private static Map<String, String> variables(Path path, Map<String, String> chosen)
-      throws IOException, MalformedYamlException {
+      throws IOException {
     Map<String, String> outer = new LinkedHashMap<>(System.getenv());
     outer.putAll(chosen);
     Map<String, String> variables = new LinkedHashMap<>();

@@ -58,7 +58,7 @@ record ComposeServiceParser(
           "volumes",
           "working_dir");
 
-  ComposeService parse() throws MalformedYamlException {
+  ComposeService parse() {
 
     return new ComposeService(
         name,
@@ -76,22 +76,19 @@ record ComposeServiceParser(
         ignored());
   }
 
-  private List<String> ignored() throws MalformedYamlException {
+  private List<String> ignored() {
     List<String> ignored =
         new ArrayList<>(
-            service.mapping().keys().keySet().stream()
+            service.keys().stream()
                 .filter(key -> !UNDERSTOOD.contains(key) && !key.startsWith("x-"))
                 .toList());
     for (YamlFields deploy : mappings(service, "deploy")) {
-      deploy
-          .mapping()
-          .keys()
-          .forEach((key, entry) -> {
-            if (!key.equals("replicas")
-                && !(entry.value() instanceof YamlNode.Mapping empty && empty.keys().isEmpty())) {
-              ignored.add("deploy." + key);
-            }
-          });
+      for (String key : deploy.keys()) {
+        if (!key.equals("replicas")
+            && !(deploy.hasMapping(key) && deploy.part(key).keys().isEmpty())) {
+          ignored.add("deploy." + key);
+        }
+      }
     }
     for (YamlFields mount : mappings(service, "volumes")) {
       if (mount.text("type").equals(Optional.of("tmpfs"))) {
@@ -101,7 +98,7 @@ record ComposeServiceParser(
     return ignored;
   }
 
-  private ComposeService.Start start() throws MalformedYamlException {
+  private ComposeService.Start start() {
     Optional<String> replicas = service.text("scale");
     for (YamlFields deploy : mappings(service, "deploy")) {
       replicas = replicas.isPresent() ? replicas : deploy.text("replicas");
@@ -119,7 +116,7 @@ record ComposeServiceParser(
         scalars(service, "profiles"));
   }
 
-  private Map<String, ComposeService.Condition> dependencies() throws MalformedYamlException {
+  private Map<String, ComposeService.Condition> dependencies() {
     Map<String, ComposeService.Condition> dependencies = new LinkedHashMap<>();
     scalars(service, "links")
         .forEach(link ->
@@ -142,7 +139,7 @@ record ComposeServiceParser(
     return names("networks").isEmpty() ? Set.of("default") : Set.copyOf(names("networks"));
   }
 
-  private Optional<String> address() throws MalformedYamlException {
+  private Optional<String> address() {
     for (String network : names("networks")) {
       for (String address : detail("networks", network, "ipv4_address")) {
         if (!address.matches("\\d{1,3}(\\.\\d{1,3}){3}")) {
@@ -156,42 +153,29 @@ record ComposeServiceParser(
 
   /** The names below a key that has a list of names, or a mapping with details. */
   private List<String> names(String key) {
-    return service.node(key).orElse(null) instanceof YamlNode.Mapping mapping
-        ? List.copyOf(mapping.keys().keySet())
-        : scalars(service, key);
+    return service.hasMapping(key) ? List.copyOf(service.part(key).keys()) : scalars(service, key);
   }
 
-  private List<String> detail(String key, String name, String detail)
-      throws MalformedYamlException {
-    List<String> values = new ArrayList<>();
-    for (YamlFields all : mappings(service, key)) {
-      for (YamlFields one : mappings(all, name)) {
-        values.addAll(scalars(one, detail));
-      }
-    }
-    return values;
+  private List<String> detail(String key, String name, String detail) {
+    return mappings(service, key).stream()
+        .flatMap(all -> mappings(all, name).stream())
+        .flatMap(one -> scalars(one, detail).stream())
+        .toList();
   }
 
   /** Compose allows null and empty lists nearly everywhere. */
   private static List<String> scalars(YamlFields part, String key) {
+    return part.elements(key).stream().map(YamlNode::text).filter(text -> !text.isEmpty()).toList();
+  }
+
+  private static List<YamlFields> mappings(YamlFields part, String key) {
     return part.elements(key).stream()
-        .map(ComposeServiceParser::text)
-        .filter(text -> !text.isEmpty())
+        .filter(YamlNode.Mapping.class::isInstance)
+        .map(each -> part.part(key, each))
         .toList();
   }
 
-  private static List<YamlFields> mappings(YamlFields part, String key)
-      throws MalformedYamlException {
-    List<YamlFields> mappings = new ArrayList<>();
-    for (YamlNode each : part.elements(key)) {
-      if (each instanceof YamlNode.Mapping) {
-        mappings.add(part.part(key, each));
-      }
-    }
-    return mappings;
-  }
-
-  private Optional<ImageBuild> build() throws MalformedYamlException {
+  private Optional<ImageBuild> build() {
     Optional<YamlNode> node = service.node("build");
     if (node.isEmpty()) {
       return Optional.empty();
@@ -199,7 +183,7 @@ record ComposeServiceParser(
     if (node.get() instanceof YamlNode.Scalar context) {
       return Optional.of(build(context.text(), ImageBuild.DOCKERFILE, Map.of(), Optional.empty()));
     }
-    YamlFields build = service.parts("build").getFirst();
+    YamlFields build = service.firstPart("build");
     return Optional.of(
         build(
             build.text("context").orElse("."),
@@ -209,8 +193,7 @@ record ComposeServiceParser(
   }
 
   private ImageBuild build(
-      String context, String dockerfile, Map<String, String> arguments, Optional<String> target)
-      throws MalformedYamlException {
+      String context, String dockerfile, Map<String, String> arguments, Optional<String> target) {
     Path from = folder.resolve(context).normalize();
     if (!Files.isRegularFile(from.resolve(dockerfile))) {
       throw new MalformedYamlException(
@@ -220,7 +203,7 @@ record ComposeServiceParser(
   }
 
   /** Returns the words of a key, whose value is a list, or a text that is split like a command. */
-  private Optional<List<String>> words(String key) throws MalformedYamlException {
+  private Optional<List<String>> words(String key) {
     Optional<YamlNode> node = service.node(key);
     if (node.isEmpty()) {
       return Optional.empty();
@@ -232,15 +215,15 @@ record ComposeServiceParser(
         throw service.error(key, "is not a command: " + e.getMessage());
       }
     }
-    return Optional.of(service.elements(key).stream().map(ComposeServiceParser::text).toList());
+    return Optional.of(service.elements(key).stream().map(YamlNode::text).toList());
   }
 
-  private Map<String, String> environment() throws MalformedYamlException {
+  private Map<String, String> environment() {
     Map<String, String> variables = new LinkedHashMap<>();
     for (YamlNode each : service.elements("env_file")) {
       boolean isDetailed = each instanceof YamlNode.Mapping;
       YamlFields details = isDetailed ? service.part("env_file", each) : service;
-      String file = isDetailed ? details.required("path", "store.env") : text(each);
+      String file = isDetailed ? details.required("path", "store.env") : each.text();
       Path path = folder.resolve(file);
       if (isDetailed
           && details.text("required").orElse("").equals("false")
@@ -265,10 +248,9 @@ record ComposeServiceParser(
    * Parses variables from a mapping or from a list of {@code NAME=value}; a name without a value
    * gets the value that it has outside, if any.
    */
-  private Map<String, String> variables(YamlFields part, String key) throws MalformedYamlException {
+  private Map<String, String> variables(YamlFields part, String key) {
     Map<String, String> variables = new LinkedHashMap<>();
-    Optional<YamlNode> node = part.node(key);
-    if (node.isPresent() && node.get() instanceof YamlNode.Mapping mapping) {
+    if (part.node(key).orElse(null) instanceof YamlNode.Mapping mapping) {
       mapping
           .keys()
           .forEach((name, entry) ->
@@ -276,7 +258,7 @@ record ComposeServiceParser(
                   name,
                   entry.value() instanceof YamlNode.Scalar value && value.isNull()
                       ? outer.get(name)
-                      : text(entry.value())));
+                      : entry.value().text()));
     }
     for (String each : scalars(part, key)) {
       String[] words = each.split("=", 2);
@@ -286,7 +268,7 @@ record ComposeServiceParser(
     return variables;
   }
 
-  private List<ComposeService.Mount> mounts() throws MalformedYamlException {
+  private List<ComposeService.Mount> mounts() {
     List<ComposeService.Mount> mounts = new ArrayList<>();
     for (YamlNode each : service.elements("volumes")) {
       if (each instanceof YamlNode.Mapping) {
@@ -301,7 +283,7 @@ record ComposeServiceParser(
         }
         continue;
       }
-      String[] words = text(each).split(":", 3);
+      String[] words = each.text().split(":", 3);
       boolean readOnly = words.length == 3 && List.of(words[2].split(",")).contains("ro");
       if (words.length == 1) {
         mounts.add(new ComposeService.Mount("", "", words[0], false));
@@ -320,14 +302,14 @@ record ComposeServiceParser(
         : folder.resolve(text).normalize().toString();
   }
 
-  private List<Integer> ports() throws MalformedYamlException {
+  private List<Integer> ports() {
     Set<Integer> ports = new LinkedHashSet<>();
     for (String key : List.of("ports", "expose")) {
       for (YamlNode each : service.elements(key)) {
         String text =
             each instanceof YamlNode.Mapping
                 ? service.part(key, each).required("target", "6379")
-                : text(each);
+                : each.text();
         String inside = text.substring(text.lastIndexOf(':') + 1).replaceFirst("[-/].*$", "");
         if (!inside.matches("\\d{1,5}")) {
           throw service.error(key, "has '" + text + "', which names no port");
@@ -338,11 +320,11 @@ record ComposeServiceParser(
     return List.copyOf(ports);
   }
 
-  private List<String> healthCheck() throws MalformedYamlException {
+  private List<String> healthCheck() {
     if (service.parts("healthcheck").isEmpty()) {
       return List.of();
     }
-    YamlFields check = service.parts("healthcheck").getFirst();
+    YamlFields check = service.firstPart("healthcheck");
     List<String> words = scalars(check, "test");
     if (words.isEmpty() || check.flag("disable")) {
       return List.of();
@@ -356,7 +338,7 @@ record ComposeServiceParser(
   }
 
   /** Returns the host names of the service; the one that its container itself uses comes first. */
-  private List<String> hostNames() throws MalformedYamlException {
+  private List<String> hostNames() {
     Set<String> names = new LinkedHashSet<>();
     service.text("hostname").ifPresent(names::add);
     names.add(name);
@@ -365,9 +347,5 @@ record ComposeServiceParser(
       names.addAll(detail("networks", network, "aliases"));
     }
     return List.copyOf(names);
-  }
-
-  private static String text(YamlNode node) {
-    return node instanceof YamlNode.Scalar scalar ? scalar.text() : "";
   }
 }

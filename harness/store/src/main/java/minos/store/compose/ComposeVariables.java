@@ -1,6 +1,5 @@
 package minos.store.compose;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,17 +21,12 @@ record ComposeVariables(String file, Map<String, String> values) {
 
   private static final String MERGE = "<<";
 
-  YamlNode resolve(YamlNode node) throws MalformedYamlException {
+  YamlNode resolve(YamlNode node) {
     return switch (node) {
       case YamlNode.Scalar(int line, String text, boolean isNull) ->
           new YamlNode.Scalar(line, fill(text, line), isNull);
-      case YamlNode.Sequence(int line, List<YamlNode> elements) -> {
-        List<YamlNode> resolved = new ArrayList<>();
-        for (YamlNode element : elements) {
-          resolved.add(resolve(element));
-        }
-        yield new YamlNode.Sequence(line, resolved);
-      }
+      case YamlNode.Sequence(int line, List<YamlNode> elements) ->
+          new YamlNode.Sequence(line, elements.stream().map(this::resolve).toList());
       case YamlNode.Mapping mapping -> new YamlNode.Mapping(mapping.line(), keys(mapping));
     };
   }
@@ -40,15 +34,10 @@ record ComposeVariables(String file, Map<String, String> values) {
   /**
    * Returns the keys of a mapping with their values; its own keys take precedence over merged ones.
    */
-  private Map<String, YamlNode.Entry> keys(YamlNode.Mapping mapping) throws MalformedYamlException {
-    Map<String, YamlNode.Entry> keys = new LinkedHashMap<>();
-    for (Map.Entry<String, YamlNode.Entry> each : mapping.keys().entrySet()) {
-      YamlNode.Entry entry = each.getValue();
-      if (!each.getKey().equals(MERGE)) {
-        keys.put(each.getKey(), new YamlNode.Entry(entry.line(), resolve(entry.value())));
-      }
-    }
-    YamlNode.Entry merged = mapping.keys().get(MERGE);
+  private Map<String, YamlNode.Entry> keys(YamlNode.Mapping mapping) {
+    Map<String, YamlNode.Entry> keys = new LinkedHashMap<>(mapping.keys());
+    YamlNode.Entry merged = keys.remove(MERGE);
+    keys.replaceAll((key, entry) -> new YamlNode.Entry(entry.line(), resolve(entry.value())));
     if (merged != null) {
       List<YamlNode> parts =
           merged.value() instanceof YamlNode.Sequence sequence
@@ -66,7 +55,7 @@ record ComposeVariables(String file, Map<String, String> values) {
   /**
    * @param line of the text, for errors
    */
-  String fill(String text, int line) throws MalformedYamlException {
+  String fill(String text, int line) {
     Matcher variable = VARIABLE.matcher(text);
     StringBuilder filled = new StringBuilder();
     int done = 0;
@@ -99,7 +88,7 @@ record ComposeVariables(String file, Map<String, String> values) {
     return -1;
   }
 
-  private String value(Matcher variable, String operand, int line) throws MalformedYamlException {
+  private String value(Matcher variable, String operand, int line) {
     if (variable.group(1) != null) {
       return "$";
     }

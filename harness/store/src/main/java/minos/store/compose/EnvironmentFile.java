@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import minos.yaml.MalformedYamlException;
 
 /** Reads a file of environment variables, {@code NAME=value}, as Compose does. */
 final class EnvironmentFile {
@@ -29,7 +28,7 @@ final class EnvironmentFile {
    * @param outer further variables for such references, which take precedence
    */
   static void readInto(Map<String, String> variables, Path file, Map<String, String> outer)
-      throws IOException, MalformedYamlException {
+      throws IOException {
     String text = Files.readString(file).replace("\r\n", "\n");
     Matcher entry = ENTRY.matcher(text);
     while (entry.find()) {
@@ -57,8 +56,7 @@ final class EnvironmentFile {
     }
   }
 
-  private static String value(Matcher entry, ComposeVariables known, int line)
-      throws MalformedYamlException {
+  private static String value(Matcher entry, ComposeVariables known, int line) {
     if (entry.group("single") != null) {
       return entry.group("single").replace("\\'", "'");
     }

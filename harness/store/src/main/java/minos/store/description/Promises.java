@@ -3,13 +3,13 @@ package minos.store.description;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import minos.check.anomaly.Isolation;
 import minos.fault.Fault;
 import minos.run.WorkloadSettings;
 import minos.text.ClosestMatch;
-import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 
 /**
@@ -46,13 +46,13 @@ public record Promises(
    * @param isAttached whether the servers are not Minos's own, so that only the faults of the
    *     description are allowed unless it names others
    */
-  public static Promises parse(YamlFields root, boolean isAttached) throws MalformedYamlException {
+  public static Promises parse(YamlFields root, boolean isAttached) {
     List<String> usual = isAttached ? List.of(Fault.Family.CUSTOM.label()) : FAMILIES;
-    if (root.node(KEY).isEmpty()) {
+    if (!root.has(KEY)) {
       return new Promises(Isolation.STRICT_SERIALIZABLE, Optional.empty(), Optional.empty(), usual);
     }
-    YamlFields part = root.parts(KEY).getFirst();
-    part.requireKnownKeys(List.of(TXN, QUEUE, WorkloadSettings.READS, FAULTS));
+    YamlFields part = root.firstPart(KEY);
+    part.requireKnownKeys(TXN, QUEUE, WorkloadSettings.READS, FAULTS);
     return new Promises(isolation(part), queue(part), staleReads(part), faults(part, usual));
   }
 
@@ -61,29 +61,25 @@ public record Promises(
     return workload.equals(QUEUE) ? queue : Optional.empty();
   }
 
-  private static Optional<String> queue(YamlFields part) throws MalformedYamlException {
-    String name = part.text(QUEUE).orElse(FIFO);
-    if (!name.equals(FIFO) && !QUEUE_CHECKS.containsKey(name)) {
-      throw part.error(
-          QUEUE,
-          "is '%s'; use %s or %s"
-              .formatted(name, String.join(", ", new TreeSet<>(QUEUE_CHECKS.keySet())), FIFO));
-    }
-    return Optional.ofNullable(QUEUE_CHECKS.get(name));
+  private static Optional<String> queue(YamlFields part) {
+    Set<String> known = new TreeSet<>(QUEUE_CHECKS.keySet());
+    return part.matching(
+            QUEUE,
+            String.join("|", known) + "|" + FIFO,
+            "use %s or %s".formatted(String.join(", ", known), FIFO))
+        .map(QUEUE_CHECKS::get);
   }
 
-  private static Optional<String> staleReads(YamlFields part) throws MalformedYamlException {
+  private static Optional<String> staleReads(YamlFields part) {
     List<String> known = WorkloadSettings.READ_PROMISES;
-    String name = part.text(WorkloadSettings.READS).orElse(known.getFirst());
-    if (!known.contains(name)) {
-      throw part.error(
-          WorkloadSettings.READS,
-          "is '%s'; use one of %s".formatted(name, String.join(", ", known)));
-    }
-    return Optional.of(name).filter(any -> !name.equals(known.getFirst()));
+    return part.matching(
+            WorkloadSettings.READS,
+            String.join("|", known),
+            "use one of " + String.join(", ", known))
+        .filter(name -> !name.equals(known.getFirst()));
   }
 
-  private static Isolation isolation(YamlFields part) throws MalformedYamlException {
+  private static Isolation isolation(YamlFields part) {
     String name = part.text(TXN).orElse(Isolation.STRICT_SERIALIZABLE.name());
     Optional<Isolation> level = Isolation.named(name);
     if (level.isEmpty()) {
@@ -100,8 +96,7 @@ public record Promises(
     return level.get();
   }
 
-  private static List<String> faults(YamlFields part, List<String> usual)
-      throws MalformedYamlException {
+  private static List<String> faults(YamlFields part, List<String> usual) {
     List<String> families = part.texts(FAULTS);
     for (String family : families) {
       if (!FAMILIES.contains(family)) {

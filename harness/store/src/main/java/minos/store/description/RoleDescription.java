@@ -98,8 +98,7 @@ public record RoleDescription(
 
   public boolean restarts(String node) {
     return server().restarts()
-        || (keys.node("restart").isEmpty()
-            && service(node).filter(it -> it.start().restarts()).isPresent());
+        || (!keys.has("restart") && service(node).filter(it -> it.start().restarts()).isPresent());
   }
 
   /** The file and the line that define what a node runs, for messages. */

@@ -7,9 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import minos.host.cluster.ServerPort;
 import minos.store.description.Attachment;
-import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
-import minos.yaml.YamlNode;
 
 /** Parses the key {@code attach}: addresses, or a selector of pods. */
 final class AttachmentParser {
@@ -26,19 +24,18 @@ final class AttachmentParser {
   /**
    * @param ports of the servers; an address gives the number of the first
    */
-  static Optional<Attachment> parse(YamlFields keys, List<ServerPort> ports)
-      throws MalformedYamlException {
-    if (keys.node(KEY).isEmpty()) {
+  static Optional<Attachment> parse(YamlFields keys, List<ServerPort> ports) {
+    if (!keys.has(KEY)) {
       return Optional.empty();
     }
     for (String key : FOR_STARTING) {
-      if (keys.node(key).isPresent()) {
+      if (keys.has(key)) {
         throw keys.error(
             key,
             "and 'attach' exclude each other, since Minos starts no attached server; keep one");
       }
     }
-    boolean arePods = keys.node(KEY).orElseThrow() instanceof YamlNode.Mapping;
+    boolean arePods = keys.hasMapping(KEY);
     Optional<ServerPort> unknown =
         ports.stream().skip(arePods ? 0 : 1).filter(port -> port.number().isEmpty()).findFirst();
     if (unknown.isPresent()) {
@@ -47,10 +44,10 @@ final class AttachmentParser {
           "needs the number of the port %s; write 'ports: [{%1$s: 2379}]'"
               .formatted(unknown.get().name()));
     }
-    return Optional.of(arePods ? pods(keys.parts(KEY).getFirst()) : addresses(keys));
+    return Optional.of(arePods ? pods(keys.firstPart(KEY)) : addresses(keys));
   }
 
-  private static Attachment addresses(YamlFields keys) throws MalformedYamlException {
+  private static Attachment addresses(YamlFields keys) {
     List<Attachment.Address> all = new ArrayList<>();
     for (String text : keys.texts(KEY)) {
       Matcher parts = ADDRESS.matcher(text);
@@ -67,14 +64,11 @@ final class AttachmentParser {
     return new Attachment.Addresses(all);
   }
 
-  private static Attachment pods(YamlFields part) throws MalformedYamlException {
-    part.requireKnownKeys(List.of("selector", "namespace", "pods"));
+  private static Attachment pods(YamlFields part) {
+    part.requireKnownKeys("selector", "namespace", "pods");
     String selector = part.required("selector", "app=etcd");
     String count = part.required("pods", "3");
-    if (!count.matches("[1-9]\\d?")) {
-      throw part.error(
-          "pods", "is '" + count + "'; use the number of pods that the selector matches");
-    }
+    part.matching("pods", "[1-9]\\d?", "use the number of pods that the selector matches");
     return new Attachment.SelectedPods(
         part.text("namespace").orElse(""), selector, Integer.parseInt(count));
   }

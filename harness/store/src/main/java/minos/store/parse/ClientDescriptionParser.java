@@ -31,9 +31,7 @@ import minos.store.request.RequestDescription;
 import minos.store.request.StoreCommandFactory;
 import minos.store.request.StoreOperations;
 import minos.store.request.TextTemplate;
-import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
-import minos.yaml.YamlNode;
 
 /**
  * Parses how operations reach a store: requests, the command of a client program, or a protocol for
@@ -56,7 +54,7 @@ record ClientDescriptionParser(YamlFields root, DescriptionContext context, Plac
   private static final String STATE = "state";
   static final List<String> KEYS = List.of(CLIENT, OPERATIONS, TLS, TIMEOUT, WORKLOADS, STATE);
 
-  StoreClients parse() throws MalformedYamlException {
+  StoreClients parse() {
     Optional<BuiltInClientDescription> driver = driver();
     Optional<ClientProgramDescription> program = driver.isPresent() ? Optional.empty() : program();
     ConnectionSettings connection = new ConnectionSettings(timeout(), tls());
@@ -72,25 +70,24 @@ record ClientDescriptionParser(YamlFields root, DescriptionContext context, Plac
         driver,
         connection,
         workloads(),
-        RequestDescriptionParser.state(root, STATE, places));
+        RequestDescriptionParser.question(root, STATE, places.ofServer("key")));
   }
 
-  private Map<String, RequestDescription> calls() throws MalformedYamlException {
+  private Map<String, RequestDescription> calls() {
     Map<String, RequestDescription> calls = new LinkedHashMap<>();
     addCalls(root, StoreOperations.TOP_LEVEL, calls);
-    if (root.node(OPERATIONS).orElse(null) instanceof YamlNode.Mapping requests) {
-      addCalls(root.part(OPERATIONS, requests), requests.keys().keySet(), calls);
+    if (root.hasMapping(OPERATIONS)) {
+      addCalls(root.part(OPERATIONS), root.part(OPERATIONS).keys(), calls);
     }
     return calls;
   }
 
   private void addCalls(
-      YamlFields part, Collection<String> names, Map<String, RequestDescription> calls)
-      throws MalformedYamlException {
+      YamlFields part, Collection<String> names, Map<String, RequestDescription> calls) {
     for (String name : names) {
       Optional<RequestDescription> call =
           RequestDescriptionParser.operation(part, name, places.ofServer());
-      if (call.isPresent() && root.node(CLIENT).isPresent()) {
+      if (call.isPresent() && root.has(CLIENT)) {
         throw part.error(
             name, "and 'client' cannot be combined; the client carries out all operations");
       }
@@ -101,7 +98,7 @@ record ClientDescriptionParser(YamlFields root, DescriptionContext context, Plac
   }
 
   /** Returns the client program; empty if the file has none. */
-  private Optional<ClientProgramDescription> program() throws MalformedYamlException {
+  private Optional<ClientProgramDescription> program() {
     Optional<String> command = root.text(CLIENT);
     Set<String> operations = operations();
     if (command.isEmpty()) {
@@ -110,7 +107,7 @@ record ClientDescriptionParser(YamlFields root, DescriptionContext context, Plac
       }
       return Optional.empty();
     }
-    if (operations.isEmpty() && root.node(WORKLOADS).isEmpty()) {
+    if (operations.isEmpty() && !root.has(WORKLOADS)) {
       throw root.error(
           CLIENT,
           "needs 'operations', the operations that the program supports, such as [read, write]");
@@ -124,24 +121,27 @@ record ClientDescriptionParser(YamlFields root, DescriptionContext context, Plac
   }
 
   /** Returns the built-in client; empty if the file names no protocol. */
-  private Optional<BuiltInClientDescription> driver() throws MalformedYamlException {
-    if (!(root.node(CLIENT).orElse(null) instanceof YamlNode.Mapping)) {
+  private Optional<BuiltInClientDescription> driver() {
+    if (!root.hasMapping(CLIENT)) {
       return Optional.empty();
     }
-    YamlFields part = root.parts(CLIENT).getFirst();
+    YamlFields part = root.firstPart(CLIENT);
     List<String> known = new ArrayList<>(StoreProtocol.labels());
     known.addAll(List.of(USER, PASSWORD));
     part.requireKnownKeys(known);
-    List<String> named =
-        StoreProtocol.labels().stream().filter(label -> part.node(label).isPresent()).toList();
+    List<String> named = StoreProtocol.labels().stream().filter(label -> part.has(label)).toList();
     if (named.size() != 1) {
       throw root.error(
           CLIENT,
           "needs exactly one of these protocols: " + String.join(", ", StoreProtocol.labels()));
     }
     StoreProtocol protocol = StoreProtocol.named(named.getFirst()).orElseThrow();
-    TextTemplate address = new TextTemplate(part.required(protocol.label(), protocol.example()));
-    Placeholders.requireKnown(part, protocol.label(), address, places.ofCommand(false));
+    TextTemplate address =
+        Placeholders.checked(
+            part,
+            protocol.label(),
+            part.required(protocol.label(), protocol.example()),
+            places.ofCommand(false));
     return Optional.of(
         new BuiltInClientDescription(
             root.place(CLIENT),
@@ -152,14 +152,12 @@ record ClientDescriptionParser(YamlFields root, DescriptionContext context, Plac
             operations()));
   }
 
-  private Set<String> operations() throws MalformedYamlException {
-    return root.node(OPERATIONS).orElse(null) instanceof YamlNode.Mapping
-        ? Set.of()
-        : new LinkedHashSet<>(root.texts(OPERATIONS));
+  private Set<String> operations() {
+    return root.hasMapping(OPERATIONS) ? Set.of() : new LinkedHashSet<>(root.texts(OPERATIONS));
   }
 
-  private Optional<Duration> timeout() throws MalformedYamlException {
-    if (root.node(TIMEOUT).isEmpty()) {
+  private Optional<Duration> timeout() {
+    if (!root.has(TIMEOUT)) {
       return Optional.empty();
     }
     Duration timeout = ServerDescriptionParser.duration(root, TIMEOUT, Duration.ZERO);
@@ -169,24 +167,26 @@ record ClientDescriptionParser(YamlFields root, DescriptionContext context, Plac
     return Optional.of(timeout);
   }
 
-  private Optional<TlsSettings> tls() throws MalformedYamlException {
-    if (root.node(TLS).isEmpty()) {
+  private Optional<TlsSettings> tls() {
+    if (!root.has(TLS)) {
       return Optional.empty();
     }
-    YamlFields part = root.part(TLS, root.node(TLS).orElseThrow());
-    part.requireKnownKeys(List.of("ca", "cert", "key", "server-name"));
+    YamlFields part = root.part(TLS);
+    part.requireKnownKeys("ca", "cert", "key", "server-name");
     Optional<TlsSettings.Identity> client =
-        part.node("cert").isEmpty() && part.node("key").isEmpty()
+        !part.has("cert") && !part.has("key")
             ? Optional.empty()
             : Optional.of(new TlsSettings.Identity(file(part, "cert"), file(part, "key")));
+    Path ca = file(part, "ca");
+    Optional<String> serverName = part.text("server-name");
     try {
-      return Optional.of(TlsSettings.read(file(part, "ca"), client, part.text("server-name")));
+      return Optional.of(TlsSettings.read(ca, client, serverName));
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
       throw root.error(TLS, "cannot be used: " + e.getMessage());
     }
   }
 
-  private Path file(YamlFields part, String key) throws MalformedYamlException {
+  private Path file(YamlFields part, String key) {
     String name = part.required(key, "certs/" + key + ".pem");
     Path file = context.folder().resolve(Placeholders.withEnvironment(part, key, name));
     if (!Files.isRegularFile(file)) {
@@ -195,10 +195,10 @@ record ClientDescriptionParser(YamlFields root, DescriptionContext context, Plac
     return file;
   }
 
-  private List<Workload> workloads() throws MalformedYamlException {
+  private List<Workload> workloads() {
     List<Workload> workloads = new ArrayList<>();
     for (YamlFields all : root.parts(WORKLOADS)) {
-      for (String name : all.mapping().keys().keySet()) {
+      for (String name : all.keys()) {
         if (!name.matches("[a-z][a-z0-9-]*")
             || StoreWorkloads.isInstalled(name)
             || StoreOperations.OBJECTS.contains(name)) {
@@ -207,16 +207,16 @@ record ClientDescriptionParser(YamlFields root, DescriptionContext context, Plac
               "is not a name of lowercase letters that Minos does not use itself; choose another"
                   + " one");
         }
-        YamlFields part = all.part(name, all.node(name).orElseThrow());
-        part.requireKnownKeys(List.of(GENERATOR, MODEL, CHECKER));
-        if (part.node(MODEL).isPresent() == part.node(CHECKER).isPresent()) {
+        YamlFields part = all.part(name);
+        part.requireKnownKeys(GENERATOR, MODEL, CHECKER);
+        if (part.has(MODEL) == part.has(CHECKER)) {
           throw all.error(name, "needs either 'model' or 'checker'");
         }
         workloads.add(
             new ProgramWorkload(
                 name,
                 program(part, GENERATOR),
-                part.node(MODEL).isPresent()
+                part.has(MODEL)
                     ? new Linearizability(new ProgramModel(name, program(part, MODEL)))
                     : new ProgramChecker(name, program(part, CHECKER))));
       }
@@ -224,7 +224,7 @@ record ClientDescriptionParser(YamlFields root, DescriptionContext context, Plac
     return workloads;
   }
 
-  private UserProgram program(YamlFields part, String key) throws MalformedYamlException {
+  private UserProgram program(YamlFields part, String key) {
     List<String> words =
         Placeholders.words(part, key, part.required(key, "python3 " + key + ".py"), List.of())
             .stream()

@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.store.compose.ComposeFile;
 import minos.store.compose.ComposeService;
-import minos.text.ClosestMatch;
 import minos.untested.NotTested;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
@@ -29,13 +28,12 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
   private static final String PROFILES = "profiles";
   static final List<String> KEYS = List.of(COMPOSE, NODES, PROFILES);
 
-  static ComposeSelectionParser of(YamlFields root, DescriptionContext context)
-      throws MalformedYamlException {
-    if (root.node(COMPOSE).isEmpty()) {
+  static ComposeSelectionParser of(YamlFields root, DescriptionContext context) {
+    if (!root.has(COMPOSE)) {
       return new ComposeSelectionParser(Optional.empty(), List.of());
     }
     for (String other : List.of("image", "build", "arguments")) {
-      if (root.node(other).isPresent()) {
+      if (root.has(other)) {
         throw root.error(other, "and 'compose' exclude each other; keep one");
       }
     }
@@ -51,13 +49,7 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
             .flatMap(it -> it.start().profiles().stream())
             .distinct()
             .toList();
-    for (String profile : root.texts(PROFILES)) {
-      if (!known.contains(profile)) {
-        throw root.error(
-            PROFILES, "has an " + ClosestMatch.unknownMessage("profile", profile, known));
-      }
-    }
-    return new ComposeSelectionParser(Optional.of(file), root.texts(PROFILES));
+    return new ComposeSelectionParser(Optional.of(file), root.names(PROFILES, "profile", known));
   }
 
   /**
@@ -66,7 +58,7 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
    * @param role empty in a description without roles, where the largest group of services is the
    *     default
    */
-  List<ComposeService> services(YamlFields keys, String role) throws MalformedYamlException {
+  List<ComposeService> services(YamlFields keys, String role) {
     List<String> names = keys.texts(NODES);
     if (compose.isEmpty()) {
       if (!names.isEmpty()) {

@@ -1,6 +1,5 @@
 package minos.store.parse;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -27,11 +26,10 @@ record DescriptionVariables(Map<String, String> values) {
    * @param chosen values that replace the first ones
    * @throws IllegalArgumentException if one of these does not exist
    */
-  static DescriptionVariables parse(YamlFields root, Map<String, String> chosen)
-      throws MalformedYamlException {
+  static DescriptionVariables parse(YamlFields root, Map<String, String> chosen) {
     Map<String, String> values = new LinkedHashMap<>();
     for (YamlFields part : root.parts(KEY)) {
-      for (String name : part.mapping().keys().keySet()) {
+      for (String name : part.keys()) {
         if (!name.matches("[A-Za-z][\\w-]*")) {
           throw part.error(name, "is not a name of letters, digits, - and _");
         }
@@ -68,34 +66,25 @@ record DescriptionVariables(Map<String, String> values) {
                 (first, second) -> first));
   }
 
-  YamlNode fill(String file, YamlNode node) throws MalformedYamlException {
+  YamlNode fill(String file, YamlNode node) {
     return switch (node) {
       case YamlNode.Scalar(int line, String text, boolean isNull) ->
           new YamlNode.Scalar(line, fill(file, line, text), isNull);
-      case YamlNode.Sequence(int line, List<YamlNode> elements) -> {
-        List<YamlNode> filled = new ArrayList<>();
-        for (YamlNode element : elements) {
-          filled.add(fill(file, element));
-        }
-        yield new YamlNode.Sequence(line, filled);
-      }
+      case YamlNode.Sequence(int line, List<YamlNode> elements) ->
+          new YamlNode.Sequence(line, elements.stream().map(each -> fill(file, each)).toList());
       // Without quotation marks, YAML takes {var.sync} for a mapping.
       case YamlNode.Mapping(int line, Map<String, YamlNode.Entry> keys)
           when keys.size() == 1 && keys.keySet().iterator().next().startsWith("var.") ->
           new YamlNode.Scalar(line, fill(file, line, "{" + keys.keySet().iterator().next() + "}"));
       case YamlNode.Mapping(int line, Map<String, YamlNode.Entry> keys) -> {
-        Map<String, YamlNode.Entry> filled = new LinkedHashMap<>();
-        for (Map.Entry<String, YamlNode.Entry> each : keys.entrySet()) {
-          filled.put(
-              each.getKey(),
-              new YamlNode.Entry(each.getValue().line(), fill(file, each.getValue().value())));
-        }
+        Map<String, YamlNode.Entry> filled = new LinkedHashMap<>(keys);
+        filled.replaceAll((key, it) -> new YamlNode.Entry(it.line(), fill(file, it.value())));
         yield new YamlNode.Mapping(line, filled);
       }
     };
   }
 
-  String fill(String file, int line, String text) throws MalformedYamlException {
+  String fill(String file, int line, String text) {
     Matcher use = USE.matcher(text);
     StringBuilder filled = new StringBuilder();
     while (use.find()) {

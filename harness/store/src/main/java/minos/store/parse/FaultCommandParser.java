@@ -8,7 +8,6 @@ import minos.fault.CustomFaultType;
 import minos.store.description.FaultCommand;
 import minos.store.request.Placeholders;
 import minos.store.request.TextTemplate;
-import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 import minos.yaml.YamlNode;
 
@@ -16,28 +15,19 @@ import minos.yaml.YamlNode;
  * Parses the faults that a store description defines; each is a command, or a mapping with several
  * keys.
  */
-final class FaultCommandParser {
+record FaultCommandParser(YamlFields root, List<String> places) {
   static final String KEY = "faults";
 
   private static final String COMMAND = "command";
 
-  private final YamlFields root;
-  private final List<String> places;
-
-  FaultCommandParser(YamlFields root, Placeholders places) {
-    this.root = root;
-    this.places = places.ofServer();
-  }
-
   /** The faults by name, in the order of the file. */
-  Map<String, FaultCommand> faults() throws MalformedYamlException {
+  Map<String, FaultCommand> faults() {
     Map<String, FaultCommand> faults = new LinkedHashMap<>();
-    Optional<YamlNode> node = root.node(KEY);
-    if (node.isEmpty()) {
+    if (!root.has(KEY)) {
       return faults;
     }
-    YamlFields part = root.part(KEY, node.get());
-    for (String name : part.mapping().keys().keySet()) {
+    YamlFields part = root.part(KEY);
+    for (String name : part.keys()) {
       Optional<String> invalid = CustomFaultType.whyInvalid(name);
       if (invalid.isPresent()) {
         throw part.error(name, invalid.get() + "; use another name for this fault");
@@ -47,13 +37,13 @@ final class FaultCommandParser {
     return faults;
   }
 
-  private FaultCommand fault(YamlFields part, String name) throws MalformedYamlException {
+  private FaultCommand fault(YamlFields part, String name) {
     if (part.node(name).orElseThrow() instanceof YamlNode.Scalar) {
       TextTemplate command = Placeholders.template(part, name, places).orElseThrow();
       return new FaultCommand(command, Optional.empty(), Optional.empty(), false);
     }
-    YamlFields keys = part.part(name, part.node(name).orElseThrow());
-    keys.requireKnownKeys(List.of(COMMAND, "proof", "heal", "crashes"));
+    YamlFields keys = part.part(name);
+    keys.requireKnownKeys(COMMAND, "proof", "heal", "crashes");
     String unused = keys.required(COMMAND, "./ctl " + name + " {id}");
     return new FaultCommand(
         Placeholders.template(keys, COMMAND, places).orElseThrow(),

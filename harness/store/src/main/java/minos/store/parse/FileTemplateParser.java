@@ -24,10 +24,10 @@ record FileTemplateParser(DescriptionContext context, List<String> known) {
   /**
    * @param hasImage whether the servers may run in containers, where files may be anywhere
    */
-  List<FileTemplate> parse(YamlFields role, boolean hasImage) throws MalformedYamlException {
+  List<FileTemplate> parse(YamlFields role, boolean hasImage) {
     List<FileTemplate> templates = new ArrayList<>();
     for (YamlFields part : role.parts(KEY)) {
-      for (String target : part.mapping().keys().keySet()) {
+      for (String target : part.keys()) {
         if (!target.matches("/?[\\w.@-]+(/[\\w.@-]+)*")
             || target.matches("(.*/)?\\.\\.?(/.*)?")
             || (target.startsWith("/") && !hasImage)) {
@@ -42,7 +42,7 @@ record FileTemplateParser(DescriptionContext context, List<String> known) {
     return templates;
   }
 
-  private String text(YamlFields part, String target) throws MalformedYamlException {
+  private String text(YamlFields part, String target) {
     String source = part.required(target, "store.conf.in");
     if (source.contains("\n")
         || (!source.matches("[\\w./@~-]+") && !Files.exists(context.file(source)))) {
@@ -65,7 +65,7 @@ record FileTemplateParser(DescriptionContext context, List<String> known) {
   }
 
   /** Fills in the variables, and checks all other placeholders. */
-  private String checked(String file, int firstLine, String text) throws MalformedYamlException {
+  private String checked(String file, int firstLine, String text) {
     List<String> lines = new ArrayList<>();
     for (String written : text.split("\r?\n", -1)) {
       int number = firstLine + lines.size();

@@ -8,7 +8,6 @@ import minos.store.description.MembershipRequests;
 import minos.store.description.MembershipRequests.Change;
 import minos.store.request.Placeholders;
 import minos.store.request.RequestDescription;
-import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 import minos.yaml.YamlNode;
 
@@ -23,19 +22,17 @@ final class MembershipRequestsParser {
 
   private MembershipRequestsParser() {}
 
-  static Optional<MembershipRequests> members(YamlFields root, Placeholders places)
-      throws MalformedYamlException {
-    Optional<YamlNode> node = root.node(KEY);
-    if (node.isEmpty()) {
+  static Optional<MembershipRequests> members(YamlFields root, Placeholders places) {
+    if (!root.has(KEY)) {
       return Optional.empty();
     }
-    if (node.get() instanceof YamlNode.Scalar text) {
+    if (root.node(KEY).orElseThrow() instanceof YamlNode.Scalar text) {
       if (!text.text().equals(AUTOMATIC)) {
         throw root.error(KEY, "is '" + text.text() + "'; use 'automatic', or 'add' and 'remove'");
       }
       return Optional.of(MembershipRequests.AUTOMATIC);
     }
-    YamlFields part = root.parts(KEY).getFirst();
+    YamlFields part = root.firstPart(KEY);
     part.requireKnownKeys(
         Stream.concat(Stream.of(Change.values()).map(Change::label), Stream.of("list")).toList());
     Map<Change, RequestDescription> changes = new EnumMap<>(Change.class);
@@ -47,6 +44,7 @@ final class MembershipRequestsParser {
       throw root.error(KEY, "needs 'add' and 'remove', each with 'http:' or 'command:' below it");
     }
     return Optional.of(
-        new MembershipRequests(changes, RequestDescriptionParser.question(part, "list", places)));
+        new MembershipRequests(
+            changes, RequestDescriptionParser.question(part, "list", places.ofServer())));
   }
 }

@@ -14,7 +14,6 @@ import minos.store.request.RequestDescription;
 import minos.store.request.RequestTemplate;
 import minos.store.request.StoreOperations;
 import minos.store.request.TextTemplate;
-import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 import minos.yaml.YamlNode;
 
@@ -27,8 +26,8 @@ final class RequestDescriptionParser {
    *
    * @param ofServer the placeholders of the servers that clients talk to
    */
-  static Optional<RequestDescription> operation(YamlFields root, String name, List<String> ofServer)
-      throws MalformedYamlException {
+  static Optional<RequestDescription> operation(
+      YamlFields root, String name, List<String> ofServer) {
     List<String> known = new ArrayList<>(ofServer);
     known.addAll(StoreOperations.placeholders(name));
     if (StoreOperations.changes(name)) {
@@ -39,35 +38,15 @@ final class RequestDescriptionParser {
   }
 
   /**
-   * Parses the request {@code ready}, which may also create the cluster of all members; empty if
-   * the file has none.
-   */
-  static Optional<RequestDescription> ready(YamlFields root, Placeholders places)
-      throws MalformedYamlException {
-    return call(root, "ready", places.ofCommand(true), false, true);
-  }
-
-  /**
    * Parses a request for the state of a server, such as {@code leads}; empty if the file has none.
    */
-  static Optional<RequestDescription> question(YamlFields root, String key, Placeholders places)
-      throws MalformedYamlException {
-    return call(root, key, places.ofServer(), false, true);
-  }
-
-  /** Parses the request for a node's own state, which may be that of a key. */
-  static Optional<RequestDescription> state(YamlFields root, String key, Placeholders places)
-      throws MalformedYamlException {
-    List<String> known = places.ofServer();
-    known.add("key");
+  static Optional<RequestDescription> question(YamlFields root, String key, List<String> known) {
     return call(root, key, known, false, true);
   }
 
   /** Parses a request that changes the members; empty if the file has none. */
-  static Optional<RequestDescription> change(YamlFields part, String key, Placeholders places)
-      throws MalformedYamlException {
-    List<String> known = places.ofServer();
-    known.addAll(List.of(MembershipRequests.MEMBER, MembershipRequests.MEMBER_ID));
+  static Optional<RequestDescription> change(YamlFields part, String key, Placeholders places) {
+    List<String> known = places.ofServer(MembershipRequests.MEMBER, MembershipRequests.MEMBER_ID);
     return call(part, key, known, true, false);
   }
 
@@ -75,12 +54,9 @@ final class RequestDescriptionParser {
    * Parses a step of {@code setup}. Its command is a script for the shell that ends at the first
    * command that fails, since the exit code of the last one alone would hide that failure.
    */
-  static RequestDescription step(YamlFields part, List<String> known)
-      throws MalformedYamlException {
+  static RequestDescription step(YamlFields part, List<String> known) {
     Optional<TextTemplate> script =
-        part.node("http").isPresent()
-            ? Optional.empty()
-            : Placeholders.template(part, "command", known);
+        part.has("http") ? Optional.empty() : Placeholders.template(part, "command", known);
     RequestTemplate request =
         script.isPresent()
             ? new RequestTemplate.Command(
@@ -91,15 +67,12 @@ final class RequestDescriptionParser {
   }
 
   private static Optional<RequestDescription> call(
-      YamlFields root, String key, List<String> known, boolean changes, boolean returnsValue)
-      throws MalformedYamlException {
-    Optional<YamlNode> node = root.node(key);
-    if (node.isEmpty()) {
+      YamlFields root, String key, List<String> known, boolean changes, boolean returnsValue) {
+    if (!root.has(key)) {
       return Optional.empty();
     }
-    YamlFields part = root.part(key, node.get());
-    part.requireKnownKeys(
-        List.of("http", "headers", "body", "command", "ok", "fail", "absent", "value"));
+    YamlFields part = root.part(key);
+    part.requireKnownKeys("http", "headers", "body", "command", "ok", "fail", "absent", "value");
     return Optional.of(
         new RequestDescription(
             request(part, known),
@@ -111,14 +84,11 @@ final class RequestDescriptionParser {
             place(part, known)));
   }
 
-  private static RequestTemplate request(YamlFields part, List<String> known)
-      throws MalformedYamlException {
+  private static RequestTemplate request(YamlFields part, List<String> known) {
     Optional<String> command = part.text("command");
     Optional<String> http = part.text("http");
     if (command.isPresent() == http.isPresent()) {
-      throw new MalformedYamlException(
-          part.file(),
-          part.mapping().line(),
+      throw part.error(
           "needs either 'http: GET http://{address}:{client}/{key}' or 'command: ./client get"
               + " {key}'");
     }
@@ -130,13 +100,12 @@ final class RequestDescriptionParser {
       throw part.error("http", "is not a request such as 'PUT http://{address}:{client}/{key}'");
     }
 
-    TextTemplate url = new TextTemplate(words[1]);
-    Placeholders.requireKnown(part, "http", url, known);
+    TextTemplate url = Placeholders.checked(part, "http", words[1], known);
     return new RequestTemplate.Http(
         words[0], url, Placeholders.template(part, "body", known), headers(part));
   }
 
-  private static Map<String, String> headers(YamlFields part) throws MalformedYamlException {
+  private static Map<String, String> headers(YamlFields part) {
     Map<String, String> headers = new LinkedHashMap<>();
     for (String header : part.texts("headers")) {
       String[] words = header.split(":\\s*", 2);
@@ -148,32 +117,24 @@ final class RequestDescriptionParser {
     return headers;
   }
 
-  private static List<AnswerPattern> conditions(YamlFields part, String key)
-      throws MalformedYamlException {
-    List<AnswerPattern> conditions = new ArrayList<>();
-    for (YamlNode each : part.elements(key)) {
-      if (each instanceof YamlNode.Scalar scalar) {
-        conditions.add(
-            new AnswerPattern(
-                Optional.of(status(part, key, scalar.text())), Optional.empty(), Optional.empty()));
-        continue;
-      }
-      YamlFields fields = part.part(key, each);
-      fields.requireKnownKeys(List.of("status", "has", "lacks"));
-      Optional<String> status = fields.text("status");
-      conditions.add(
-          new AnswerPattern(
-              status.isPresent()
-                  ? Optional.of(status(fields, "status", status.get()))
-                  : Optional.empty(),
-              pattern(fields, "has"),
-              pattern(fields, "lacks")));
-    }
-    return conditions;
+  private static List<AnswerPattern> conditions(YamlFields part, String key) {
+    return part.elements(key).stream().map(each -> condition(part, key, each)).toList();
   }
 
-  private static int status(YamlFields part, String key, String text)
-      throws MalformedYamlException {
+  private static AnswerPattern condition(YamlFields part, String key, YamlNode node) {
+    if (node instanceof YamlNode.Scalar) {
+      return new AnswerPattern(
+          Optional.of(status(part, key, node.text())), Optional.empty(), Optional.empty());
+    }
+    YamlFields fields = part.part(key, node);
+    fields.requireKnownKeys("status", "has", "lacks");
+    return new AnswerPattern(
+        fields.text("status").map(text -> status(fields, "status", text)),
+        pattern(fields, "has"),
+        pattern(fields, "lacks"));
+  }
+
+  private static int status(YamlFields part, String key, String text) {
     if (!text.matches("\\d{1,3}")) {
       throw part.error(
           key,
@@ -185,8 +146,7 @@ final class RequestDescriptionParser {
     return Integer.parseInt(text);
   }
 
-  private static Optional<Pattern> pattern(YamlFields part, String key)
-      throws MalformedYamlException {
+  private static Optional<Pattern> pattern(YamlFields part, String key) {
     try {
       return part.text(key).map(text -> Pattern.compile(text, Pattern.DOTALL));
     } catch (PatternSyntaxException e) {
@@ -194,8 +154,7 @@ final class RequestDescriptionParser {
     }
   }
 
-  private static Optional<RequestDescription.Place> place(YamlFields part, List<String> known)
-      throws MalformedYamlException {
+  private static Optional<RequestDescription.Place> place(YamlFields part, List<String> known) {
     Optional<TextTemplate> text =
         Placeholders.template(part, "value", known.stream().filter("key"::equals).toList());
     if (text.isPresent() && !text.get().text().matches("/.*|\\|base64")) {

@@ -17,7 +17,6 @@ import minos.store.description.RoleDescription;
 import minos.store.request.Placeholders;
 import minos.store.request.RequestDescription;
 import minos.text.ClosestMatch;
-import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 import minos.yaml.YamlNode;
 
@@ -39,7 +38,7 @@ record RoleParser(
   static final List<String> SERVER_KEYS =
       Stream.of(
               ServerDescriptionParser.KEYS,
-              StoreImageParser.KEYS,
+              StoreVersionParser.IMAGE_KEYS,
               List.of(
                   AttachmentParser.KEY,
                   "ready",
@@ -72,9 +71,9 @@ record RoleParser(
   /**
    * @throws IllegalArgumentException if the chosen numbers do not fit the roles
    */
-  List<RoleDescription> parse() throws MalformedYamlException {
+  List<RoleDescription> parse() {
     List<Draft> drafts =
-        root.node(KEY).isEmpty()
+        !root.has(KEY)
             ? List.of(new Draft("", root, NodeRole.Use.SERVER, compose.services(root, "")))
             : drafts();
     List<String> names = drafts.stream().map(Draft::name).filter(name -> !name.isEmpty()).toList();
@@ -91,7 +90,7 @@ record RoleParser(
     for (Draft draft : names.isEmpty() ? List.<Draft>of() : drafts) {
       Placeholders places =
           new ServerDescriptionParser(draft.keys, draft.services, List.of()).placeholders();
-      ofRoles.addAll(places.ofRole(draft.name, draft.keys.node("member").isPresent()));
+      ofRoles.addAll(places.ofRole(draft.name, draft.keys.has("member")));
       int count =
           count(draft, draft.name.equals(ofClients.getFirst()))
               .orElse(Math.max(1, draft.services.size()));
@@ -128,16 +127,14 @@ record RoleParser(
     return roles;
   }
 
-  private List<Draft> drafts() throws MalformedYamlException {
-    if (root.node(ComposeSelectionParser.NODES).isPresent()) {
+  private List<Draft> drafts() {
+    if (root.has(ComposeSelectionParser.NODES)) {
       throw root.error(
           ComposeSelectionParser.NODES, "and 'roles' exclude each other; move it into a role");
     }
-    YamlFields all = root.part(KEY, root.node(KEY).orElseThrow());
+    YamlFields all = root.part(KEY);
     List<Draft> drafts = new ArrayList<>();
-    for (String name : all.mapping().keys().keySet()) {
-      drafts.add(draft(all, name));
-    }
+    all.keys().forEach(name -> drafts.add(draft(all, name)));
     List<ComposeService> chosen =
         drafts.stream().flatMap(draft -> draft.services.stream()).toList();
     for (Draft draft : drafts) {
@@ -148,7 +145,7 @@ record RoleParser(
     }
     for (String other : compose.others(chosen)) {
       YamlFields keys = only(root, FOR_HELPERS);
-      if (all.node(other).isPresent()) {
+      if (all.has(other)) {
         throw all.error(
             other,
             "is also the name of a service that is in no role; add that to a role, or rename this"
@@ -159,14 +156,14 @@ record RoleParser(
     return drafts;
   }
 
-  private Draft draft(YamlFields all, String name) throws MalformedYamlException {
+  private Draft draft(YamlFields all, String name) {
     if (!name.matches("[A-Za-z0-9][\\w.-]*") || List.of("env", "var").contains(name)) {
       throw all.error(name, "is not a name for a role; use letters, digits and -");
     }
     YamlFields own = keys(all, name);
     Optional<String> joined = own.text(JOINS);
     if (joined.isPresent()
-        && (all.node(joined.get()).isEmpty() || keys(all, joined.get()).node(JOINS).isPresent())) {
+        && (all.node(joined.get()).isEmpty() || keys(all, joined.get()).has(JOINS))) {
       throw own.error(
           JOINS, "is '" + joined.get() + "'; name the role whose spare nodes these are");
     }
@@ -189,7 +186,7 @@ record RoleParser(
   }
 
   /** The keys of a role itself; one that runs the service of its name needs none. */
-  private static YamlFields keys(YamlFields all, String name) throws MalformedYamlException {
+  private static YamlFields keys(YamlFields all, String name) {
     YamlNode node = all.node(name).orElseThrow();
     YamlFields keys =
         all.part(
@@ -209,9 +206,8 @@ record RoleParser(
   }
 
   /** The roles that clients talk to. */
-  private List<String> clients(List<Draft> drafts, List<String> names)
-      throws MalformedYamlException {
-    List<String> named = known(root, CLIENTS, names);
+  private List<String> clients(List<Draft> drafts, List<String> names) {
+    List<String> named = root.names(CLIENTS, "role", names);
     List<String> servers =
         drafts.stream().filter(draft -> draft.use == NodeRole.Use.SERVER).map(Draft::name).toList();
     if (servers.isEmpty()) {
@@ -229,29 +225,17 @@ record RoleParser(
     return named.isEmpty() ? servers : named;
   }
 
-  static List<String> known(YamlFields part, String key, List<String> roles)
-      throws MalformedYamlException {
-    for (String name : part.texts(key)) {
-      if (!roles.contains(name)) {
-        throw part.error(key, "has an " + ClosestMatch.unknownMessage("role", name, roles));
-      }
-    }
-    return part.texts(key);
-  }
-
   /**
    * @param isDefault whether a number without a role is meant for this one
    */
-  private OptionalInt count(Draft draft, boolean isDefault) throws MalformedYamlException {
+  private OptionalInt count(Draft draft, boolean isDefault) {
     Optional<Attachment> attached =
         new ServerDescriptionParser(draft.keys, draft.services, List.of()).attachment();
     if (attached.isPresent() && !draft.name.isEmpty()) {
       return OptionalInt.of(attached.get().count());
     }
-    Optional<String> written = draft.keys.text(COUNT);
-    if (written.isPresent() && !written.get().matches("\\d{1,2}")) {
-      throw draft.keys.error(COUNT, "is '" + written.get() + "'; use a number up to " + NODES_MAX);
-    }
+    Optional<String> written =
+        draft.keys.matching(COUNT, "\\d{1,2}", "use a number up to " + NODES_MAX);
     Optional<Integer> count =
         Optional.ofNullable(counts.get(draft.name))
             .or(() -> Optional.ofNullable(counts.get("")).filter(any -> isDefault))
@@ -269,9 +253,9 @@ record RoleParser(
   }
 
   /** The lines of {@code events} are those of the first role that clients talk to. */
-  private boolean hasLeader(Draft draft, List<String> ofClients) throws MalformedYamlException {
+  private boolean hasLeader(Draft draft, List<String> ofClients) {
     return draft.use == NodeRole.Use.SERVER
-        && (draft.keys.node("leads").isPresent()
+        && (draft.keys.has("leads")
             || (draft.name.equals(ofClients.getFirst())
                 && ServerLogFormatParser.format(root)
                     .filter(ServerLogFormat::hasRoles)
@@ -283,8 +267,7 @@ record RoleParser(
       NodeRole role,
       List<ComposeService> services,
       List<String> ofRoles,
-      List<String> names)
-      throws MalformedYamlException {
+      List<String> names) {
     YamlFields keys = draft.keys;
     ServerDescriptionParser server = new ServerDescriptionParser(keys, draft.services, ofRoles);
     Placeholders places = server.placeholders();
@@ -295,16 +278,16 @@ record RoleParser(
     RoleDescription.Requests requests =
         new RoleDescription.Requests(
             ready(keys, places),
-            RequestDescriptionParser.question(keys, "leads", places),
+            RequestDescriptionParser.question(keys, "leads", places.ofServer()),
             MembershipRequestsParser.members(keys, places),
             draft.use == NodeRole.Use.HELPER
                 ? Map.of()
-                : new FaultCommandParser(keys, places).faults());
+                : new FaultCommandParser(keys, places.ofServer()).faults());
     return new RoleDescription(
         role,
         keys,
         new RoleDescription.Start(
-            known(keys, AFTER, names),
+            keys.names(AFTER, "role", names),
             keys.text(JOINS),
             isJob && draft.use == NodeRole.Use.HELPER,
             server.attachment()),
@@ -313,16 +296,18 @@ record RoleParser(
         requests);
   }
 
-  /** The request {@code ready}, also below {@code start}. */
-  private static Optional<RequestDescription> ready(YamlFields keys, Placeholders places)
-      throws MalformedYamlException {
+  /**
+   * The request {@code ready}, also below {@code start}; it may create the cluster of all members.
+   */
+  private static Optional<RequestDescription> ready(YamlFields keys, Placeholders places) {
     for (YamlFields start : keys.parts("start")) {
-      start.requireKnownKeys(List.of("within", "head-start", "ready", StoreVersionParser.AT_START));
-      Optional<RequestDescription> ready = RequestDescriptionParser.ready(start, places);
+      start.requireKnownKeys("within", "head-start", "ready", StoreVersionParser.AT_START);
+      Optional<RequestDescription> ready =
+          RequestDescriptionParser.question(start, "ready", places.ofCommand(true));
       if (ready.isPresent()) {
         return ready;
       }
     }
-    return RequestDescriptionParser.ready(keys, places);
+    return RequestDescriptionParser.question(keys, "ready", places.ofCommand(true));
   }
 }

@@ -24,7 +24,6 @@ import minos.store.description.ServerFiles;
 import minos.store.request.Placeholders;
 import minos.store.request.TextTemplate;
 import minos.time.Durations;
-import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 import minos.yaml.YamlNode;
 
@@ -63,10 +62,9 @@ final class ServerDescriptionParser {
    * @param services whose first port is that for clients if the description lists none
    * @param ofRoles see {@link Placeholders#ofRoles}
    */
-  ServerDescriptionParser(YamlFields root, List<ComposeService> services, List<String> ofRoles)
-      throws MalformedYamlException {
+  ServerDescriptionParser(YamlFields root, List<ComposeService> services, List<String> ofRoles) {
     this.root = root;
-    if (root.node("ports").isPresent()) {
+    if (root.has("ports")) {
       this.ports = ports(root);
     } else if (isAttached()) {
       this.ports = List.of(new ServerPort("client"));
@@ -82,10 +80,10 @@ final class ServerDescriptionParser {
   }
 
   private boolean isAttached() {
-    return root.node(AttachmentParser.KEY).isPresent();
+    return root.has(AttachmentParser.KEY);
   }
 
-  Optional<Attachment> attachment() throws MalformedYamlException {
+  Optional<Attachment> attachment() {
     return AttachmentParser.parse(root, ports);
   }
 
@@ -93,25 +91,19 @@ final class ServerDescriptionParser {
     return places;
   }
 
-  /** The placeholders of the server and of the cluster. */
-  List<String> allPlaceholders() {
-    return places.ofCommand(root.node("member").isPresent());
-  }
-
   /**
    * @param hasImage whether servers may do without a command
    */
-  ServerDescription description(DescriptionContext context, boolean hasImage)
-      throws MalformedYamlException {
+  ServerDescription description(DescriptionContext context, boolean hasImage) {
     Optional<TextTemplate> member = Placeholders.template(root, "member", places.ofServer());
-    List<String> known = allPlaceholders();
+    List<String> known = places.ofCommand(member.isPresent());
     if (!hasImage && !isAttached() && root.elements("command").size() < 2) {
       String unused = root.required("command", "./store --port {client} --data {data}");
     }
-    List<List<TextTemplate>> commands = new ArrayList<>();
-    for (String command : root.texts("command")) {
-      commands.add(Placeholders.words(root, "command", command, known));
-    }
+    List<List<TextTemplate>> commands =
+        root.texts("command").stream()
+            .map(command -> Placeholders.words(root, "command", command, known))
+            .toList();
     return new ServerDescription(
         new ServerDescription.Program(
             context.folder(),
@@ -136,18 +128,18 @@ final class ServerDescriptionParser {
   }
 
   /** Parses {@code restart: {expected: 'lost the quorum'}}. */
-  private Optional<Pattern> expectedExit() throws MalformedYamlException {
-    if (!(root.node("restart").orElse(null) instanceof YamlNode.Mapping)) {
+  private Optional<Pattern> expectedExit() {
+    if (!root.hasMapping("restart")) {
       return Optional.empty();
     }
-    YamlFields part = root.parts("restart").getFirst();
-    part.requireKnownKeys(List.of("expected"));
+    YamlFields part = root.firstPart("restart");
+    part.requireKnownKeys("expected");
     return Optional.of(
         ServerLogFormatParser.pattern(
             part, "expected", part.required("expected", "lost the quorum")));
   }
 
-  private MachineSetup machine(DescriptionContext context) throws MalformedYamlException {
+  private MachineSetup machine(DescriptionContext context) {
     List<String> copy = root.texts("copy").equals(List.of("none")) ? List.of() : root.texts("copy");
     for (String name : copy) {
       if (name.startsWith("/")
@@ -160,7 +152,7 @@ final class ServerDescriptionParser {
     Optional<TextTemplate> off = Optional.empty();
     Optional<TextTemplate> on = Optional.empty();
     for (YamlFields power : root.parts("power")) {
-      power.requireKnownKeys(List.of("off", "on"));
+      power.requireKnownKeys("off", "on");
       String unused = power.required("off", "virsh destroy {host}");
       List<String> known = List.of(MachineSetup.HOST, "id", "address");
       off = Placeholders.template(power, "off", known);
@@ -171,15 +163,15 @@ final class ServerDescriptionParser {
   }
 
   /** Parses ports: a name, {@code {peer: optional}} or {@code {client: 6379}}. */
-  private static List<ServerPort> ports(YamlFields root) throws MalformedYamlException {
+  private static List<ServerPort> ports(YamlFields root) {
     List<ServerPort> ports = new ArrayList<>();
     for (YamlNode each : root.elements("ports")) {
       if (each instanceof YamlNode.Mapping mapping) {
         for (Map.Entry<String, YamlNode.Entry> port : mapping.keys().entrySet()) {
           ports.add(port(root, port.getKey(), port.getValue().value(), ports));
         }
-      } else if (each instanceof YamlNode.Scalar scalar && !scalar.text().isEmpty()) {
-        ports.add(new ServerPort(scalar.text()));
+      } else if (!each.text().isEmpty()) {
+        ports.add(new ServerPort(each.text()));
       } else {
         throw root.error("ports", "is empty; list the ports of a server: 'ports: [client, peer]'");
       }
@@ -188,9 +180,8 @@ final class ServerDescriptionParser {
   }
 
   private static ServerPort port(
-      YamlFields root, String name, YamlNode value, List<ServerPort> earlier)
-      throws MalformedYamlException {
-    String text = value instanceof YamlNode.Scalar scalar ? scalar.text() : "";
+      YamlFields root, String name, YamlNode value, List<ServerPort> earlier) {
+    String text = value.text();
     if (text.equals("optional")) {
       return new ServerPort(name, true, OptionalInt.empty());
     }
@@ -211,26 +202,23 @@ final class ServerDescriptionParser {
             : "has '%s: %s'; use '%1$s: optional' or a port number".formatted(name, text));
   }
 
-  private Map<String, TextTemplate> environment(List<String> known) throws MalformedYamlException {
+  private Map<String, TextTemplate> environment(List<String> known) {
     Map<String, TextTemplate> variables = new LinkedHashMap<>();
     for (YamlFields part : root.parts("environment")) {
-      for (String name : part.mapping().keys().keySet()) {
-        Optional<TextTemplate> value = Placeholders.template(part, name, known);
-        value.ifPresent(text -> variables.put(name, text));
+      for (String name : part.keys()) {
+        Placeholders.template(part, name, known).ifPresent(text -> variables.put(name, text));
       }
     }
     return variables;
   }
 
-  private List<TextTemplate> logs() throws MalformedYamlException {
-    List<TextTemplate> logs = root.texts("logs").stream().map(TextTemplate::new).toList();
-    for (TextTemplate path : logs) {
-      Placeholders.requireKnown(root, "logs", path, places.ofServer());
-    }
-    return logs;
+  private List<TextTemplate> logs() {
+    return root.texts("logs").stream()
+        .map(path -> Placeholders.checked(root, "logs", path, places.ofServer()))
+        .toList();
   }
 
-  private Map<StoredFiles.Kind, List<TextTemplate>> storedFiles() throws MalformedYamlException {
+  private Map<StoredFiles.Kind, List<TextTemplate>> storedFiles() {
     Map<StoredFiles.Kind, List<TextTemplate>> stored = new EnumMap<>(StoredFiles.Kind.class);
     for (YamlFields part : root.parts("files")) {
       part.requireKnownKeys(
@@ -246,10 +234,8 @@ final class ServerDescriptionParser {
     return stored;
   }
 
-  private TextTemplate pattern(YamlFields part, String key, String text)
-      throws MalformedYamlException {
-    TextTemplate pattern = new TextTemplate(text);
-    Placeholders.requireKnown(part, key, pattern, places.ofServer());
+  private TextTemplate pattern(YamlFields part, String key, String text) {
+    TextTemplate pattern = Placeholders.checked(part, key, text, places.ofServer());
     if (!text.startsWith("{data}/") && !text.startsWith("/")) {
       throw part.error(
           key, "has '" + text + "'; name files of the data folder, such as {data}/wal/*");
@@ -262,7 +248,7 @@ final class ServerDescriptionParser {
     return pattern;
   }
 
-  private List<String> data() throws MalformedYamlException {
+  private List<String> data() {
     for (String folder : root.texts("data")) {
       if (!folder.matches("(/[^/{}:\\x00]+)+/?")) {
         throw root.error(
@@ -275,25 +261,23 @@ final class ServerDescriptionParser {
         .toList();
   }
 
-  private Duration ofStart(String key, Duration usual) throws MalformedYamlException {
+  private Duration ofStart(String key, Duration usual) {
     List<YamlFields> parts = root.parts("start");
     return parts.isEmpty() ? usual : duration(parts.getFirst(), key, usual);
   }
 
-  static Duration duration(YamlFields part, String key, Duration usual)
-      throws MalformedYamlException {
+  static Duration duration(YamlFields part, String key, Duration usual) {
+    Optional<String> text = part.text(key);
     try {
-      return part.text(key).map(Durations::parse).orElse(usual);
+      return text.map(Durations::parse).orElse(usual);
     } catch (IllegalArgumentException e) {
       throw part.error(key, "is not a duration such as 5s");
     }
   }
 
-  static boolean isAlways(YamlFields part, String key, String usual) throws MalformedYamlException {
-    String text = part.text(key).orElse(usual);
-    if (!List.of("always", "never").contains(text)) {
-      throw part.error(key, "is '" + text + "'; use 'always' or 'never'");
-    }
-    return text.equals("always");
+  static boolean isAlways(YamlFields part, String key, String usual) {
+    return part.matching(key, "always|never", "use 'always' or 'never'")
+        .orElse(usual)
+        .equals("always");
   }
 }

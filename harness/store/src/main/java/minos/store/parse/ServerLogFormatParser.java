@@ -9,7 +9,6 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import minos.cluster.LogLines;
 import minos.cluster.ServerLogFormat;
-import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 
 /** Parses how the servers log their state: {@code events: {line: 'term=(?<term>\d+)'}}. */
@@ -28,12 +27,12 @@ final class ServerLogFormatParser {
   private ServerLogFormatParser() {}
 
   /** The format; empty if the file does not define it. */
-  static Optional<ServerLogFormat> format(YamlFields root) throws MalformedYamlException {
-    if (root.node(KEY).isEmpty()) {
+  static Optional<ServerLogFormat> format(YamlFields root) {
+    if (!root.has(KEY)) {
       return Optional.empty();
     }
-    YamlFields part = root.parts(KEY).getFirst();
-    part.requireKnownKeys(List.of(LINE, JSON, LEADER));
+    YamlFields part = root.firstPart(KEY);
+    part.requireKnownKeys(LINE, JSON, LEADER);
     List<Pattern> lines = new ArrayList<>();
     for (String text : part.texts(LINE)) {
       Pattern line = pattern(part, LINE, text);
@@ -63,20 +62,16 @@ final class ServerLogFormatParser {
             pattern(part, LEADER, part.text(LEADER).orElse("(?i)^(leader|master|primary)$"))));
   }
 
-  static LogLines lines(YamlFields root) throws MalformedYamlException {
+  static LogLines lines(YamlFields root) {
     return new LogLines(
         patterns(root, TRIGGERS), patterns(root, FORBIDDEN), patterns(root, REQUIRED));
   }
 
-  private static List<Pattern> patterns(YamlFields root, String key) throws MalformedYamlException {
-    List<Pattern> patterns = new ArrayList<>();
-    for (String text : root.texts(key)) {
-      patterns.add(pattern(root, key, text));
-    }
-    return List.copyOf(patterns);
+  private static List<Pattern> patterns(YamlFields root, String key) {
+    return root.texts(key).stream().map(text -> pattern(root, key, text)).toList();
   }
 
-  static Pattern pattern(YamlFields part, String key, String text) throws MalformedYamlException {
+  static Pattern pattern(YamlFields part, String key, String text) {
     try {
       return Pattern.compile(text);
     } catch (PatternSyntaxException e) {

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import minos.cluster.Cluster;
 import minos.cluster.NodeRole;
@@ -36,7 +35,7 @@ import minos.yaml.YamlParser;
 
 /** Parses a store description; reports each mistake with its line and how to correct it. */
 public final class StoreDescriptionParser {
-  private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N} ._-]{0,59}");
+  private static final String NAME = "[\\p{L}\\p{N}][\\p{L}\\p{N} ._-]{0,59}";
   private static final String SETUP = "setup";
   private static final List<String> KEYS =
       Stream.of(
@@ -55,8 +54,7 @@ public final class StoreDescriptionParser {
   private final ComposeSelectionParser compose;
   private final List<RoleDescription> roles;
 
-  private StoreDescriptionParser(YamlFields written, Path folder, StoreChoices choices)
-      throws MalformedYamlException {
+  private StoreDescriptionParser(YamlFields written, Path folder, StoreChoices choices) {
     written.requireKnownKeys(KEYS);
     DescriptionVariables variables = DescriptionVariables.parse(written, choices.variables());
     root = written.part("the file", variables.fill(written.file(), written.mapping()));
@@ -68,7 +66,7 @@ public final class StoreDescriptionParser {
   /**
    * @throws MalformedYamlException with a one-line message if the file is not a store description
    */
-  public static StoreDescription read(Path path) throws IOException, MalformedYamlException {
+  public static StoreDescription read(Path path) throws IOException {
     Path folder = Optional.ofNullable(path.toAbsolutePath().getParent()).orElse(path);
     return read(path.toString(), Files.readString(path), folder, StoreChoices.NONE);
   }
@@ -79,8 +77,7 @@ public final class StoreDescriptionParser {
    * @throws IllegalArgumentException with one clear line if the choices or the order of the start
    *     are impossible
    */
-  public static StoreDescription read(String file, String text, Path folder, StoreChoices choices)
-      throws MalformedYamlException {
+  public static StoreDescription read(String file, String text, Path folder, StoreChoices choices) {
     String needs = "a store description needs 'command', 'read' and 'write'";
     YamlFields root =
         YamlFields.of(
@@ -103,11 +100,7 @@ public final class StoreDescriptionParser {
         && source.variables().entrySet().containsAll(choices.variables().entrySet())) {
       return store;
     }
-    try {
-      return read(source.file(), source.text(), source.folder(), choices);
-    } catch (MalformedYamlException e) {
-      throw new IllegalArgumentException(e.getMessage(), e);
-    }
+    return read(source.file(), source.text(), source.folder(), choices);
   }
 
   private static String unknown(String word, Collection<String> known) {
@@ -117,7 +110,7 @@ public final class StoreDescriptionParser {
             () -> "unknown key '%s'; known keys: %s".formatted(word, String.join(", ", known)));
   }
 
-  private StoreDescription description(String text) throws MalformedYamlException {
+  private StoreDescription description(String text) {
     List<ComposeService> services =
         roles.stream().flatMap(role -> role.services().stream()).toList();
     List<FileTemplate> templates =
@@ -182,7 +175,7 @@ public final class StoreDescriptionParser {
     return role.server().ports().stream().map(ServerPort::name).toList();
   }
 
-  private List<SetupStep> setup() throws MalformedYamlException {
+  private List<SetupStep> setup() {
     List<SetupStep> steps = new ArrayList<>();
     List<String> started =
         roles.stream()
@@ -190,14 +183,13 @@ public final class StoreDescriptionParser {
             .map(RoleDescription::name)
             .toList();
     for (YamlFields step : root.parts(SETUP)) {
-      step.requireKnownKeys(
-          List.of("role", "each", "within", "command", "http", "headers", "body", "ok"));
-      if (step.node("ok").isPresent() && step.node("http").isEmpty()) {
+      step.requireKnownKeys("role", "each", "within", "command", "http", "headers", "body", "ok");
+      if (step.has("ok") && !step.has("http")) {
         throw step.error("ok", "is only for 'http'; a command succeeds with the exit code 0");
       }
       String name =
           step.text("role").isPresent()
-              ? RoleParser.known(step, "role", started).getFirst()
+              ? step.names("role", "role", started).getFirst()
               : roles.stream()
                   .filter(role -> role.role().servesClients())
                   .findFirst()
@@ -208,7 +200,7 @@ public final class StoreDescriptionParser {
               .anyMatch(role -> role.name().equals(name) && role.server().member().isPresent());
       steps.add(
           new SetupStep(
-              step.file() + ":" + step.mapping().line(),
+              step.place(),
               name,
               step.flag("each"),
               RequestDescriptionParser.step(
@@ -218,7 +210,7 @@ public final class StoreDescriptionParser {
     return steps;
   }
 
-  private void requireWorkload(StoreDescription store) throws MalformedYamlException {
+  private void requireWorkload(StoreDescription store) {
     StoreWorkloads workloads = new StoreWorkloads(store);
     // The usual one first, since finding out about the others takes time.
     if (workloads.has("read-write") || workloads.names().findAny().isPresent()) {
@@ -226,21 +218,16 @@ public final class StoreDescriptionParser {
     }
     Optional<String> unconfined = workloads.unconfined().findFirst();
     if (unconfined.isPresent()) {
-      throw new MalformedYamlException(
-          root.file(),
-          root.mapping().line(),
-          unconfined.get() + "; add it, or let Minos start the servers");
+      throw root.error(unconfined.get() + "; add it, or let Minos start the servers");
     }
-    if (root.node(ClientDescriptionParser.OPERATIONS).isPresent()) {
+    if (root.has(ClientDescriptionParser.OPERATIONS)) {
       throw root.error(
           ClientDescriptionParser.OPERATIONS,
           "has too few operations for any workload; add some, such as read and write, or define"
               + " 'workloads' of your own");
     }
     String needed = store.clients().operations().contains("read") ? "write" : "read";
-    throw new MalformedYamlException(
-        root.file(),
-        root.mapping().line(),
+    throw root.error(
         "'%s' is missing; add '%s:' with 'http:' or 'command:' below it".formatted(needed, needed));
   }
 
@@ -248,7 +235,7 @@ public final class StoreDescriptionParser {
     return roles.getFirst().start().attached().isPresent();
   }
 
-  private void requireRolesFit() throws MalformedYamlException {
+  private void requireRolesFit() {
     if (roles.stream().map(role -> role.start().attached().map(Object::getClass)).distinct().count()
         > 1) {
       throw root.error(
@@ -298,13 +285,9 @@ public final class StoreDescriptionParser {
   }
 
   /** The given name, or the file name without its extension. */
-  private static String name(YamlFields root) throws MalformedYamlException {
-    Optional<String> name = root.text("name");
-    if (name.isPresent() && !NAME.matcher(name.get()).matches()) {
-      throw root.error(
-          "name", "is '" + name.get() + "'; use up to 60 letters, digits, spaces, dots, - and _");
-    }
-    return name.orElseGet(
-        () -> Path.of(root.file()).getFileName().toString().replaceFirst("\\.[^.]*$", ""));
+  private static String name(YamlFields root) {
+    return root.matching("name", NAME, "use up to 60 letters, digits, spaces, dots, - and _")
+        .orElseGet(
+            () -> Path.of(root.file()).getFileName().toString().replaceFirst("\\.[^.]*$", ""));
   }
 }

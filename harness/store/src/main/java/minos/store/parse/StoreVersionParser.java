@@ -1,17 +1,18 @@
 package minos.store.parse;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import minos.docker.ImageBuild;
 import minos.store.compose.ComposeService;
 import minos.store.description.StoreImage;
 import minos.store.description.StoreVersion;
 import minos.store.description.StoreVersions;
-import minos.text.ClosestMatch;
-import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 import minos.yaml.YamlNode;
 
@@ -32,18 +33,19 @@ record StoreVersionParser(
   /** The key below {@code start} that sets the versions at the beginning of a run. */
   static final String AT_START = "versions";
 
+  static final List<String> IMAGE_KEYS = List.of("image", "build");
+
   private static final String ENVIRONMENT = "environment";
   private static final List<String> OWN_KEYS =
       List.of("command", "arguments", "image", "build", ENVIRONMENT, FileTemplateParser.KEY);
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,39}");
 
-  StoreVersions versions() throws MalformedYamlException {
+  StoreVersions versions() {
     String store = context.store();
-    Optional<YamlNode> node = root.node("versions");
-    if (node.isEmpty()) {
+    if (!root.has("versions")) {
       return new StoreVersions(List.of(version("", root, store)), List.of(""), false);
     }
-    YamlFields part = root.part("versions", node.get());
+    YamlFields part = root.part("versions");
     List<StoreVersion> versions = new ArrayList<>();
     for (Map.Entry<String, YamlNode.Entry> each : part.mapping().keys().entrySet()) {
       String name = each.getKey();
@@ -62,9 +64,8 @@ record StoreVersionParser(
         versions, atStart(versions), ServerDescriptionParser.isAlways(root, "downgrade", "always"));
   }
 
-  private StoreVersion version(String name, YamlFields keys, String image)
-      throws MalformedYamlException {
-    Optional<StoreImage> own = StoreImageParser.image(keys, image, context.folder());
+  private StoreVersion version(String name, YamlFields keys, String image) {
+    Optional<StoreImage> own = image(keys, image, context.folder());
     return new StoreVersion(
         name,
         new ServerDescriptionParser(keys, services, ofRoles)
@@ -74,24 +75,24 @@ record StoreVersionParser(
 
   /** Returns the keys of a version; a single value is its command. */
   private static YamlNode keys(YamlNode version) {
-    return version instanceof YamlNode.Scalar command && !command.text().isEmpty()
-        ? new YamlNode.Mapping(
-            command.line(), Map.of("command", new YamlNode.Entry(command.line(), command)))
-        : version;
+    return version.text().isEmpty()
+        ? version
+        : new YamlNode.Mapping(
+            version.line(), Map.of("command", new YamlNode.Entry(version.line(), version)));
   }
 
   private static boolean hasImage(YamlFields version) {
-    return StoreImageParser.KEYS.stream().anyMatch(key -> version.node(key).isPresent());
+    return IMAGE_KEYS.stream().anyMatch(version::has);
   }
 
   /**
    * Combines outer keys with those of a version or a role, which take precedence; the environment
    * variables of both apply.
    */
-  static YamlFields combined(YamlFields root, YamlFields own) throws MalformedYamlException {
+  static YamlFields combined(YamlFields root, YamlFields own) {
     Map<String, YamlNode.Entry> keys = new LinkedHashMap<>(root.mapping().keys());
     if (hasImage(own)) {
-      StoreImageParser.KEYS.forEach(keys::remove);
+      IMAGE_KEYS.forEach(keys::remove);
     }
     keys.putAll(own.mapping().keys());
     Map<String, YamlNode.Entry> variables = new LinkedHashMap<>();
@@ -109,20 +110,37 @@ record StoreVersionParser(
   }
 
   /** The list {@code versions} below {@code start}, or the first version for all. */
-  private List<String> atStart(List<StoreVersion> versions) throws MalformedYamlException {
+  private List<String> atStart(List<StoreVersion> versions) {
     List<String> known = versions.stream().map(StoreVersion::name).toList();
-    for (YamlFields start : root.parts("start")) {
-      List<String> names = start.texts(AT_START);
-      for (String name : names) {
-        if (!known.contains(name)) {
-          throw start.error(
-              AT_START, "has an " + ClosestMatch.unknownMessage("version", name, known));
-        }
-      }
-      if (!names.isEmpty()) {
-        return names;
-      }
+    return root.parts("start").stream()
+        .map(start -> start.names(AT_START, "version", known))
+        .filter(names -> !names.isEmpty())
+        .findFirst()
+        .orElse(known.subList(0, 1));
+  }
+
+  /**
+   * Returns the image that {@code build} or {@code image} defines; both may name a folder with a
+   * Dockerfile.
+   *
+   * @param store name of the store, after which an image is called that is built
+   */
+  private static Optional<StoreImage> image(YamlFields root, String store, Path folder) {
+    Optional<String> image = root.text("image");
+    Optional<String> build = root.text("build");
+    if (image.isPresent() && build.isPresent()) {
+      throw root.error("build", "and 'image' exclude each other; keep one");
     }
-    return known.subList(0, 1);
+    String place = root.place(build.isPresent() ? "build" : "image");
+    Optional<StoreImage> built =
+        build
+            .or(() -> image)
+            .map(folder::resolve)
+            .filter(context -> Files.isRegularFile(context.resolve(ImageBuild.DOCKERFILE)))
+            .map(context -> StoreImage.built(store, new ImageBuild(context), place));
+    if (build.isPresent() && built.isEmpty()) {
+      throw root.error("build", "is '" + build.get() + "', a folder without a Dockerfile");
+    }
+    return built.or(() -> image.map(name -> new StoreImage(name, Optional.empty(), place)));
   }
 }

@@ -52,8 +52,7 @@ public record Placeholders(List<String> ports, List<String> ofRoles) {
   /**
    * @throws MalformedYamlException if a port has the name of another placeholder
    */
-  public static Placeholders of(List<ServerPort> ports, YamlFields root)
-      throws MalformedYamlException {
+  public static Placeholders of(List<ServerPort> ports, YamlFields root) {
     Set<String> taken = new HashSet<>(OF_SERVERS);
     taken.addAll(List.of(MEMBERS, OTHERS, "key", "value", "old", "new", "owner"));
     List<String> names = ports.stream().map(ServerPort::name).toList();
@@ -86,11 +85,12 @@ public record Placeholders(List<String> ports, List<String> ofRoles) {
     return Stream.concat(Stream.of("address"), ports.stream()).map(place -> node + "." + place);
   }
 
-  /** The placeholders that refer to one server. */
-  public List<String> ofServer() {
+  /** The placeholders that refer to one server, and some more. */
+  public List<String> ofServer(String... more) {
     List<String> places = new ArrayList<>(OF_SERVERS);
     places.add(IP);
     ports.forEach(port -> places.addAll(List.of(port, port + LINK)));
+    places.addAll(List.of(more));
     return places;
   }
 
@@ -141,58 +141,47 @@ public record Placeholders(List<String> ports, List<String> ofRoles) {
 
   /** Splits a command into words, and checks its placeholders. */
   public static List<TextTemplate> words(
-      YamlFields part, String key, String text, List<String> known) throws MalformedYamlException {
+      YamlFields part, String key, String text, List<String> known) {
+    List<String> split;
     try {
-      List<String> split = CommandSplitter.of(text);
-      List<TextTemplate> words =
-          IntStream.range(0, split.size())
-              .mapToObj(at ->
-                  new TextTemplate(split.get(at), ShellQuoting.precedeScript(split.subList(0, at))))
-              .toList();
-      requireKnown(part, key, new TextTemplate(text), known);
-      return words;
+      split = CommandSplitter.of(text);
     } catch (IllegalArgumentException e) {
       throw part.error(key, "is not a command: " + e.getMessage());
     }
+    checked(part, key, text, known);
+    return IntStream.range(0, split.size())
+        .mapToObj(
+            at -> new TextTemplate(split.get(at), ShellQuoting.precedeScript(split.subList(0, at))))
+        .toList();
   }
 
-  public static Optional<TextTemplate> template(YamlFields part, String key, List<String> known)
-      throws MalformedYamlException {
-    Optional<TextTemplate> template = part.text(key).map(TextTemplate::new);
-    if (template.isPresent()) {
-      requireKnown(part, key, template.get(), known);
-    }
-    return template;
+  public static Optional<TextTemplate> template(YamlFields part, String key, List<String> known) {
+    return part.text(key).map(text -> checked(part, key, text, known));
   }
 
   /** Fills {@code {env.NAME}} into a text that has no other placeholders, such as a password. */
-  public static String withEnvironment(YamlFields part, String key, String text)
-      throws MalformedYamlException {
-    requireSet(part, key, new TextTemplate(text));
-    return new TextTemplate(text).fillEnvironment();
-  }
-
-  private static void requireSet(YamlFields part, String key, TextTemplate text)
-      throws MalformedYamlException {
-    Optional<String> missing = text.missingVariable();
+  public static String withEnvironment(YamlFields part, String key, String text) {
+    TextTemplate template = new TextTemplate(text);
+    Optional<String> missing = template.missingVariable();
     if (missing.isPresent()) {
-      throw part.error(key, "needs the environment variable %s; set it".formatted(missing.get()));
+      throw part.error(key, missing.get());
     }
+    return template.fillEnvironment();
   }
 
-  public static void requireKnown(
-      YamlFields part, String key, TextTemplate text, List<String> known)
-      throws MalformedYamlException {
-    Optional<String> mistake = mistake(text, known);
+  /** A text of a key as a template, if it has only known placeholders. */
+  public static TextTemplate checked(YamlFields part, String key, String text, List<String> known) {
+    TextTemplate template = new TextTemplate(text);
+    Optional<String> mistake = mistake(template, known);
     if (mistake.isPresent()) {
       throw part.error(key, mistake.get());
     }
+    return template;
   }
 
   /** What is wrong with the placeholders of a text, as the end of a sentence about it. */
   public static Optional<String> mistake(TextTemplate text, List<String> known) {
     return text.missingVariable()
-        .map("needs the environment variable %s; set it"::formatted)
         .or(() ->
             text.placeholders().stream()
                 .filter(place -> !known.contains(place) && !isForeign(place, known))

@@ -71,9 +71,12 @@ public record TextTemplate(String text, boolean isScript) {
         .collect(Collectors.toMap(name -> name, System::getenv));
   }
 
-  /** The first variable of the environment that the text names, but that is not set. */
+  /** Names the first variable of the text that is not set, as the end of a sentence about it. */
   Optional<String> missingVariable() {
-    return variables().filter(name -> System.getenv(name) == null).findFirst();
+    return variables()
+        .filter(name -> System.getenv(name) == null)
+        .findFirst()
+        .map("needs the environment variable %s; set it"::formatted);
   }
 
   private Stream<String> variables() {
