@@ -84,7 +84,7 @@ final class RunningUserProgram implements AutoCloseable {
               ? "did not answer %s within %d s; does it flush its output?"
                   .formatted(UserProgram.quoted(about), limit.toSeconds())
               : "%s before it answered %s%s"
-                  .formatted(fate(), UserProgram.quoted(about), lastWords()));
+                  .formatted(fate(), UserProgram.quoted(about), lastError()));
     } finally {
       timer.cancel(false);
     }
@@ -98,7 +98,7 @@ final class RunningUserProgram implements AutoCloseable {
         .join();
   }
 
-  private String lastWords() {
+  private String lastError() {
     String words = CrashReasonFinder.in(errors.completeOnTimeout("", 1, TimeUnit.SECONDS).join());
     return words.isEmpty() ? "" : ": " + words;
   }

@@ -1,13 +1,10 @@
 package minos.store;
 
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import minos.cluster.Capability;
 import minos.cluster.StoredFiles;
 import minos.fault.Fault;
@@ -43,18 +40,13 @@ record DescribedFaultLimits(StoreDescription store) {
 
   /** Whether a role has the keys that only faults of this family need. */
   boolean describes(Fault.Family family) {
-    Set<Capability> described = EnumSet.noneOf(Capability.class);
-    store
-        .hitRoles()
-        .forEach(role ->
-            Stream.of(Capability.values())
-                .filter(Predicate.not(of(role)::containsKey))
-                .forEach(described::add));
+    Predicate<Capability> isDescribed =
+        capability -> store.hitRoles().stream().anyMatch(role -> !of(role).containsKey(capability));
     return switch (family) {
-      case DISK -> described.contains(Capability.LOG_FILES);
-      case MEMBERS -> described.contains(Capability.MEMBERSHIP);
-      case UPGRADE -> described.contains(Capability.UPGRADE);
-      case CUSTOM -> described.contains(Capability.CUSTOM_FAULTS);
+      case DISK -> isDescribed.test(Capability.LOG_FILES);
+      case MEMBERS -> isDescribed.test(Capability.MEMBERSHIP);
+      case UPGRADE -> isDescribed.test(Capability.UPGRADE);
+      case CUSTOM -> isDescribed.test(Capability.CUSTOM_FAULTS);
       case PARTITION, PACKETS, KILL, PAUSE, CLOCK, CRASH, WIPE, RESOURCES -> false;
     };
   }

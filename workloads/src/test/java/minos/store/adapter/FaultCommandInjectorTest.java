@@ -159,7 +159,12 @@ class FaultCommandInjectorTest {
     ServerLocation server =
         new ServerLocation("n1", 1, "127.0.0.1", folder, Map.of(), Map.of(), Set.of());
     return new FaultCommandInjector(
-        store, new LocalServerShell(new RequestSender(folder, Optional.empty()), List.of(server)));
+        store,
+        new ServerShell(
+            node -> Optional.empty(),
+            List.of(server),
+            List.of(server),
+            new RequestSender(folder, Optional.empty())));
   }
 
   private SystemUnderTest store(String yaml) throws Exception {

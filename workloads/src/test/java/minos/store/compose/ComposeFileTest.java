@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import minos.docker.ContainerSettings;
 import minos.docker.image.ImageDefaults;
-import minos.docker.node.ContainerFile;
+import minos.host.ServerFile;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlParser;
 import org.junit.jupiter.api.BeforeEach;
@@ -245,9 +245,10 @@ class ComposeFileTest {
   void gives_a_container_its_own_copies_of_the_files_that_it_may_write_to() throws Exception {
     ComposeContainer container =
         container("volumes: ['./store.conf:/etc/store.conf', './store.env:/etc/env:ro']");
-    List<ContainerFile> copies = container.copies(List.of());
+    List<ServerFile> copies = container.copies(List.of());
 
-    assertEquals(List.of("/etc/store.conf"), copies.stream().map(ContainerFile::path).toList());
+    assertEquals(
+        List.of(Path.of("/etc/store.conf")), copies.stream().map(ServerFile::path).toList());
     assertEquals(Set.of("/etc/env"), container.settings(List.of(), copies).readOnly().keySet());
   }
 

@@ -189,7 +189,7 @@ final class ClusterStart {
       ServerShell.Finished finished = shell.run(words.getFirst().with(ofCluster), node);
       return finished.succeeded() ? "" : finished.toString();
     }
-    RequestResult result = probe.ask(call, node, LocalServerShell.LIMIT);
+    RequestResult result = probe.ask(call, node, ServerShell.LIMIT);
     return call.isOk(result) ? "" : result.inWords();
   }
 }

@@ -100,9 +100,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     this.time = time;
     this.sender = new RequestSender(store.source().folder(), store.clients().connection().tls());
     this.probe = new ServerProbe(cluster, servers, sender);
-    this.shell =
-        new HostShell(
-            servers::host, cluster.inside(), new LocalServerShell(sender, cluster.fromHere()));
+    this.shell = new ServerShell(servers::host, cluster.inside(), cluster.fromHere(), sender);
     this.ownFaults = new FaultCommandInjector(store, shell);
     this.versions = new RunningVersions(store, probe::serves, prepared.upgrade());
     this.members =

@@ -123,12 +123,10 @@ final class MembershipRequestSender {
   private SortedSet<String> named(String text) {
     SortedSet<String> named = new TreeSet<>();
     names.forEach((node, name) -> {
-      for (String word : List.of(node, name)) {
-        if (Pattern.compile("(?<![\\w.])" + Pattern.quote(word) + "(?![\\w])")
-            .matcher(text)
-            .find()) {
-          named.add(node);
-        }
+      String either =
+          "(?<![\\w.])(%s|%s)(?!\\w)".formatted(Pattern.quote(node), Pattern.quote(name));
+      if (Pattern.compile(either).matcher(text).find()) {
+        named.add(node);
       }
     });
     return named;

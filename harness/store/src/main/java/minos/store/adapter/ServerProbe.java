@@ -1,5 +1,6 @@
 package minos.store.adapter;
 
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +14,10 @@ import minos.cluster.NodeRole;
 import minos.host.Host;
 import minos.host.cluster.ServerLocation;
 import minos.host.cluster.Servers;
+import minos.host.net.HostHttp;
 import minos.store.description.ClusterPlaceholders;
 import minos.store.description.RoleDescription;
+import minos.store.request.Placeholders;
 import minos.store.request.RequestDescription;
 import minos.store.request.RequestResult;
 import minos.store.request.RequestSender;
@@ -130,8 +133,32 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
     Optional<Host> cutOff = servers.host(node).filter(host -> servers.keepsClientsFrom(node));
     return leads.term(
         leads.request() instanceof RequestTemplate.Http request && cutOff.isPresent()
-            ? new RequestFromHost(cutOff.get(), request).ask(cluster.inside(node))
+            ? askFrom(cutOff.get(), request, cluster.inside(node))
             : ask(leads, node, startPatience(leads)));
+  }
+
+  /**
+   * @param server under the name and ports that it has for other servers
+   */
+  private static RequestResult askFrom(
+      Host host, RequestTemplate.Http request, ServerLocation server) {
+    Map<String, String> values = Placeholders.values(server);
+    URI uri = URI.create(request.url().fill(values));
+    String query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();
+    String body = request.body().map(text -> text.fill(values)).orElse("");
+    try {
+      HostHttp.Response answer =
+          new HostHttp(host, uri.getPort())
+              .ask(
+                  request.method(),
+                  uri.getRawPath() + query,
+                  request.headersWith(body),
+                  body,
+                  PATIENCE);
+      return new RequestResult.Answer(answer.status(), answer.body(), "");
+    } catch (FaultNotInjected e) {
+      return new RequestResult.NoAnswer(String.valueOf(e.getMessage()));
+    }
   }
 
   /** Sends a request that changes nothing, so that the server does some work. */

@@ -18,23 +18,19 @@ final class LogClient extends PositionedClient {
   private static final String EXPECTED =
       "a poll returns pairs of offset and message by log: {\"3\": [[0, 7]]}";
 
-  private final Shared shared;
+  /** For each log that any client has sent to, the offset after its last acknowledged message. */
+  private final Map<String, Long> ends;
+
   private Map<String, Long> positions = new TreeMap<>();
 
-  /**
-   * @param ends for each log that a client has sent to, the offset after its last acknowledged
-   *     message
-   */
-  record Shared(Map<String, Long> ends) {}
-
-  LogClient(Client store, Time time, Shared shared) {
+  LogClient(Client store, Time time, Map<String, Long> ends) {
     super(store, time);
-    this.shared = shared;
+    this.ends = ends;
   }
 
   @Override
   public void prepare(Op read, Runnable ready) {
-    prepareWith(ReaderPositions.sent(read, ReaderPositions.LOGS), ready);
+    store.prepare(ReaderPositions.sent(read, ReaderPositions.LOGS), ready);
   }
 
   @Override
@@ -43,18 +39,18 @@ final class LogClient extends PositionedClient {
     switch (op.f()) {
       case "send" -> {
         String log = String.valueOf(arguments.getFirst());
-        shared.ends.putIfAbsent(log, 0L);
-        send(
+        ends.putIfAbsent(log, 0L);
+        store.invoke(
             op,
             sent -> {
               if (sent.type() == Op.Type.OK && sent.value() instanceof Long offset) {
-                shared.ends.merge(log, offset + 1, Math::max);
+                ends.merge(log, offset + 1, Math::max);
               }
               done.accept(sent);
             });
       }
       case "poll" -> readOnce(new Poll(op, positions), done);
-      case "poll-all" -> readToEnd(new Poll(op, offsets(shared.ends.keySet(), Map.of())), done);
+      case "poll-all" -> readToEnd(new Poll(op, offsets(ends.keySet(), Map.of())), done);
       default -> assign(op, offsets(arguments, positions), done);
     }
   }
@@ -116,7 +112,7 @@ final class LogClient extends PositionedClient {
 
     @Override
     public boolean isComplete() {
-      return shared.ends.entrySet().stream()
+      return ends.entrySet().stream()
           .allMatch(end -> offsets.getOrDefault(end.getKey(), 0L) >= end.getValue());
     }
 

@@ -2,6 +2,7 @@ package minos.store.client;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -30,7 +31,7 @@ public abstract class PositionedClient implements Client {
    */
   private static final int EMPTY_ANSWERS_MAX = 20;
 
-  private final Client store;
+  final Client store;
   private final Time time;
   private boolean closed;
 
@@ -41,11 +42,11 @@ public abstract class PositionedClient implements Client {
 
   /** Returns what turns the plain clients of one run into those that its workload needs. */
   public static UnaryOperator<Client> of(String workload, Time time) {
-    LogClient.Shared logs = new LogClient.Shared(new TreeMap<>());
+    Map<String, Long> logEnds = new TreeMap<>();
     WatchClient.Shared changes = new WatchClient.Shared(new HashSet<>(), new AtomicLong());
     return client ->
         switch (workload) {
-          case ReaderPositions.LOGS -> new LogClient(client, time, logs);
+          case ReaderPositions.LOGS -> new LogClient(client, time, logEnds);
           case ReaderPositions.WATCHES -> new WatchClient(client, time, changes);
           default -> client;
         };
@@ -63,10 +64,6 @@ public abstract class PositionedClient implements Client {
 
     /** The value of the operation in the history. */
     Object value();
-  }
-
-  final void send(Op op, Consumer<Completion> done) {
-    store.invoke(op, done);
   }
 
   final void readOnce(Reading reading, Consumer<Completion> done) {
@@ -132,9 +129,5 @@ public abstract class PositionedClient implements Client {
   public void close() {
     closed = true;
     store.close();
-  }
-
-  final void prepareWith(Op read, Runnable ready) {
-    store.prepare(read, ready);
   }
 }

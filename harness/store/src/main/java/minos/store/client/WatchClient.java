@@ -37,7 +37,7 @@ final class WatchClient extends PositionedClient {
 
   @Override
   public void prepare(Op read, Runnable ready) {
-    prepareWith(ReaderPositions.sent(read, ReaderPositions.WATCHES), ready);
+    store.prepare(ReaderPositions.sent(read, ReaderPositions.WATCHES), ready);
   }
 
   @Override
@@ -55,7 +55,7 @@ final class WatchClient extends PositionedClient {
       }
       case "watch-all" -> readToEnd(new Watch(op, 0), done);
       default ->
-          send(
+          store.invoke(
               op,
               written -> {
                 if (written.type() == Op.Type.OK) {

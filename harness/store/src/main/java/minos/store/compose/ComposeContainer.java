@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.docker.ContainerSettings;
 import minos.docker.image.ImageDefaults;
-import minos.docker.node.ContainerFile;
+import minos.host.ServerFile;
 
 /** The container that Docker Compose would create for a service from its image. */
 public record ComposeContainer(ComposeService service, ImageDefaults image) {
@@ -73,10 +73,10 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
    * @param data the folders that get empty volumes
    * @param own the files that it gets, which are not mounted
    */
-  public ContainerSettings settings(List<String> data, List<ContainerFile> own) {
+  public ContainerSettings settings(List<String> data, List<ServerFile> own) {
     Map<String, String> readOnly = new LinkedHashMap<>();
     for (ComposeService.Mount mount : fromHere(data)) {
-      if (own.stream().noneMatch(file -> Path.of(file.path()).startsWith(mount.target()))
+      if (own.stream().noneMatch(file -> file.path().startsWith(mount.target()))
           || (mount.readOnly() && Files.isDirectory(Path.of(mount.source())))) {
         readOnly.put(mount.target(), mount.source());
       }
@@ -94,27 +94,21 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
    * Copies of the files of this machine that it may write to, so that a run never changes the
    * user's. Large folders are mounted read-only instead.
    */
-  public List<ContainerFile> copies(List<String> data) {
+  public List<ServerFile> copies(List<String> data) {
     return fromHere(data).stream()
         .filter(mount -> !mount.readOnly())
         .flatMap(mount -> copies(Path.of(mount.source()), Path.of(mount.target())).stream())
         .toList();
   }
 
-  private static List<ContainerFile> copies(Path source, Path target) {
+  private static List<ServerFile> copies(Path source, Path target) {
     try (Stream<Path> all = Files.walk(source, FileVisitOption.FOLLOW_LINKS)) {
       List<Path> files = all.filter(Files::isRegularFile).limit(COPIES_MAX + 1).toList();
       if (files.size() > COPIES_MAX
           || files.stream().mapToLong(file -> file.toFile().length()).sum() > COPIED_BYTES_MAX) {
         return List.of();
       }
-      return files.stream()
-          .map(file ->
-              new ContainerFile(
-                  target.resolve(source.relativize(file)).toString(),
-                  () -> Files.readAllBytes(file),
-                  Files.isExecutable(file)))
-          .toList();
+      return ServerFile.copies(files, source, target);
     } catch (IOException | UncheckedIOException e) {
       return List.of(); // The engine may be allowed to read it.
     }

@@ -133,7 +133,7 @@ public record ClusterPlaceholders(
         .toList();
   }
 
-  private static ServerLocation find(List<ServerLocation> servers, String node) {
+  public static ServerLocation find(List<ServerLocation> servers, String node) {
     return servers.stream().filter(it -> it.node().equals(node)).findFirst().orElseThrow();
   }
 }

@@ -1,5 +1,6 @@
 package minos.store.description;
 
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import minos.cluster.NodeRole;
+import minos.host.cluster.ServerLocation;
 import minos.host.cluster.ServerPort;
 import minos.store.compose.ComposeService;
 import minos.store.request.Placeholders;
@@ -148,10 +150,18 @@ public record RoleDescription(
     return numbers;
   }
 
-  public Set<String> optionalPorts() {
-    return server().ports().stream()
-        .filter(ServerPort::optional)
-        .map(ServerPort::name)
-        .collect(Collectors.toSet());
+  /**
+   * Where one of its servers is, if others reach it directly.
+   *
+   * @param number see {@link ServerLocation}
+   */
+  public ServerLocation location(
+      String node, int number, String address, Path data, Map<String, Integer> ports) {
+    Set<String> optional =
+        server().ports().stream()
+            .filter(ServerPort::optional)
+            .map(ServerPort::name)
+            .collect(Collectors.toSet());
+    return new ServerLocation(node, number, address, data, ports, ports, optional);
   }
 }

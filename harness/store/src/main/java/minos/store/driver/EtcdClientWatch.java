@@ -49,16 +49,8 @@ final class EtcdClientWatch implements AutoCloseable {
 
   private boolean hasChanges(DriverSettings.Server server, long after) throws IOException {
     ObjectNode all = EtcdOperationTranslator.range(gateway.prefix() + PREFIX);
-    EtcdGateway.Answer answer =
-        gateway.send(
-            server,
-            "/v3/kv/range",
-            all.put("serializable", true).put("keys_only", true).toString());
-    if (!answer.body().has("header")) {
-      throw new IOException(EtcdOperationTranslator.error(answer.status(), answer.body()));
-    }
-    return answer
-        .body()
+    return gateway
+        .call(server, "/v3/kv/range", all.put("serializable", true).put("keys_only", true))
         .path("kvs")
         .valueStream()
         .anyMatch(key -> key.path("mod_revision").asLong() > after);

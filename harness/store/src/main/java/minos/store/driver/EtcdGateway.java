@@ -38,7 +38,11 @@ final class EtcdGateway implements AutoCloseable {
   /**
    * @param body missing if it is no JSON
    */
-  record Answer(int status, JsonNode body) {}
+  record Answer(int status, JsonNode body) {
+    String error() {
+      return EtcdOperationTranslator.error(status, body);
+    }
+  }
 
   EtcdGateway(DriverSettings settings) {
     this.user = settings.user();
@@ -57,7 +61,7 @@ final class EtcdGateway implements AutoCloseable {
     Answer answer =
         send(server, "/v3/kv/deleterange", EtcdOperationTranslator.range(prefix).toString());
     if (answer.status() != OK) {
-      throw new IOException(EtcdOperationTranslator.error(answer.status(), answer.body()));
+      throw new IOException(answer.error());
     }
   }
 
@@ -72,6 +76,15 @@ final class EtcdGateway implements AutoCloseable {
             .map(it -> it.exceptionally(any -> "").join())
             .orElse("");
     return http.stream(request(server, path, body, token), timeout);
+  }
+
+  /** Returns the answer to a request that has succeeded, and throws the error of any other. */
+  JsonNode call(DriverSettings.Server server, String path, JsonNode request) throws IOException {
+    Answer answer = send(server, path, request.toString());
+    if (!answer.body().has("header")) {
+      throw new IOException(answer.error());
+    }
+    return answer.body();
   }
 
   /**
@@ -108,7 +121,7 @@ final class EtcdGateway implements AutoCloseable {
     String login = JSON.createObjectNode().put("name", user).put("password", password).toString();
     try {
       Answer answer = post(server, "/v3/auth/authenticate", login, "");
-      String error = EtcdOperationTranslator.error(answer.status(), answer.body());
+      String error = answer.error();
       if (!answer.body().has("token") && !error.contains("authentication is not enabled")) {
         throw new IOException(error);
       }

@@ -4,7 +4,6 @@ import static minos.json.JsonTrees.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,16 +26,16 @@ import org.jspecify.annotations.Nullable;
  * @param mayTakeEffect whether the operation may take effect once the request is sent
  */
 record EtcdOperationTranslator(
-    Op op, String path, String body, boolean mayTakeEffect, Function<JsonNode, Answer> read) {
+    Op op,
+    String path,
+    String body,
+    boolean mayTakeEffect,
+    Function<JsonNode, @Nullable Object> read) {
   private static final String RANGE = "/v3/kv/range";
   private static final int OK = 200;
 
-  /** The outcome according to a successful response. */
-  private record Answer(Op.Type type, @Nullable Object value, String error) {
-    static Answer ok(@Nullable Object value) {
-      return new Answer(Op.Type.OK, value, "");
-    }
-  }
+  /** What is read from the answer to a compare-and-set that has found another value. */
+  private static final Object DIFFERED = new Object();
 
   /**
    * @throws IllegalArgumentException if etcd has no such operation, or an argument is wrong
@@ -85,8 +84,7 @@ record EtcdOperationTranslator(
   }
 
   private static EtcdOperationTranslator change(Op op, String path, ObjectNode body) {
-    return new EtcdOperationTranslator(
-        op, path, body.toString(), true, answer -> Answer.ok(op.value()));
+    return new EtcdOperationTranslator(op, path, body.toString(), true, answer -> op.value());
   }
 
   private static EtcdOperationTranslator compareAndSet(Op op, String key) {
@@ -110,10 +108,7 @@ record EtcdOperationTranslator(
         "/v3/kv/txn",
         transaction.toString(),
         true,
-        body ->
-            body.path("succeeded").asBoolean()
-                ? Answer.ok(op.value())
-                : new Answer(Op.Type.FAIL, op.value(), "value differed"));
+        body -> body.path("succeeded").asBoolean() ? op.value() : DIFFERED);
   }
 
   /** The range of all keys with a prefix, which must not be empty. */
@@ -129,23 +124,22 @@ record EtcdOperationTranslator(
     return JSON.createObjectNode().put("key", Base64Text.encode(key));
   }
 
-  private static Answer valueRead(Op op, JsonNode body) {
+  private static @Nullable Object valueRead(Op op, JsonNode body) {
     JsonNode found = body.path("kvs").path(0);
     if (found.isMissingNode()) {
-      return Answer.ok(null);
+      return null;
     }
     String text = Base64Text.decode(found.path("value").asText());
-    return Answer.ok(op.extra().containsKey(Client.BALLAST) ? text : Long.valueOf(text));
+    return op.extra().containsKey(Client.BALLAST) ? text : Long.valueOf(text);
   }
 
-  private static Answer elements(JsonNode body, String prefix) {
-    List<Long> elements = new ArrayList<>();
-    body.path("kvs")
-        .forEach(found ->
-            elements.add(
-                Long.valueOf(
-                    Base64Text.decode(found.path("key").asText()).substring(prefix.length()))));
-    return Answer.ok(elements.stream().sorted().toList());
+  private static List<Long> elements(JsonNode body, String prefix) {
+    return body.path("kvs")
+        .valueStream()
+        .map(found -> Base64Text.decode(found.path("key").asText()).substring(prefix.length()))
+        .map(Long::valueOf)
+        .sorted()
+        .toList();
   }
 
   /**
@@ -158,15 +152,14 @@ record EtcdOperationTranslator(
     if (!body.isObject()) {
       return unreadable("HTTP 200, but no JSON object", node);
     }
-    Answer answer;
     try {
-      answer = read.apply(body);
+      Object result = read.apply(body);
+      return DIFFERED.equals(result)
+          ? ended(Op.Type.FAIL, "value differed", node)
+          : new Completion(Op.Type.OK, result, Map.of("node", node));
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
       return unreadable("HTTP 200 with a key or value that no client wrote: " + body, node);
     }
-    return answer.error().isEmpty()
-        ? new Completion(answer.type(), answer.value(), Map.of("node", node))
-        : ended(answer.type(), answer.error(), node);
   }
 
   /** Version 3.6 gives the reason only as {@code message}. */

@@ -154,12 +154,9 @@ final class EtcdRevisions implements AutoCloseable {
 
   private JsonNode send(DriverSettings.Server server, String path, JsonNode request)
       throws IOException {
-    EtcdGateway.Answer answer = gateway.send(server, path, request.toString());
-    if (!answer.body().has("header")) {
-      throw new IOException(EtcdOperationTranslator.error(answer.status(), answer.body()));
-    }
-    latest.accumulateAndGet(revisionOf(answer.body()), Math::max);
-    return answer.body();
+    JsonNode answer = gateway.call(server, path, request);
+    latest.accumulateAndGet(revisionOf(answer), Math::max);
+    return answer;
   }
 
   private static long revisionOf(JsonNode answer) {

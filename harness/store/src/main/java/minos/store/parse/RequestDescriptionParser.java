@@ -1,13 +1,16 @@
 package minos.store.parse;
 
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 import minos.store.description.MembershipRequests;
+import minos.store.description.MembershipRequests.Change;
 import minos.store.request.AnswerPattern;
 import minos.store.request.Placeholders;
 import minos.store.request.RequestDescription;
@@ -19,6 +22,8 @@ import minos.yaml.YamlNode;
 
 /** Parses the requests in a store description, with the rules for interpreting their answers. */
 final class RequestDescriptionParser {
+  static final String MEMBERS = "members";
+
   private RequestDescriptionParser() {}
 
   /**
@@ -44,10 +49,32 @@ final class RequestDescriptionParser {
     return call(root, key, known, false, true);
   }
 
-  /** Parses a request that changes the members; empty if the file has none. */
-  static Optional<RequestDescription> change(YamlFields part, String key, Placeholders places) {
+  /** Parses the requests that change the members, or {@code automatic}. */
+  static Optional<MembershipRequests> members(YamlFields root, Placeholders places) {
+    if (!root.has(MEMBERS)) {
+      return Optional.empty();
+    }
+    if (root.node(MEMBERS).orElseThrow() instanceof YamlNode.Scalar text) {
+      if (!text.text().equals("automatic")) {
+        throw root.error(
+            MEMBERS, "is '" + text.text() + "'; use 'automatic', or 'add' and 'remove'");
+      }
+      return Optional.of(MembershipRequests.AUTOMATIC);
+    }
+    YamlFields part = root.firstPart(MEMBERS);
+    part.requireKnownKeys(
+        Stream.concat(Stream.of(Change.values()).map(Change::label), Stream.of("list")).toList());
     List<String> known = places.ofServer(MembershipRequests.MEMBER, MembershipRequests.MEMBER_ID);
-    return call(part, key, known, true, false);
+    Map<Change, RequestDescription> changes = new EnumMap<>(Change.class);
+    for (Change change : Change.values()) {
+      call(part, change.label(), known, true, false)
+          .ifPresent(request -> changes.put(change, request));
+    }
+    if (!changes.containsKey(Change.ADD) || !changes.containsKey(Change.REMOVE)) {
+      throw root.error(
+          MEMBERS, "needs 'add' and 'remove', each with 'http:' or 'command:' below it");
+    }
+    return Optional.of(new MembershipRequests(changes, question(part, "list", places.ofServer())));
   }
 
   /**

@@ -43,7 +43,7 @@ record RoleParser(
                   AttachmentParser.KEY,
                   "ready",
                   "leads",
-                  MembershipRequestsParser.KEY,
+                  RequestDescriptionParser.MEMBERS,
                   FaultCommandParser.KEY),
               StoreVersionParser.KEYS)
           .flatMap(List::stream)
@@ -279,7 +279,7 @@ record RoleParser(
         new RoleDescription.Requests(
             ready(keys, places),
             RequestDescriptionParser.question(keys, "leads", places.ofServer()),
-            MembershipRequestsParser.members(keys, places),
+            RequestDescriptionParser.members(keys, places),
             draft.use == NodeRole.Use.HELPER
                 ? Map.of()
                 : new FaultCommandParser(keys, places.ofServer()).faults());

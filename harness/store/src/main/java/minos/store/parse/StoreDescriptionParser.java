@@ -253,7 +253,7 @@ public final class StoreDescriptionParser {
           .get(1)
           .keys()
           .error(
-              MembershipRequestsParser.KEY,
+              RequestDescriptionParser.MEMBERS,
               "applies to several roles; keep it in the one whose members change");
     }
     List<List<String>> versions =

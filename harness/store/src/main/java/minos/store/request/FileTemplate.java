@@ -1,9 +1,12 @@
 package minos.store.request;
 
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import minos.host.ServerFile;
 
 /**
  * A file that each server gets, with placeholders. Those of shells, such as <code>${home}</code>,
@@ -33,5 +36,13 @@ public record FileTemplate(String target, String text) {
                 found.group(1) != null
                     ? found.group(1)
                     : new TextTemplate(found.group()).fill(values)));
+  }
+
+  /** The file for a server with this data folder; a script can be executed. */
+  public ServerFile file(Path data, PlaceholderValues values) {
+    return new ServerFile(
+        data.resolve(target),
+        () -> fill(values.texts()).getBytes(StandardCharsets.UTF_8),
+        text.startsWith("#!"));
   }
 }

@@ -65,12 +65,7 @@ public record RequestDescription(
   }
 
   private static boolean anyFits(List<AnswerPattern> conditions, RequestResult.Answer answer) {
-    for (AnswerPattern condition : conditions) {
-      if (condition.fits(answer)) {
-        return true;
-      }
-    }
-    return false;
+    return conditions.stream().anyMatch(condition -> condition.fits(answer));
   }
 
   /**

@@ -66,15 +66,7 @@ public final class AttachedWorld implements StoreWorld {
               .get(role.index(node) - 1);
       Map<String, Integer> ports = role.portNumbers(node, address.port());
       ports.put(role.server().ports().getFirst().name(), address.port());
-      locations.add(
-          new ServerLocation(
-              node,
-              locations.size() + 1,
-              address.host(),
-              Path.of("/"),
-              ports,
-              ports,
-              role.optionalPorts()));
+      locations.add(role.location(node, locations.size() + 1, address.host(), Path.of("/"), ports));
     }
     return locations;
   }

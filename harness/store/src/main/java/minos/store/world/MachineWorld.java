@@ -2,7 +2,6 @@ package minos.store.world;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +13,7 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
+import minos.host.ServerFile;
 import minos.host.cluster.ServerLocation;
 import minos.host.remote.RemoteServers;
 import minos.host.remote.ServerLaunch;
@@ -114,15 +114,8 @@ public final class MachineWorld implements StoreWorld {
     for (String node : setup.nodes()) {
       RoleDescription role = store.roleOf(node);
       Map<String, Integer> ports = role.portNumbers(node, ServerContainerSpecs.FIRST_PORT);
-      inside.add(
-          new ServerLocation(
-              node,
-              inside.size() + 1,
-              machines.node(node).host().address(),
-              Machines.DATA,
-              ports,
-              ports,
-              role.optionalPorts()));
+      String address = machines.node(node).host().address();
+      inside.add(role.location(node, inside.size() + 1, address, Machines.DATA, ports));
     }
     for (RoleDescription role : store.roles()) {
       machines.install(
@@ -171,18 +164,14 @@ public final class MachineWorld implements StoreWorld {
       ServerDescription server, ClusterPlaceholders cluster, String node) throws FaultNotInjected {
     PlaceholderValues values = cluster.ofServer(node);
     ServerLocation location = cluster.inside(node);
-    List<ServerLaunch.GivenFile> files = new ArrayList<>();
+    List<ServerFile> files = new ArrayList<>();
     for (FileTemplate template : server.files().templates()) {
-      Path file = location.data().resolve(template.target()).normalize();
-      if (!file.startsWith(location.data())) {
+      ServerFile file = template.file(location.data(), values);
+      if (!file.path().startsWith(location.data())) {
         throw new FaultNotInjected(
-            "only containers can have the file " + file + "; name one in {data}");
+            "only containers can have the file " + file.path() + "; name one in {data}");
       }
-      files.add(
-          new ServerLaunch.GivenFile(
-              file,
-              () -> template.fill(values.texts()).getBytes(StandardCharsets.UTF_8),
-              template.text().startsWith("#!")));
+      files.add(file);
     }
     return new ServerLaunch(
         "",

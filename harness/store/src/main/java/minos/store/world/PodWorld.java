@@ -21,6 +21,7 @@ import minos.cluster.World;
 import minos.docker.ContainerSettings;
 import minos.docker.ContainerSpec.NodeSpec;
 import minos.docker.node.ContainerLayout;
+import minos.host.ServerFile;
 import minos.host.cluster.FileGlob;
 import minos.host.cluster.ServerLocation;
 import minos.host.remote.ServerLaunch;
@@ -128,16 +129,11 @@ public final class PodWorld implements StoreWorld {
 
   private static ServerLaunch launch(ContainerLayout.Container container) throws FaultNotInjected {
     NodeSpec spec = container.spec();
-    List<ServerLaunch.GivenFile> files = new ArrayList<>();
+    List<ServerFile> files = new ArrayList<>();
     for (Map.Entry<String, String> mount : spec.settings().readOnly().entrySet()) {
       files.addAll(copies(Path.of(mount.getValue()), Path.of(mount.getKey())));
     }
-    container
-        .files()
-        .forEach(file ->
-            files.add(
-                new ServerLaunch.GivenFile(
-                    Path.of(file.path()), file.content()::read, file.isExecutable())));
+    files.addAll(container.files());
     return new ServerLaunch(
         "",
         spec.command(),
@@ -149,20 +145,13 @@ public final class PodWorld implements StoreWorld {
   }
 
   /** A pod gets copies of what a compose file mounts from this machine. */
-  private static List<ServerLaunch.GivenFile> copies(Path source, Path target)
-      throws FaultNotInjected {
+  private static List<ServerFile> copies(Path source, Path target) throws FaultNotInjected {
     try (Stream<Path> all = Files.walk(source, FileVisitOption.FOLLOW_LINKS)) {
       List<Path> files = all.filter(Files::isRegularFile).limit(MOUNTED_FILES_MAX + 1).toList();
       if (files.size() > MOUNTED_FILES_MAX) {
         throw new IOException("it has more than " + MOUNTED_FILES_MAX + " files");
       }
-      return files.stream()
-          .map(file ->
-              new ServerLaunch.GivenFile(
-                  target.resolve(source.relativize(file)),
-                  () -> Files.readAllBytes(file),
-                  Files.isExecutable(file)))
-          .toList();
+      return ServerFile.copies(files, source, target);
     } catch (IOException | UncheckedIOException e) {
       throw new FaultNotInjected(
           "cannot copy %s into a pod: %s; put it into the image".formatted(source, e.getMessage()),
@@ -189,15 +178,10 @@ public final class PodWorld implements StoreWorld {
       List<ServerLocation> inside = new ArrayList<>();
       for (String node : setup.nodes()) {
         RoleDescription role = store.roleOf(node);
+        String address = pods.node(node).host().address();
         inside.add(
-            new ServerLocation(
-                node,
-                inside.size() + 1,
-                pods.node(node).host().address(),
-                Path.of("/"),
-                role.portNumbers(node, 0),
-                role.portNumbers(node, 0),
-                role.optionalPorts()));
+            role.location(
+                node, inside.size() + 1, address, Path.of("/"), role.portNumbers(node, 0)));
       }
       pods.findProcesses(inside);
       return new Prepared(

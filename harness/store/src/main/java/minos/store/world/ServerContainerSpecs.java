@@ -1,7 +1,6 @@
 package minos.store.world;
 
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,8 +16,8 @@ import minos.docker.ContainerSpec;
 import minos.docker.ContainerSpec.NodeSpec;
 import minos.docker.Containers;
 import minos.docker.image.ImageDefaults;
-import minos.docker.node.ContainerFile;
 import minos.docker.node.ContainerLayout;
+import minos.host.ServerFile;
 import minos.host.cluster.FileGlob;
 import minos.host.cluster.ServerLocation;
 import minos.store.compose.ComposeContainer;
@@ -95,17 +94,8 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
     composed.ifPresent(it -> environment.putAll(it.service().program().environment()));
     environment.putAll(described.environment(values));
     List<String> data = data(node, image);
-    List<ContainerFile> files =
-        new ArrayList<>(composed.map(it -> it.copies(data)).orElse(List.of()));
-    described
-        .files()
-        .templates()
-        .forEach(template ->
-            files.add(
-                new ContainerFile(
-                    server.data().resolve(template.target()).toString(),
-                    () -> template.fill(values.texts()).getBytes(StandardCharsets.UTF_8),
-                    template.text().startsWith("#!"))));
+    List<ServerFile> files = new ArrayList<>(composed.map(it -> it.copies(data)).orElse(List.of()));
+    described.files().templates().forEach(it -> files.add(it.file(server.data(), values)));
     ContainerSettings settings =
         composed
             .map(it -> it.settings(data, files))
@@ -223,14 +213,9 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
 
   private ServerLocation location(
       String node, String address, Map<String, Integer> ports, String data) {
-    return new ServerLocation(
-        node,
-        setup.nodes().indexOf(node) + 1,
-        address,
-        Path.of(data),
-        ports,
-        ports,
-        store.roleOf(node).optionalPorts());
+    return store
+        .roleOf(node)
+        .location(node, setup.nodes().indexOf(node) + 1, address, Path.of(data), ports);
   }
 
   /** The servers, with the addresses at which this machine reaches them. */

@@ -2,6 +2,7 @@ package minos.docker.node;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import minos.cluster.FaultNotInjected;
 import minos.docker.Engine;
 import minos.docker.network.Subnet;
 import minos.host.Host;
+import minos.host.ServerFile;
 import minos.local.CommandResult;
 
 /**
@@ -92,8 +94,9 @@ record ContainerHost(
   @Override
   public void put(String folder, String file, String text) throws FaultNotInjected {
     try {
-      new ContainerFile(file, () -> text.getBytes(StandardCharsets.UTF_8), false)
-          .put(engine, tools.id(), folder, ContainerUser.ROOT);
+      ServerFile content =
+          new ServerFile(Path.of(file), () -> text.getBytes(StandardCharsets.UTF_8), false);
+      new ContainerFiles(engine, tools.id()).put(content, folder, ContainerUser.ROOT);
     } catch (IOException | RuntimeException e) {
       throw new FaultNotInjected(name + ": " + folder + "/" + file + ": " + e.getMessage(), e);
     }

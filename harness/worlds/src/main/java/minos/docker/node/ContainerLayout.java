@@ -9,6 +9,7 @@ import java.util.function.BiFunction;
 import minos.docker.ContainerSpec;
 import minos.docker.ContainerSpec.NodeSpec;
 import minos.docker.network.Subnet;
+import minos.host.ServerFile;
 
 /**
  * The containers of a cluster whose commands and files may name one another's addresses.
@@ -23,7 +24,7 @@ public record ContainerLayout(
     BiFunction<NodeSpec, Map<String, String>, Container> containers) {
 
   /** The specification of a container, and the files that it gets. */
-  public record Container(NodeSpec spec, List<ContainerFile> files) {}
+  public record Container(NodeSpec spec, List<ServerFile> files) {}
 
   /** Containers that are as the specification says, at any addresses. */
   public static ContainerLayout of(ContainerSpec spec) {

@@ -12,6 +12,7 @@ import minos.docker.ContainerSpec;
 import minos.docker.Engine;
 import minos.docker.engine.ContainerLogs;
 import minos.host.HostNode;
+import minos.host.ServerFile;
 
 /** A node in a container, with the faults that need the engine: limits, and files in volumes. */
 public final class ContainerNode extends HostNode {
@@ -19,7 +20,7 @@ public final class ContainerNode extends HostNode {
   private final ContainerProcesses processes;
   private volatile ContainerSpec.NodeSpec spec;
 
-  private volatile List<ContainerFile> files = List.of();
+  private volatile List<ServerFile> files = List.of();
   private volatile boolean hasGotFiles;
 
   ContainerNode(Engine engine, ContainerHost host, ContainerSpec.NodeSpec spec) {
@@ -30,7 +31,7 @@ public final class ContainerNode extends HostNode {
   }
 
   /** Sets the files for its current container. */
-  public void give(List<ContainerFile> others) {
+  public void give(List<ServerFile> others) {
     files = others;
   }
 
@@ -41,10 +42,11 @@ public final class ContainerNode extends HostNode {
   @Override
   public synchronized void start() throws FaultNotInjected {
     if (!files.isEmpty() && state() == State.GONE) {
-      for (ContainerFile file : files) {
+      ContainerFiles container = new ContainerFiles(engine, id());
+      for (ServerFile file : files) {
         try {
-          if (!hasGotFiles || !file.exists(engine, id())) {
-            file.put(engine, id(), "/", ContainerUser.of(engine, id()));
+          if (!hasGotFiles || !container.exists(file.path())) {
+            container.put(file, "/", ContainerUser.of(engine, id()));
           }
         } catch (IOException | DockerException e) {
           throw new FaultNotInjected(

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.zip.GZIPInputStream;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.StoredFiles;
+import minos.host.ServerFile;
 import minos.host.cluster.FileGlob;
 
 /**
@@ -83,7 +84,7 @@ record RemoteFiles(RemoteHost host, ServerLaunch launch, Path scratch) implement
    *     replaced
    */
   void give(boolean isNewHost) throws FaultNotInjected {
-    for (ServerLaunch.GivenFile file : launch.files()) {
+    for (ServerFile file : launch.files()) {
       String path = host.access().pathOf(file.path());
       if ((isNewHost && !file.path().startsWith(launch.data()))
           || !host.run("test -e " + path).succeeded()) {

@@ -1,12 +1,12 @@
 package minos.host.remote;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import minos.cluster.StoredFiles;
+import minos.host.ServerFile;
 import minos.host.cluster.FileGlob;
 import minos.local.ShellText;
 
@@ -22,17 +22,10 @@ public record ServerLaunch(
     String prelude,
     List<String> command,
     Map<String, String> environment,
-    List<GivenFile> files,
+    List<ServerFile> files,
     Path data,
     List<FileGlob> logs,
     BiPredicate<StoredFiles.Kind, String> layout) {
-
-  public record GivenFile(Path path, Content content, boolean isExecutable) {}
-
-  /** Provides the bytes of a file. */
-  public interface Content {
-    byte[] read() throws IOException;
-  }
 
   /** The script {@code launch} of {@code node.sh}. */
   String script(String folder) {

@@ -5,37 +5,28 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import minos.docker.Engine;
+import minos.host.ServerFile;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
-/**
- * A file that is put into a container before its server starts, unless the server has had it
- * before. The server may change it.
- *
- * @param path in the container
- */
-public record ContainerFile(String path, Content content, boolean isExecutable) {
+/** Puts files into a container, which need not be running. */
+record ContainerFiles(Engine engine, String container) {
   private static final int PLAIN = 0644;
   private static final int EXECUTABLE = 0755;
 
-  /** Provides the bytes of a file. */
-  public interface Content {
-    byte[] read() throws IOException;
-  }
-
   /**
-   * @param container need not be running
    * @param folder in which the path begins
    */
-  void put(Engine engine, String container, String folder, ContainerUser owner) throws IOException {
-    byte[] bytes = content.read();
+  void put(ServerFile file, String folder, ContainerUser owner) throws IOException {
+    byte[] bytes = file.content().read();
     ByteArrayOutputStream archive = new ByteArrayOutputStream();
     try (TarArchiveOutputStream tar = new TarArchiveOutputStream(archive)) {
       tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
-      TarArchiveEntry entry = new TarArchiveEntry(path);
+      TarArchiveEntry entry = new TarArchiveEntry(file.path().toString());
       entry.setSize(bytes.length);
-      entry.setMode(isExecutable ? EXECUTABLE : PLAIN);
+      entry.setMode(file.isExecutable() ? EXECUTABLE : PLAIN);
       entry.setUserId(owner.user());
       entry.setGroupId(owner.group());
       tar.putArchiveEntry(entry);
@@ -50,9 +41,9 @@ public record ContainerFile(String path, Content content, boolean isExecutable) 
         .exec();
   }
 
-  boolean exists(Engine engine, String container) throws IOException {
+  boolean exists(Path path) throws IOException {
     try (InputStream archive =
-        engine.client().copyArchiveFromContainerCmd(container, path).exec()) {
+        engine.client().copyArchiveFromContainerCmd(container, path.toString()).exec()) {
       return archive.read() >= 0;
     } catch (NotFoundException e) {
       return false;

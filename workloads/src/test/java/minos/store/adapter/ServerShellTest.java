@@ -3,6 +3,8 @@ package minos.store.adapter;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -12,15 +14,17 @@ import java.util.Set;
 import minos.host.Host;
 import minos.host.cluster.ServerLocation;
 import minos.local.CommandResult;
+import minos.store.request.RequestSender;
 import minos.store.request.TextTemplate;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A fault command for a server in a container")
 @DisplayNameGeneration(ReplaceUnderscores.class)
-class HostShellTest {
+class ServerShellTest {
   private static final TextTemplate COMPACT = new TextTemplate("./ctl compact {id}");
   private static final TextTemplate EMPTY = new TextTemplate("rm -r {data}/wal");
 
@@ -28,6 +32,8 @@ class HostShellTest {
   private static final int REFUSED = 125;
 
   private static final int NO_PROGRAM = 127;
+
+  @TempDir Path folder = Path.of("");
 
   @Test
   void runs_there() {
@@ -44,10 +50,12 @@ class HostShellTest {
   }
 
   @Test
-  void runs_on_this_machine_if_the_image_has_no_shell() {
+  void runs_on_this_machine_if_the_image_has_no_shell() throws IOException {
+    Files.writeString(folder.resolve("ctl"), "echo on this machine").toFile().setExecutable(true);
+
     ServerShell.Finished compacted = shell(NO_PROGRAM).run(COMPACT, "n1");
 
-    assertEquals("'./ctl compact {id}' succeeded: on this machine", compacted.toString());
+    assertEquals("'./ctl compact n1' succeeded: on this machine", compacted.toString());
   }
 
   @Test
@@ -60,13 +68,14 @@ class HostShellTest {
   /**
    * @param exit code of every command in the container
    */
-  private static ServerShell shell(int exit) {
+  private ServerShell shell(int exit) {
     ServerLocation server =
         new ServerLocation("n1", 1, "n1", Path.of("/data"), Map.of(), Map.of(), Set.of());
-    return new HostShell(
+    return new ServerShell(
         node -> Optional.of(new ExitingHost(node, exit)),
         List.of(server),
-        (command, node) -> new ServerShell.Finished(command.text(), "", "on this machine"));
+        List.of(server),
+        new RequestSender(folder, Optional.empty()));
   }
 
   /** A host on which every program ends with the same exit code. */

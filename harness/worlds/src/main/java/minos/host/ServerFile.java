@@ -1,0 +1,30 @@
+package minos.host;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * A file that a server gets before it starts, unless it has had it before. The server may change
+ * it.
+ *
+ * @param path as the server sees it
+ */
+public record ServerFile(Path path, Content content, boolean isExecutable) {
+  /** Provides the bytes of a file. */
+  public interface Content {
+    byte[] read() throws IOException;
+  }
+
+  /** Copies of the files below {@code source}, below {@code target}. */
+  public static List<ServerFile> copies(List<Path> files, Path source, Path target) {
+    return files.stream()
+        .map(file ->
+            new ServerFile(
+                target.resolve(source.relativize(file)),
+                () -> Files.readAllBytes(file),
+                Files.isExecutable(file)))
+        .toList();
+  }
+}
