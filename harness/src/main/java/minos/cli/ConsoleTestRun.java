@@ -10,21 +10,15 @@ import minos.results.FileAccessException;
 import minos.results.RunOutcome;
 import minos.time.RealTime;
 
-/** Runs a test, and shows its progress and report on the console. */
-public final class ConsoleTestRun {
-  private final Console console;
-  private final boolean isRepeatable;
+/**
+ * Runs a test, and shows its progress and report on the console.
+ *
+ * @param isRepeatable whether the command line can repeat the run
+ */
+public record ConsoleTestRun(Console console, boolean isRepeatable) {
 
   public ConsoleTestRun(Console console) {
     this(console, true);
-  }
-
-  /**
-   * @param isRepeatable whether the command line can repeat the run
-   */
-  public ConsoleTestRun(Console console, boolean isRepeatable) {
-    this.console = console;
-    this.isRepeatable = isRepeatable;
   }
 
   /** Runs the test, writes its files, and prints the report. */
@@ -60,7 +54,7 @@ public final class ConsoleTestRun {
    * @param soon what the first one does, as a message
    */
   public static void onInterrupt(StatusLine status, String soon, Runnable stop, Runnable abandon) {
-    InterruptHandlers.handle(
+    InterruptHandlers.stopThenAbort(
         () -> {
           status.warning("stopping: " + soon + " (Ctrl-C again to abort)");
           stop.run();
@@ -70,10 +64,6 @@ public final class ConsoleTestRun {
               "aborting: removing the cluster (Ctrl-C again to exit at once; the next run "
                   + "removes it then)");
           abandon.run();
-          // Not halt: only a shutdown hook knows containers that are just starting, and removes
-          // them.
-          System.exit(ExitCode.FAILED);
-        },
-        () -> Runtime.getRuntime().halt(ExitCode.FAILED));
+        });
   }
 }

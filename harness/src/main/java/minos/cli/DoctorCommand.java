@@ -37,9 +37,6 @@ import picocli.CommandLine.Option;
     })
 final class DoctorCommand implements Callable<Integer> {
   private static final TextTable TABLE = new TextTable(7, 23, 0);
-  private static final int EXIT_USABLE = 0;
-  private static final int EXIT_SIMULATION_ONLY = 2;
-  private static final int EXIT_FAILED = 255;
 
   private final Console console;
 
@@ -82,15 +79,15 @@ final class DoctorCommand implements Callable<Integer> {
   public Integer call() throws BadArguments, IOException {
     if (hosts.values().has(RunOptions.HOSTS)) {
       return new HostsCheck(console, TABLE).run(HostsOption.all(hosts.values()), fix)
-          ? EXIT_USABLE
-          : EXIT_SIMULATION_ONLY;
+          ? ExitCode.VALID
+          : ExitCode.UNKNOWN;
     }
 
     if (fix && only != Part.CONTAINERS && !hasKnossos() && only == Part.KNOSSOS) {
-      return EXIT_FAILED;
+      return ExitCode.FAILED;
     }
     if (fix && only != Part.KNOSSOS && !fixed()) {
-      return EXIT_FAILED;
+      return ExitCode.FAILED;
     }
     boolean usable = new Doctor(this::print, this::clear).examine();
     print(knossos());
@@ -103,7 +100,7 @@ final class DoctorCommand implements Callable<Integer> {
                 + MinosCommandName.get()
                 + " run uses the simulation.");
 
-    return usable ? EXIT_USABLE : EXIT_SIMULATION_ONLY;
+    return usable ? ExitCode.VALID : ExitCode.UNKNOWN;
   }
 
   /** Fetches Knossos if it is missing. Minos works without it, so a failure ends nothing. */

@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import minos.check.anomaly.Isolation;
 import minos.cluster.Deployment;
@@ -62,8 +61,7 @@ public interface InstalledExtensions {
   }
 
   default Workload workload(String name) throws BadArguments {
-    List<String> known = workloads().stream().map(Workload::name).toList();
-    return named("workload", name, workloads(), Workload::name, known);
+    return workloadIn(workloads(), name);
   }
 
   /** The installed workloads, and those that a system brings. */
@@ -74,8 +72,7 @@ public interface InstalledExtensions {
   }
 
   default Workload workload(String name, SystemUnderTest system) throws BadArguments {
-    List<Workload> all = workloads(system);
-    return named("workload", name, all, Workload::name, all.stream().map(Workload::name).toList());
+    return workloadIn(workloads(system), name);
   }
 
   /** The workload of a recorded run; needs its store only if that has defined the workload. */
@@ -94,11 +91,7 @@ public interface InstalledExtensions {
 
   /** See {@link SystemUnderTest#choosing}. */
   static SystemUnderTest chosen(SystemUnderTest system, StoreChoices choices) throws BadArguments {
-    try {
-      return system.choosing(choices);
-    } catch (IllegalArgumentException e) {
-      throw new BadArguments(String.valueOf(e.getMessage()));
-    }
+    return ArgumentChecks.parsed("", () -> system.choosing(choices));
   }
 
   default SystemUnderTest system(String name) throws BadArguments {
@@ -109,18 +102,15 @@ public interface InstalledExtensions {
     }
     // Only now, since listing the versioned systems parses all their descriptions.
     for (VersionedSystems stores : versionedSystems()) {
-      try {
-        Optional<SystemUnderTest> found = stores.find(name);
-        if (found.isPresent()) {
-          return found.get();
-        }
-      } catch (IllegalArgumentException e) {
-        throw new BadArguments("--system " + name + ": " + e.getMessage());
+      Optional<SystemUnderTest> found =
+          ArgumentChecks.parsed("--system " + name + ": ", () -> stores.find(name));
+      if (found.isPresent()) {
+        return found.get();
       }
     }
     List<String> known = new ArrayList<>(systems().stream().map(SystemUnderTest::name).toList());
     known.addAll(versionedNames(name.contains("@")));
-    return named("system", name, systems(), SystemUnderTest::name, known);
+    throw unknown("system", name, known);
   }
 
   private List<String> versionedNames(boolean withVersion) {
@@ -133,11 +123,8 @@ public interface InstalledExtensions {
 
   /** The named system with the user's own program, if any. */
   default SystemUnderTest system(String name, List<String> program) throws BadArguments {
-    try {
-      return system(name).bringing(program);
-    } catch (IllegalArgumentException e) {
-      throw new BadArguments(String.valueOf(e.getMessage()));
-    }
+    SystemUnderTest system = system(name);
+    return ArgumentChecks.parsed("", () -> system.bringing(program));
   }
 
   /** Rejects flaws that the system does not have, and lists those that it has. */
@@ -172,19 +159,19 @@ public interface InstalledExtensions {
     return all;
   }
 
-  private static <T> T named(
-      String what, String name, List<T> all, Function<T, String> nameOf, List<String> known)
-      throws BadArguments {
-    for (T one : all) {
-      if (nameOf.apply(one).equals(name)) {
-        return one;
-      }
-    }
+  private static Workload workloadIn(List<Workload> all, String name) throws BadArguments {
+    return all.stream()
+        .filter(it -> it.name().equals(name))
+        .findFirst()
+        .orElseThrow(() -> unknown("workload", name, all.stream().map(Workload::name).toList()));
+  }
+
+  private static BadArguments unknown(String what, String name, List<String> known) {
     // No similar name: probably not a typo, but the user's own class in a recorded run.
     String hint =
         ClosestMatch.of(name, known).isEmpty()
             ? "; if it is your own, add its classes to MINOS_CP"
             : "";
-    throw new BadArguments(ClosestMatch.unknownMessage(what, name, known) + hint);
+    return new BadArguments(ClosestMatch.unknownMessage(what, name, known) + hint);
   }
 }

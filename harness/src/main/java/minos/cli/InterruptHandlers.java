@@ -19,7 +19,7 @@ public final class InterruptHandlers {
    * Calls the first handler on the first signal, the second on the second, and so on, each on its
    * own thread. Does nothing inside a host program.
    */
-  public static void handle(Runnable... each) {
+  static void handle(Runnable... each) {
     if (!StandaloneProcess.isStandalone()) {
       return;
     }
@@ -58,5 +58,28 @@ public final class InterruptHandlers {
       }
       // The platform lacks the signal or the class: the signal keeps its default action.
     }
+  }
+
+  /** The first signal stops the work, the second aborts it and exits, the third halts. */
+  static void stopThenAbort(Runnable stop, Runnable abort) {
+    handle(
+        stop,
+        () -> {
+          abort.run();
+          // Not halt: only a shutdown hook knows containers that are just starting, and removes
+          // them.
+          System.exit(ExitCode.FAILED);
+        },
+        () -> Runtime.getRuntime().halt(ExitCode.FAILED));
+  }
+
+  /** The same for a series of runs, of which the first signal lets no further one start. */
+  public static void stopSeries(Console console, Runnable stop, Runnable abort) {
+    stopThenAbort(
+        () -> {
+          console.complain("stopping: no further run starts (Ctrl-C again to abort)");
+          stop.run();
+        },
+        abort);
   }
 }

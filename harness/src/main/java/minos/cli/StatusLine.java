@@ -86,21 +86,6 @@ public final class StatusLine implements RunListener {
     StatusLine all = this;
     return new RunListener() {
       @Override
-      public void phase(String what) {}
-
-      @Override
-      public void progress(String step, String share) {}
-
-      @Override
-      public void status(RunStatus status) {}
-
-      @Override
-      public void checked(Progress progress) {}
-
-      @Override
-      public void notice(String what) {}
-
-      @Override
       public synchronized void warning(String what) {
         all.warning(what);
       }

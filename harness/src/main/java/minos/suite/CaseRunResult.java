@@ -2,11 +2,13 @@ package minos.suite;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import minos.text.Sha256;
 import minos.untested.NotTested;
 
 /**
@@ -75,6 +77,16 @@ public record CaseRunResult(
       String fingerprint,
       Optional<Instant> firstSeen,
       Optional<String> knownBug) {
+    /**
+     * Eight hex digits by which the same violation is recognized in later suites.
+     *
+     * @param system with its version and planted flaws
+     */
+    public static String fingerprintOf(String anomaly, String circumstances, String system) {
+      return HexFormat.of()
+          .formatHex(Sha256.of(String.join("\n", anomaly, circumstances, system)), 0, 4);
+    }
+
     public Finding firstSeen(Instant earlier) {
       return new Finding(anomaly, circumstances, fingerprint, Optional.of(earlier), knownBug);
     }

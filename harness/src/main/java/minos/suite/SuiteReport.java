@@ -3,9 +3,7 @@ package minos.suite;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -47,6 +45,7 @@ public record SuiteReport(
       Optional<SuiteShard> shard,
       Optional<Duration> budget,
       Optional<RequiredCases> mustRun) {
+
     /** A copy with another budget, if one is given. */
     Request within(Optional<Duration> other) {
       return new Request(suite, file, digest, shard, other.or(() -> budget), mustRun);
@@ -165,12 +164,6 @@ public record SuiteReport(
 
   public long count(CaseStatus standing) {
     return cases.stream().filter(one -> one.status() == standing).count();
-  }
-
-  public Map<CaseStatus, Long> counts() {
-    Map<CaseStatus, Long> counts = new EnumMap<>(CaseStatus.class);
-    Arrays.stream(CaseStatus.values()).forEach(standing -> counts.put(standing, count(standing)));
-    return counts;
   }
 
   /** Counts the cases by status: {@code 40 passed, 1 violation, 3 not run}. */

@@ -107,12 +107,16 @@ class CaseStatusTest {
 
   @Test
   void has_one_fingerprint_for_one_model_anomaly_system_and_version() {
-    String print = ViolationFingerprint.of("register", "stale read", "etcd 3.4.23");
+    String print = CaseRunResult.Finding.fingerprintOf("register", "stale read", "etcd 3.4.23");
 
     assertTrue(print.matches("[0-9a-f]{8}"), print);
-    assertEquals(print, ViolationFingerprint.of("register", "stale read", "etcd 3.4.23"));
-    assertTrue(!print.equals(ViolationFingerprint.of("register", "stale read", "etcd 3.5.0")));
-    assertTrue(!print.equals(ViolationFingerprint.of("register", "lost update", "etcd 3.4.23")));
+    assertEquals(
+        print, CaseRunResult.Finding.fingerprintOf("register", "stale read", "etcd 3.4.23"));
+    assertTrue(
+        !print.equals(CaseRunResult.Finding.fingerprintOf("register", "stale read", "etcd 3.5.0")));
+    assertTrue(
+        !print.equals(
+            CaseRunResult.Finding.fingerprintOf("register", "lost update", "etcd 3.4.23")));
   }
 
   @Test

@@ -16,17 +16,18 @@ import minos.cluster.KnownBug;
 import minos.fault.FaultRecord;
 import minos.fault.FaultUnavailableException;
 import minos.report.FaultPeriod;
+import minos.report.file.RunReportWriter;
 import minos.report.picture.Contradiction;
 import minos.report.run.RunReport;
 import minos.report.run.ViolationCircumstances;
 import minos.report.statistics.OperationStatistics;
 import minos.report.terminal.VerdictLine;
+import minos.results.FileAccessException;
 import minos.results.RunInfo;
 import minos.results.RunOutcome;
 import minos.run.Test;
 import minos.run.trust.RunTrustCheck;
 import minos.suite.CaseRunResult;
-import minos.suite.ViolationFingerprint;
 import minos.time.WallClock;
 
 /** Converts the outcome of a run to the result that a suite records for its case. */
@@ -121,7 +122,7 @@ public final class CaseRunResultFactory {
     return new CaseRunResult.Finding(
         anomaly,
         circumstances,
-        ViolationFingerprint.of(anomaly, circumstances, system(outcome.info())),
+        CaseRunResult.Finding.fingerprintOf(anomaly, circumstances, system(outcome.info())),
         Optional.empty(),
         outcome.info().knownBug().map(KnownBug::toString));
   }
@@ -165,5 +166,18 @@ public final class CaseRunResultFactory {
   private static OptionalLong p99Micros(RunReport report) {
     OperationStatistics.Latency all = report.statistics().all();
     return all.count() == 0 ? OptionalLong.empty() : OptionalLong.of(all.p99() / 1_000);
+  }
+
+  /**
+   * Writes the report of one of many runs; keeps only a summary of a valid simulated one, since its
+   * seed reproduces the rest.
+   */
+  public static RunReport writeReport(RunOutcome outcome) throws FileAccessException {
+    if (outcome.verdict().validity() != Validity.VALID || !outcome.info().test().isSimulated()) {
+      return RunReportWriter.write(outcome);
+    }
+    RunReport report = RunReportWriter.writeFigures(outcome);
+    outcome.folder().keepSummary();
+    return report;
   }
 }

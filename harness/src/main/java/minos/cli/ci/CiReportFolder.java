@@ -65,11 +65,7 @@ public record CiReportFolder(Path path) {
     } catch (IOException e) {
       throw FileAccessException.writingNamed(path, e);
     }
-    RunFolder folder = new RunFolder(path);
-    folder.write(INDEX, HtmlSummary.of(report, RUNS + "/"));
-    folder.write(JUNIT_XML, JUnitXml.of(report));
-    folder.write(SUMMARY, MarkdownSummary.of(report));
-    folder.write(SUITE_JSON, SuiteJson.of(report));
+    writeReports(new RunFolder(path), report, RUNS + "/");
     List<String> failed =
         report.bad().stream()
             .sorted(Comparator.comparing(CaseReport::status))
@@ -79,6 +75,17 @@ public record CiReportFolder(Path path) {
     for (String run : failed) {
       copy(results.resolve(run), runs().resolve(run));
     }
+  }
+
+  /**
+   * @param runs see {@link HtmlSummary#of}
+   */
+  public static void writeReports(RunFolder folder, SuiteReport report, String runs)
+      throws FileAccessException {
+    folder.write(SUITE_JSON, SuiteJson.of(report));
+    folder.write(JUNIT_XML, JUnitXml.of(report));
+    folder.write(INDEX, HtmlSummary.of(report, runs));
+    folder.write(SUMMARY, MarkdownSummary.of(report));
   }
 
   /**

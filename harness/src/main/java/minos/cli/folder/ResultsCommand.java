@@ -2,9 +2,8 @@ package minos.cli.folder;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
-import minos.check.Validity;
+import minos.cli.ArgumentChecks;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ExitCode;
@@ -87,11 +86,7 @@ public final class ResultsCommand implements Callable<Integer> {
 
   /** Parses the filter words of a command line. */
   static RunQuery query(List<String> words, String sort) throws BadArguments {
-    try {
-      return RunQuery.parse(String.join(" ", words), sort);
-    } catch (IllegalArgumentException e) {
-      throw new BadArguments(String.valueOf(e.getMessage()));
-    }
+    return ArgumentChecks.parsed("", () -> RunQuery.parse(String.join(" ", words), sort));
   }
 
   private String sum(List<RunSummary> all, List<RunSummary> fitting, List<RunSummary> shown) {
@@ -102,9 +97,9 @@ public final class ResultsCommand implements Callable<Integer> {
     String counts =
         ": %,d valid, %,d invalid, %,d unknown, %,d unfinished"
             .formatted(
-                count(fitting, Validity.VALID),
-                count(fitting, Validity.INVALID),
-                count(fitting, Validity.UNKNOWN),
+                count(fitting, "valid"),
+                count(fitting, "invalid"),
+                count(fitting, "unknown"),
                 count(fitting, RunSummary.UNFINISHED));
     long unreadable = count(fitting, RunSummary.UNREADABLE);
     int more = fitting.size() - shown.size();
@@ -112,10 +107,6 @@ public final class ResultsCommand implements Callable<Integer> {
         + counts
         + (unreadable == 0 ? "" : ", %,d unreadable".formatted(unreadable))
         + (more == 0 ? "" : "; %,d more: --limit 0".formatted(more));
-  }
-
-  private static long count(List<RunSummary> runs, Validity validity) {
-    return count(runs, validity.name().toLowerCase(Locale.ROOT));
   }
 
   private static long count(List<RunSummary> runs, String verdict) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import minos.cli.ArgumentChecks;
 import minos.cli.BadArguments;
 import minos.cluster.Capability;
 import minos.cluster.Deployment;
@@ -81,14 +82,12 @@ public final class FaultOptions {
   public static void requirePossible(FaultPlan plan, FaultSupport support, String source)
       throws BadArguments {
     SchedulePattern schedule = plan.timing().pattern();
-    try {
-      Optional<String> conflict =
-          schedule.conflict(NamedFaults.of(plan.kinds(), support), support.nodes());
-      BadArguments.unless(
-          conflict.isEmpty(), "--fault-schedule " + schedule.label() + ": " + conflict.orElse(""));
-    } catch (IllegalArgumentException e) {
-      throw new BadArguments(source + ": " + e.getMessage());
-    }
+    Optional<String> conflict =
+        ArgumentChecks.parsed(
+            source + ": ",
+            () -> schedule.conflict(NamedFaults.of(plan.kinds(), support), support.nodes()));
+    BadArguments.unless(
+        conflict.isEmpty(), "--fault-schedule " + schedule.label() + ": " + conflict.orElse(""));
   }
 
   /** The scenario that {@code --fault-script} names; empty for a plain script, or none. */

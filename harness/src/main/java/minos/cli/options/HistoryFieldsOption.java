@@ -1,5 +1,6 @@
 package minos.cli.options;
 
+import minos.cli.ArgumentChecks;
 import minos.cli.BadArguments;
 import minos.history.format.FieldNames;
 import org.jspecify.annotations.Nullable;
@@ -22,13 +23,9 @@ public final class HistoryFieldsOption {
 
   /** Returns the field names that the user chose, or the usual ones. */
   public FieldNames names() throws BadArguments {
-    if (fields == null) {
-      return FieldNames.USUAL;
-    }
-    try {
-      return FieldNames.parse(fields);
-    } catch (IllegalArgumentException e) {
-      throw new BadArguments("--fields " + fields + ": " + e.getMessage());
-    }
+    String given = fields;
+    return given == null
+        ? FieldNames.USUAL
+        : ArgumentChecks.parsed("--fields " + given + ": ", () -> FieldNames.parse(given));
   }
 }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.check.anomaly.Isolation;
+import minos.cli.ArgumentChecks;
 import minos.cli.BadArguments;
 import minos.cli.InstalledExtensions;
 import minos.cluster.Deployment;
@@ -94,11 +95,7 @@ public record ResolvedRun(
 
   /** Parses options that are text by name, as in a suite. */
   public static RunDescription parse(Map<String, String> texts) throws BadArguments {
-    try {
-      return RunDescription.parse(texts);
-    } catch (IllegalArgumentException e) {
-      throw new BadArguments(String.valueOf(e.getMessage()));
-    }
+    return ArgumentChecks.parsed("", () -> RunDescription.parse(texts));
   }
 
   static void requireInRange(RunDescription options) throws BadArguments {
@@ -107,7 +104,7 @@ public record ResolvedRun(
   }
 
   private void requireNodes() throws BadArguments {
-    BadArguments.unless(nodes >= 1, "--nodes " + nodes + ": must be at least 1");
+    ArgumentChecks.requirePositive("--nodes", nodes);
     BadArguments.unless(nodes <= NODES_MAX, "--nodes " + nodes + ": must be at most " + NODES_MAX);
     BadArguments.unless(
         nodes >= system.minNodes(),
@@ -203,10 +200,6 @@ public record ResolvedRun(
     if (new File(program).isFile()) {
       return List.of(program);
     }
-    try {
-      return CommandSplitter.of(program);
-    } catch (IllegalArgumentException e) {
-      throw new BadArguments("--program " + program + ": " + e.getMessage());
-    }
+    return ArgumentChecks.parsed("--program " + program + ": ", () -> CommandSplitter.of(program));
   }
 }

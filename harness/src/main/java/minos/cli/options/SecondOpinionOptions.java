@@ -61,9 +61,9 @@ public final class SecondOpinionOptions {
     return isAsked() ? knossos.start() : null;
   }
 
-  /** The same options for another process; empty if only Minos checks. */
-  public List<String> arguments() throws BadArguments {
-    if (!isAsked()) {
+  /** The same options for another process; empty if only Minos checks this workload. */
+  public List<String> argumentsFor(Workload workload) throws BadArguments {
+    if (!isAsked() || !appliesTo(workload)) {
       return List.of();
     }
     List<String> words = new ArrayList<>(List.of(NAME, "both"));

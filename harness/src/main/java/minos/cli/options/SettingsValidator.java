@@ -6,6 +6,7 @@ import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.check.Checker;
+import minos.cli.ArgumentChecks;
 import minos.cli.BadArguments;
 import minos.cluster.ClientContractViolationException;
 import minos.generate.Generator;
@@ -46,11 +47,7 @@ public final class SettingsValidator {
     } catch (ClientContractViolationException e) {
       throw new BadArguments(String.valueOf(e.getMessage()));
     }
-    try {
-      Checker unused = RunChecker.of(chosen, options);
-    } catch (IllegalArgumentException e) {
-      throw new BadArguments("--checks: " + e.getMessage());
-    }
+    ArgumentChecks.parsed("--checks: ", () -> RunChecker.of(chosen, options));
   }
 
   private static String names(Workload chosen) {

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import minos.cli.ArgumentChecks;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ExitCode;
@@ -155,14 +156,13 @@ public final class HuntCommand implements Callable<Integer> {
             chosen,
             tested,
             new FaultSupport(pattern.deployment().nodes(), tested.lacks(World.SIM)));
-    BadArguments.unless(catches >= 1, "--catches " + catches + ": must be at least 1");
-    BadArguments.unless(runs == null || runs >= 1, "--runs " + runs + ": must be at least 1");
+    ArgumentChecks.requirePositive("--catches", catches);
+    ArgumentChecks.requirePositive("--runs", runs);
     BadArguments.unless(!budget.isZero(), "--budget 0s: must be longer than 0, such as 10m");
 
     search.validate(console);
     Map<String, HuntResultJson.Earlier> earlier = earlier();
-    BadArguments.unless(
-        threads == null || threads >= 1, "--threads " + threads + ": must be at least 1");
+    ArgumentChecks.requirePositive("--threads", threads);
     int together = threads == null ? Runtime.getRuntime().availableProcessors() : threads;
 
     for (Workload workload : chosen.values()) {
@@ -182,7 +182,7 @@ public final class HuntCommand implements Callable<Integer> {
                 budget,
                 choice.judges()));
     text.printHeader(hunted, conditions.size(), budget);
-    onInterrupt(hunt);
+    InterruptHandlers.stopSeries(console, hunt::stop, () -> {});
     long begun = clock.nanos();
     List<FlawResult> rows = hunt.run(together, text::print);
     text.printSummary(rows, choice.leftOut(tested), clock.nanos() - begun);
@@ -218,16 +218,6 @@ public final class HuntCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw FileAccessException.reading(compare, e);
     }
-  }
-
-  private void onInterrupt(Hunt hunt) {
-    InterruptHandlers.handle(
-        () -> {
-          console.complain("stopping: no further run starts (Ctrl-C again to abort)");
-          hunt.stop();
-        },
-        () -> System.exit(ExitCode.FAILED),
-        () -> Runtime.getRuntime().halt(ExitCode.FAILED));
   }
 
   private void write(List<FlawResult> rows) throws FileAccessException {

@@ -10,7 +10,6 @@ import minos.cluster.ClusterFailed;
 import minos.execution.RunListener;
 import minos.execution.RunRequest;
 import minos.execution.RunSeries;
-import minos.report.file.RunReportWriter;
 import minos.report.run.RunReport;
 import minos.results.FileAccessException;
 import minos.results.RunInfo;
@@ -94,13 +93,7 @@ public final class RepeatedRuns {
             first.with(test).with(RunRequest.Mode.ONLY_ONCE, test.seed() != first.test().seed()),
             listener);
     Validity validity = outcome.verdict().validity();
-    boolean brief = validity == Validity.VALID && test.isSimulated();
-    RunReport report =
-        brief ? RunReportWriter.writeFigures(outcome) : RunReportWriter.write(outcome);
-
-    if (brief) {
-      outcome.folder().keepSummary();
-    }
+    RunReport report = CaseRunResultFactory.writeReport(outcome);
     long nanos = clock.nanos() - begun;
     return new Result(
         outcome.info(),

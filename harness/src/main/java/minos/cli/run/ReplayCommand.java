@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import minos.check.Validity;
+import minos.cli.ArgumentChecks;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ConsoleTestRun;
@@ -122,9 +123,9 @@ public final class ReplayCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadArguments, FileAccessException, ClusterFailed {
-    BadArguments.unless(slower >= 1, "--slower " + slower + ": must be at least 1");
+    ArgumentChecks.requirePositive("--slower", slower);
     int times = Objects.requireNonNullElse(timesAsked, 1);
-    BadArguments.unless(times >= 1, "--times " + times + ": must be at least 1");
+    ArgumentChecks.requirePositive("--times", times);
     if (Files.isRegularFile(Path.of(what))) {
       return confirm(Path.of(what));
     }
@@ -270,11 +271,9 @@ public final class ReplayCommand implements Callable<Integer> {
             ? Optional.empty()
             : Optional.of(new FaultScript(run.folder().faults().toString(), faults));
     FaultPlan plan = test.faults().scripted(script);
-    try {
-      NamedFaults.of(plan.kinds(), FaultSupport.of(catalogue.system(there), there));
-    } catch (IllegalArgumentException e) {
-      throw new BadArguments("in " + chosen.label() + ": " + e.getMessage());
-    }
+    FaultSupport support = FaultSupport.of(catalogue.system(there), there);
+    ArgumentChecks.parsed(
+        "in " + chosen.label() + ": ", () -> NamedFaults.of(plan.kinds(), support));
     Duration time = test.time().multipliedBy(slower);
     return test.with(there)
         .with(test.clients().slower(slower))

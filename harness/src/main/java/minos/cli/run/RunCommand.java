@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import minos.check.knossos.Knossos;
+import minos.cli.ArgumentChecks;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ConsoleTestRun;
@@ -132,7 +133,7 @@ public final class RunCommand implements Callable<Integer> {
     ResolvedRun run = ResolvedRun.of(typed.values().withDefaults(preset), catalogue);
     takeOwnDefaults(run.system());
     secondOpinion.validate(run.workload());
-    BadArguments.unless(runs >= 1, "--runs " + runs + ": must be at least 1");
+    ArgumentChecks.requirePositive("--runs", runs);
     search.validate(console);
     if (runs > 1 && run.options().get(RunOptions.KEEP)) {
       throw new BadArguments(

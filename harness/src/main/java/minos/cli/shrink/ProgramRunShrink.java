@@ -87,7 +87,13 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
               .run();
       boolean isComplete = !trials.isOver();
       RealTrials.Result<Optional<RunOutcome>> result = trials.result();
-      progress.end(result, trials.count(), isComplete);
+      progress.end(result.smallest().schedule(), trials.count(), isComplete);
+      if (result.repeats() > 0) {
+        progress.say(
+            "repeated, it failed in %d of %d runs"
+                .formatted(result.failedRepeats(), result.repeats()));
+      }
+      progress.say("");
       Optional<RunOutcome> smallest = result.smallest().recording();
       if (smallest.isEmpty()) {
         console.complain(

@@ -84,8 +84,7 @@ final class ShrinkProgress implements RealTrials.Listener {
   /**
    * @param isComplete whether everything smaller was tried
    */
-  void end(RealTrials.Result<?> result, long runs, boolean isComplete) {
-    RunSchedule smallest = result.smallest().schedule();
+  void end(RunSchedule smallest, long runs, boolean isComplete) {
     say(
         String.format(
             Locale.ROOT,
@@ -94,21 +93,15 @@ final class ShrinkProgress implements RealTrials.Listener {
             runs,
             ScheduleSizeText.of(smallest),
             isComplete ? "" : "; a larger --budget may find a smaller one"));
-    if (result.repeats() > 0) {
-      say(
-          "repeated, it failed in %d of %d runs"
-              .formatted(result.failedRepeats(), result.repeats()));
-    }
-    say("");
   }
 
-  private void say(String line) {
+  void say(String line) {
     status.clear();
     console.say(line);
     leftAtLastLine = deadline.leftNanos();
   }
 
-  private String elapsed() {
+  String elapsed() {
     return Durations.readable(deadline.budgetNanos() - deadline.leftNanos());
   }
 }

@@ -64,6 +64,7 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
     FailureReproducer failing = found.failing();
     failureMessage(found).ifPresent(console::say);
     console.say(ScheduleSizeText.of(whole));
+    ShrinkProgress progress = new ShrinkProgress(console, deadline);
     Shrinker shrinker =
         new Shrinker(
             whole,
@@ -73,21 +74,12 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
             Runtime.getRuntime().availableProcessors(),
             (what, before, after, trials) ->
                 console.say(
-                    "%8s  %-13s  %s".formatted(elapsed(), what, ScheduleSizeText.of(after))));
+                    "%8s  %-13s  %s"
+                        .formatted(progress.elapsed(), what, ScheduleSizeText.of(after))));
     RunSchedule least = shrinker.run();
-    console.say(
-        "smallest failing run after %s and %,d runs: %s%s"
-            .formatted(
-                elapsed(),
-                shrinker.trials(),
-                ScheduleSizeText.of(least),
-                deadline.isOver() ? "; a larger --budget may find a smaller one" : ""));
+    progress.end(least, shrinker.trials(), !deadline.isOver());
     console.say("");
     return least;
-  }
-
-  private String elapsed() {
-    return Durations.readable(deadline.budgetNanos() - deadline.leftNanos());
   }
 
   /** Names the failure that is being reproduced, unless it is a violation in the history. */

@@ -8,8 +8,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import minos.check.knossos.Knossos;
 import minos.cli.BadArguments;
 import minos.cli.options.ResolvedRun;
+import minos.cli.options.SecondOpinionOptions;
 import minos.cluster.World;
 import minos.results.FileAccessException;
 import minos.run.RunOptions;
@@ -22,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 /** Creates runs of cases: in this process, unless they need a Docker engine that the user named. */
 final class CaseRunFactory {
   private final CaseParser options;
-  private final CaseSecondOpinion second;
+  private final SecondOpinionOptions secondOpinion;
+  private final Optional<Knossos> knossos;
   private final Path results;
   private final SuiteFolder folder;
   private final boolean chosen;
@@ -32,16 +35,19 @@ final class CaseRunFactory {
   private @Nullable Map<String, Instant> earlier;
 
   /**
+   * @param knossos shared by the cases that run in this process; empty if only Minos checks
    * @param engines Docker engines, each for one run at a time; empty for the default engine
    */
   CaseRunFactory(
       CaseParser options,
-      CaseSecondOpinion second,
+      SecondOpinionOptions secondOpinion,
+      Optional<Knossos> knossos,
       Path results,
       SuiteFolder folder,
       List<String> engines) {
     this.options = options;
-    this.second = second;
+    this.secondOpinion = secondOpinion;
+    this.knossos = knossos;
     this.obstacles = new CasePrerequisiteCheck(options);
     this.results = results;
     this.folder = folder;
@@ -68,16 +74,13 @@ final class CaseRunFactory {
   CaseRun start(int index, SuiteCase one, int attempt) throws FileAccessException, BadArguments {
     if (one.isSimulated() || !chosen) {
       return new LocalCaseRun(
-          options.parse(one),
-          Long.parseLong(one.option(SuiteCase.SEED)),
-          results,
-          second.knossos());
+          options.parse(one), Long.parseLong(one.option(SuiteCase.SEED)), results, knossos);
     }
     String engine = free.removeFirst();
     inUse.put(index, engine);
     return new ProcessCaseRun(
         one,
-        second.argumentsFor(options.parse(one).workload()),
+        secondOpinion.argumentsFor(options.parse(one).workload()),
         results,
         engine,
         folder.log(index, attempt));

@@ -2,7 +2,6 @@ package minos.cli.suite;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import minos.check.Validity;
 import minos.check.knossos.Knossos;
 import minos.cli.BadArguments;
 import minos.cli.ci.CaseRunResultFactory;
@@ -12,7 +11,6 @@ import minos.cluster.World;
 import minos.execution.RunExecution;
 import minos.execution.RunListener;
 import minos.execution.RunRequest;
-import minos.report.file.RunReportWriter;
 import minos.report.run.RunReport;
 import minos.results.FileAccessException;
 import minos.results.RunOutcome;
@@ -61,21 +59,11 @@ final class LocalCaseRun implements CaseRun {
     long begun = clock.nanos();
     try {
       RunOutcome outcome = run.execute();
-      RunReport report = writeReport(outcome);
+      RunReport report = CaseRunResultFactory.writeReport(outcome);
       return CaseRunResultFactory.of(outcome, report, results, clock.nanos() - begun);
     } catch (ClusterFailed | RuntimeException e) {
       return CaseRunResultFactory.of(e, clock.nanos() - begun);
     }
-  }
-
-  /** Keeps only a summary of a valid simulated run, since its seed reproduces the rest. */
-  private RunReport writeReport(RunOutcome outcome) throws FileAccessException {
-    if (outcome.verdict().validity() != Validity.VALID || !isSimulated) {
-      return RunReportWriter.write(outcome);
-    }
-    RunReport report = RunReportWriter.writeFigures(outcome);
-    outcome.folder().keepSummary();
-    return report;
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
+import minos.cli.ArgumentChecks;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ci.CiReportFolder;
@@ -76,23 +77,14 @@ public final class MergeCommand implements Callable<Integer> {
       CiReportFolder report = new CiReportFolder(shard);
       parts.add((report.exists() ? new SuiteFolder(new RunFolder(shard)) : newest(shard)).read());
     }
-    SuiteReport whole;
-    try {
-      whole = ShardMerger.merge(parts);
-    } catch (IllegalArgumentException e) {
-      throw new BadArguments(String.valueOf(e.getMessage()));
-    }
+    SuiteReport whole = ArgumentChecks.parsed("", () -> ShardMerger.merge(parts));
     results.prepare(console);
     for (int i = 0; i < parts.size(); i++) {
       CiReportFolder report = new CiReportFolder(shards.get(i));
       copyRuns(report.exists() ? report.runs() : shards.get(i), parts.get(i));
     }
-    SuiteFolder folder =
-        SuiteFolder.create(results.folder(), whole.request().suite(), whole.started());
-    folder.writeResult(whole);
-    reports.write(whole, results.folder(), console);
-    new SuitePrinter(console).printSummary(whole, results.folder(), folder.path());
-    return whole.verdict().exitCode();
+    return SuiteFolder.create(results.folder(), whole.request().suite(), whole.started())
+        .finish(whole, reports, results.folder(), console);
   }
 
   private static SuiteFolder newest(Path results) throws BadArguments, FileAccessException {

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import minos.check.knossos.Knossos;
+import minos.cli.ArgumentChecks;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ExitCode;
@@ -168,8 +169,7 @@ public final class SuiteCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadArguments, FileAccessException, ClusterFailed, IOException {
-    BadArguments.unless(
-        parallel == null || parallel >= 1, "--parallel " + parallel + ": must be at least 1");
+    ArgumentChecks.requirePositive("--parallel", parallel);
     requireEngines();
     CaseParser options = new CaseParser(extensions);
     SuiteLoader.Loaded loaded =
@@ -189,9 +189,7 @@ public final class SuiteCommand implements Callable<Integer> {
     }
     loaded.seeds().ifPresent(console::say);
     try (Knossos knossos = secondOpinion.start()) {
-      CaseSecondOpinion caseOpinion =
-          new CaseSecondOpinion(Optional.ofNullable(knossos), secondOpinion.arguments());
-      return execute(loaded.suite(), plan, request(loaded, part), options, caseOpinion);
+      return execute(loaded.suite(), plan, request(loaded, part), options, knossos);
     }
   }
 
@@ -232,11 +230,9 @@ public final class SuiteCommand implements Callable<Integer> {
   }
 
   private Optional<SuiteShard> shard() throws BadArguments {
-    try {
-      return Optional.ofNullable(shard).map(text -> SuiteShard.parse(text, System.getenv()));
-    } catch (IllegalArgumentException e) {
-      throw new BadArguments("--shard: " + e.getMessage());
-    }
+    return ArgumentChecks.parsed(
+        "--shard: ",
+        () -> Optional.ofNullable(shard).map(text -> SuiteShard.parse(text, System.getenv())));
   }
 
   private SuiteReport.Request request(SuiteLoader.Loaded loaded, Optional<SuiteShard> part) {
@@ -254,7 +250,7 @@ public final class SuiteCommand implements Callable<Integer> {
       SuitePlan plan,
       SuiteReport.Request request,
       CaseParser options,
-      CaseSecondOpinion caseOpinion)
+      @Nullable Knossos knossos)
       throws BadArguments, FileAccessException {
     reports.replaceOldReports();
     results.prepare(console);
@@ -273,20 +269,23 @@ public final class SuiteCommand implements Callable<Integer> {
             ? earlier.get()
             : SuiteFolder.create(results.folder(), plan.suite(), initialReport.started());
     CaseRunFactory runs =
-        new CaseRunFactory(options, caseOpinion, results.folder(), folder, engines);
+        new CaseRunFactory(
+            options,
+            secondOpinion,
+            Optional.ofNullable(knossos),
+            results.folder(),
+            folder,
+            engines);
     return folder.withLock(() -> {
       List<AttemptJson.Line> lines = folder.readAttempts();
       announce(initialReport, lines, earlier);
       folder.writeStart(initialReport);
       SuiteRunner.Rules rules = rules(suite, plan, initialReport);
-      SuitePrinter text = new SuitePrinter(console);
-      SuiteRunner run = new SuiteRunner(rules, runs, folder, text);
+
+      SuiteRunner run = new SuiteRunner(rules, runs, folder, new SuitePrinter(console));
       run.resume(lines);
       SuiteReport report = runToEnd(run, rules, initialReport, baselineReport);
-      folder.writeResult(report);
-      reports.write(report, results.folder(), console);
-      text.printSummary(report, results.folder(), folder.path());
-      return report.verdict().exitCode();
+      return folder.finish(report, reports, results.folder(), console);
     });
   }
 
@@ -301,7 +300,7 @@ public final class SuiteCommand implements Callable<Integer> {
       SuiteReport initialReport,
       Optional<SuiteReport> baselineReport)
       throws BadArguments, FileAccessException {
-    onInterrupt(run);
+    InterruptHandlers.stopSeries(console, run::interrupt, run::abandon);
     List<CaseReport> cases = run.run();
     List<String> findings = new ArrayList<>(expired(rules.suite().quarantine(), rules.today()));
     SuiteReport report = initialReport.ended(run.elapsed(), !run.wasInterrupted(), findings, cases);
@@ -379,18 +378,5 @@ public final class SuiteCommand implements Callable<Integer> {
                 .formatted(
                     entry.cases(), entry.expires(), entry.owner(), entry.reason(), entry.where()))
         .toList();
-  }
-
-  private void onInterrupt(SuiteRunner run) {
-    InterruptHandlers.handle(
-        () -> {
-          console.complain("stopping: no further run starts (Ctrl-C again to abort)");
-          run.interrupt();
-        },
-        () -> {
-          run.abandon();
-          System.exit(ExitCode.FAILED);
-        },
-        () -> Runtime.getRuntime().halt(ExitCode.FAILED));
   }
 }

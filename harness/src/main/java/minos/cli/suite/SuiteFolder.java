@@ -12,6 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import minos.cli.BadArguments;
+import minos.cli.Console;
+import minos.cli.ci.CiReportFolder;
+import minos.cli.ci.CiReportOptions;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import minos.schema.StoredJsonFormat;
@@ -19,9 +22,6 @@ import minos.schema.UnreadableJsonException;
 import minos.suite.CaseStatus;
 import minos.suite.SuiteReport;
 import minos.suite.report.AttemptJson;
-import minos.suite.report.HtmlSummary;
-import minos.suite.report.JUnitXml;
-import minos.suite.report.MarkdownSummary;
 import minos.suite.report.SuiteJson;
 
 /**
@@ -119,11 +119,13 @@ record SuiteFolder(RunFolder folder) {
     folder.write(SUITE_JSON, SuiteJson.of(report));
   }
 
-  void writeResult(SuiteReport report) throws FileAccessException {
-    folder.write(SUITE_JSON, SuiteJson.of(report));
-    folder.write("junit.xml", JUnitXml.of(report));
-    folder.write("index.html", HtmlSummary.of(report, "../../../"));
-    folder.write("summary.md", MarkdownSummary.of(report));
+  /** Writes all reports, prints the summary, and returns the exit code. */
+  int finish(SuiteReport report, CiReportOptions reports, Path results, Console console)
+      throws FileAccessException {
+    CiReportFolder.writeReports(folder, report, "../../../");
+    reports.write(report, results, console);
+    new SuitePrinter(console).printSummary(report, results, path());
+    return report.verdict().exitCode();
   }
 
   void append(AttemptJson.Line line) throws FileAccessException {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import minos.json.JsonTrees;
 import minos.schema.StoredJsonFormat;
 import minos.schema.UnreadableJsonException;
@@ -50,7 +51,8 @@ public final class SuiteJson {
     ObjectNode versions = root.putObject("versions");
     report.versions().forEach(versions::put);
     ObjectNode counts = root.putObject("counts");
-    report.counts().forEach((standing, count) -> counts.put(standing.label(), count));
+    Stream.of(CaseStatus.values())
+        .forEach(status -> counts.put(status.label(), report.count(status)));
     report.findings().forEach(root.putArray("findings")::add);
     var cases = root.putArray("cases");
     report.cases().forEach(each -> fill(cases.addObject(), each));
