@@ -204,7 +204,7 @@ interface StoreTrialClient extends AutoCloseable {
       program.send(request);
       String line = next();
       if (line.isEmpty() && !end.isEmpty()) {
-        String words = programs.lastWords(NAME);
+        String words = programs.lastOutput(NAME);
         throw new ClusterFailed(
             "%s: client %s before it answered %s%s"
                 .formatted(place, end, op.f(), words.isEmpty() ? "" : ": " + words));

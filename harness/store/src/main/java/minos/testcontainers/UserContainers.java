@@ -64,13 +64,7 @@ sealed interface UserContainers {
               .filter(Objects::nonNull)
               .distinct()
               .toList();
-      ParallelTasks.each(
-          started,
-          RuntimeException.class,
-          it -> {
-            it.stop();
-            return it;
-          });
+      ParallelTasks.forEach(started, RuntimeException.class, GenericContainer::stop);
       // An engine has addresses for about 30 networks, and a test may create one for each seed.
       networks.stream().filter(Single::isUnused).forEach(Network::close);
     }

@@ -20,7 +20,7 @@ public final class SabotagedDisk extends ForwardingDisk {
   /** The message of a failed fsync on Linux. */
   private static final String BROKEN = "Input/output error";
 
-  private final FailingDisk faulty;
+  private final DiskQuota quota = new DiskQuota();
   private final String kind;
   private final Function<String, FileRole> roles;
   private final Consumer<DiskCrashPoint> crash;
@@ -30,9 +30,13 @@ public final class SabotagedDisk extends ForwardingDisk {
   private volatile long slowNanos;
   private volatile boolean full;
   private final AtomicLong slowed = new AtomicLong();
+  private final AtomicLong failed = new AtomicLong();
+
+  /** How many more fsyncs succeed before one fails; negative if none will. */
+  private final AtomicLong fsyncsBeforeFailure = new AtomicLong(-1);
 
   /** Files whose fsync was requested but not carried out yet. */
-  private final Set<String> begun = ConcurrentHashMap.newKeySet();
+  private final Set<String> requestedFsyncs = ConcurrentHashMap.newKeySet();
 
   /**
    * The active faults, and counters since the start.
@@ -57,17 +61,7 @@ public final class SabotagedDisk extends ForwardingDisk {
       Function<String, FileRole> roles,
       Consumer<DiskCrashPoint> crash,
       LongConsumer wait) {
-    this(new FailingDisk(below), kind, roles, crash, wait);
-  }
-
-  private SabotagedDisk(
-      FailingDisk faulty,
-      String kind,
-      Function<String, FileRole> roles,
-      Consumer<DiskCrashPoint> crash,
-      LongConsumer wait) {
-    super(faulty);
-    this.faulty = faulty;
+    super(below);
     this.kind = kind;
     this.roles = roles;
     this.crash = crash;
@@ -89,7 +83,7 @@ public final class SabotagedDisk extends ForwardingDisk {
       case "crash" -> armed = Optional.of(DiskCrashPoint.labelled(argument));
       case "slow" -> slowNanos = millis(argument).toNanos();
       case "full" -> limit(true);
-      case "fail" -> faulty.fail(FailingDisk.Operation.FSYNC, begun.size(), 1, BROKEN);
+      case "fail" -> fsyncsBeforeFailure.set(requestedFsyncs.size());
       case "none" -> obeyNothing();
       case "report" -> {}
       default ->
@@ -107,12 +101,12 @@ public final class SabotagedDisk extends ForwardingDisk {
 
   /** Whether the next fsync will fail. */
   boolean failsNextFsync() {
-    return faulty.failsNext(FailingDisk.Operation.FSYNC);
+    return fsyncsBeforeFailure.get() == 0;
   }
 
   /** Limits the total size of the files until the command {@code full} or {@code none}. */
   void limitTo(long bytes) {
-    faulty.limitTo(bytes);
+    quota.limitTo(bytes);
   }
 
   private static Duration millis(String text) {
@@ -124,16 +118,16 @@ public final class SabotagedDisk extends ForwardingDisk {
   }
 
   private void obeyNothing() {
-    begun.clear();
+    requestedFsyncs.clear();
     armed = Optional.empty();
     slowNanos = 0;
     limit(false);
-    faulty.fail(FailingDisk.Operation.FSYNC, 0, 0, BROKEN);
+    fsyncsBeforeFailure.set(-1);
   }
 
   private void limit(boolean none) {
     full = none;
-    faulty.limitTo(none ? 0 : Long.MAX_VALUE);
+    quota.limitTo(none ? 0 : Long.MAX_VALUE);
   }
 
   private Report report() {
@@ -143,7 +137,7 @@ public final class SabotagedDisk extends ForwardingDisk {
         Duration.ofNanos(slowNanos).toMillis(),
         full,
         slowed.get(),
-        faulty.failures());
+        failed.get());
   }
 
   /**
@@ -152,7 +146,12 @@ public final class SabotagedDisk extends ForwardingDisk {
    */
   void beginFsync(String name) {
     reach(DiskCrashPoint.ofForce(roles.apply(name), true));
-    begun.add(name);
+    requestedFsyncs.add(name);
+  }
+
+  private IOException failure(String reason) {
+    failed.incrementAndGet();
+    return new IOException(reason);
   }
 
   private void reach(Optional<DiskCrashPoint> point) {
@@ -163,14 +162,22 @@ public final class SabotagedDisk extends ForwardingDisk {
   }
 
   @Override
-  protected File filtered(String name, File file) {
+  protected File filtered(String name, File file) throws IOException {
+    quota.opened(name, file.size());
     return new SabotagedFile(name, file);
+  }
+
+  @Override
+  public void delete(String name) throws IOException {
+    super.delete(name);
+    quota.deleted(name);
   }
 
   @Override
   public void rename(String from, String to) throws IOException {
     reach(DiskCrashPoint.ofRename(roles.apply(to), true));
     super.rename(from, to);
+    quota.renamed(from, to);
     reach(DiskCrashPoint.ofRename(roles.apply(to), false));
   }
 
@@ -184,8 +191,17 @@ public final class SabotagedDisk extends ForwardingDisk {
 
     @Override
     public void write(long position, ByteBuffer bytes) throws IOException {
+      if (!quota.tryGrow(name, position + bytes.remaining())) {
+        throw failure("No space left on device");
+      }
       super.write(position, bytes);
       reach(DiskCrashPoint.ofWrite(roles.apply(name)));
+    }
+
+    @Override
+    public void truncate(long size) throws IOException {
+      super.truncate(size);
+      quota.truncated(name, size);
     }
 
     @Override
@@ -195,8 +211,11 @@ public final class SabotagedDisk extends ForwardingDisk {
         slowed.incrementAndGet();
         wait.accept(more);
       }
-      if (!begun.remove(name)) {
+      if (!requestedFsyncs.remove(name)) {
         reach(DiskCrashPoint.ofForce(roles.apply(name), true));
+      }
+      if (fsyncsBeforeFailure.getAndDecrement() == 0) {
+        throw failure(BROKEN);
       }
       super.fsync();
       reach(DiskCrashPoint.ofForce(roles.apply(name), false));

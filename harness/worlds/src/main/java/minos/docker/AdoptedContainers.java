@@ -169,7 +169,7 @@ public final class AdoptedContainers extends HostServers<HostNode> {
   public void close() {
     super.close();
     if (!closed.getAndSet(true)) {
-      ParallelTasks.each(nodes, RuntimeException.class, AdoptedContainers::heal);
+      ParallelTasks.forEach(nodes, RuntimeException.class, AdoptedContainers::heal);
       removeTools();
       engine.close();
       try {
@@ -184,15 +184,13 @@ public final class AdoptedContainers extends HostServers<HostNode> {
     ParallelTasks.each(tools, RuntimeException.class, new DockerObjectRemover(engine)::container);
   }
 
-  private static boolean heal(HostNode node) {
+  private static void heal(HostNode node) {
     try {
       node.resume();
       node.start();
       HostNetwork.removeAllRules(node.host());
-      return true;
     } catch (FaultNotInjected e) {
       LOG.warn("{} was not healed: {}", node.name(), e.getMessage());
-      return false;
     }
   }
 }

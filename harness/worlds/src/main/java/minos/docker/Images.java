@@ -123,7 +123,7 @@ public final class Images {
           .awaitImageId(BUILD_MINUTES_MAX, TimeUnit.MINUTES);
       return id(engine, name).orElseThrow();
     } catch (RuntimeException e) {
-      String words = output.lastWords();
+      String words = output.lastOutput();
       String reason = Engine.reason(e).replaceFirst("^Could not build image: ", "");
       throw ClusterFailed.logged(
           "building image " + name + " failed: " + (words.isEmpty() ? "" : words + "; ") + reason,

@@ -50,4 +50,21 @@ public final class ParallelTasks {
     }
     return results;
   }
+
+  /** Work without a result. */
+  public interface Action<T, E extends Exception> {
+    void on(T thing) throws E;
+  }
+
+  /** Like {@link #each}, for work without a result. */
+  public static <T, E extends Exception> void forEach(
+      List<T> things, Class<E> failure, Action<T, E> action) throws E {
+    each(
+        things,
+        failure,
+        thing -> {
+          action.on(thing);
+          return thing;
+        });
+  }
 }

@@ -14,7 +14,7 @@ import minos.host.remote.RemoteNode;
 import minos.time.Polling;
 
 /** A node in a pod, which may be deleted. */
-final class PodNode extends RemoteNode {
+public final class PodNode extends RemoteNode {
   private static final Duration DELETION_LIMIT = Duration.ofMinutes(2);
 
   private final PodSource source;

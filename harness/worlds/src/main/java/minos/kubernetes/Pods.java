@@ -24,11 +24,10 @@ import minos.time.Time;
  * The servers of a cluster in Kubernetes. Beside each runs a container with the tools for faults,
  * which changes only the network and the processes of its own pod.
  */
-public final class Pods extends RemoteServers {
+public final class Pods extends RemoteServers<PodNode> {
   /** Names the image of the tools, for clusters that pull from a registry. */
   public static final String TOOLS_VARIABLE = "MINOS_TOOLS_IMAGE";
 
-  private final List<PodNode> pods;
   private final Set<PodSource> sources;
   private final Path local;
 
@@ -59,7 +58,7 @@ public final class Pods extends RemoteServers {
   private Pods(List<PodNode> pods, Set<PodSource> sources, Path local, Time time)
       throws FaultNotInjected {
     super(pods, time);
-    this.pods = pods;
+
     this.sources = sources;
     this.local = local;
     sources.forEach(
@@ -92,7 +91,7 @@ public final class Pods extends RemoteServers {
               time);
       try {
         pods.introduce(specs);
-        for (PodNode node : pods.pods) {
+        for (PodNode node : pods.nodes) {
           node.use(launcher.launch(node.name(), pods.addresses()));
           node.onMove(() -> {
             pods.introduce(specs);
@@ -140,13 +139,8 @@ public final class Pods extends RemoteServers {
       for (Wanted each : wanted) {
         nodes.add(new PodNode(each.node, each.source, each.ports, local));
       }
-      ParallelTasks.each(
-          nodes,
-          FaultNotInjected.class,
-          node -> {
-            node.enter(ready.get(nodes.indexOf(node)));
-            return node;
-          });
+      ParallelTasks.forEach(
+          nodes, FaultNotInjected.class, node -> node.enter(ready.get(nodes.indexOf(node))));
       return new Pods(nodes, sources, local, time);
     } catch (FaultNotInjected | IOException | RuntimeException e) {
       release(nodes);
@@ -158,7 +152,7 @@ public final class Pods extends RemoteServers {
 
   /** The current addresses, by node. */
   public Map<String, String> addresses() {
-    return pods.stream().collect(Collectors.toMap(PodNode::name, node -> node.host().address()));
+    return nodes.stream().collect(Collectors.toMap(PodNode::name, node -> node.host().address()));
   }
 
   /** Tells each pod the names of all in its hosts file, which, unlike DNS, holds at once. */
@@ -172,18 +166,15 @@ public final class Pods extends RemoteServers {
                         spec.node(),
                         String.join(" ", spec.hostNames())))
             .collect(Collectors.joining("", "127.0.0.1 localhost\n", ""));
-    ParallelTasks.each(
-        pods.stream().filter(node -> node.host().isConnected()).toList(),
+    ParallelTasks.forEach(
+        nodes.stream().filter(node -> node.host().isConnected()).toList(),
         FaultNotInjected.class,
-        node -> {
-          node.host().put("/etc", "hosts", lines);
-          return node;
-        });
+        node -> node.host().put("/etc", "hosts", lines));
   }
 
   @Override
   public InetSocketAddress address(String node, int port) {
-    return pods.get(nodes.indexOf(node(node))).address(port);
+    return node(node).address(port);
   }
 
   /** Also waits until the ports are forwarded. */
@@ -196,7 +187,7 @@ public final class Pods extends RemoteServers {
   @Override
   public Map<String, String> description() {
     Map<String, String> words = super.description();
-    pods.forEach(node -> words.put("pod-" + node.name(), node.pod()));
+    nodes.forEach(node -> words.put("pod-" + node.name(), node.pod()));
     return words;
   }
 

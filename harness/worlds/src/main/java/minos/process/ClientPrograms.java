@@ -42,8 +42,8 @@ public final class ClientPrograms implements AutoCloseable {
   }
 
   /** The last lines that a client wrote to its standard error; empty if there are none. */
-  public String lastWords(String name) {
-    return Files.exists(output.file(name, ProgramOutput.ERRORS)) ? output.lastWords(name) : "";
+  public String lastOutput(String name) {
+    return Files.exists(output.file(name, ProgramOutput.ERRORS)) ? output.lastOutput(name) : "";
   }
 
   /** Copies the standard error of all clients to {@code target/<name>/stderr}. */

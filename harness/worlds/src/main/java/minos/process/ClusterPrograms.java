@@ -119,7 +119,7 @@ public final class ClusterPrograms implements AutoCloseable {
    */
   public ClusterFailed failure(String node, String why) {
     ProgramOutput outputFiles = new ProgramOutput(folder);
-    if (logs.isEmpty() || outputFiles.lastWords(node).isEmpty()) {
+    if (logs.isEmpty() || outputFiles.lastOutput(node).isEmpty()) {
       return new ClusterFailed(why);
     }
     try {
@@ -155,13 +155,8 @@ public final class ClusterPrograms implements AutoCloseable {
 
   /** See {@link VdsoClock#selfTest()}. */
   public void testClocks(List<String> names) throws FaultNotInjected {
-    ParallelTasks.each(
-        names,
-        FaultNotInjected.class,
-        name -> {
-          processNode(name).clock().selfTest();
-          return name;
-        });
+    ParallelTasks.forEach(
+        names, FaultNotInjected.class, name -> processNode(name).clock().selfTest());
   }
 
   /** Process ids by node. */

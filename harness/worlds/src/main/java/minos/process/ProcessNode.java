@@ -290,7 +290,7 @@ final class ProcessNode implements ServerNode {
     if (current == null) {
       return "";
     }
-    String words = outputFiles.lastWords(name);
+    String words = outputFiles.lastOutput(name);
     return current.program().fate()
         + (starts > 1 && state() == State.GONE ? " after a restart" : "")
         + (words.isEmpty() ? " without any output" : "; last output: " + words);

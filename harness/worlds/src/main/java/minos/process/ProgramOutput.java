@@ -31,7 +31,7 @@ public record ProgramOutput(Path folder) {
   }
 
   /** Finds out from the end of its output why a program ended; see {@link CrashReasonFinder}. */
-  String lastWords(String node) {
+  String lastOutput(String node) {
     return CrashReasonFinder.in(end(node, lastStream(node)));
   }
 

@@ -88,7 +88,7 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
 
   @Override
   public Network network() {
-    return world.network();
+    return world.network().links();
   }
 
   @Override

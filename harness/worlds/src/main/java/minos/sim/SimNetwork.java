@@ -6,10 +6,6 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import minos.cluster.Disturbance;
-import minos.cluster.Evidence;
-import minos.cluster.FaultNotInjected;
-import minos.cluster.Grudge;
 import minos.cluster.Network;
 import minos.cluster.Traced;
 import minos.link.FaultyLinks;
@@ -22,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * overtake one another. A partition also stops messages that were already on their way: it drops
  * them, or they arrive late, as from a connection that outlives the partition.
  */
-final class SimNetwork implements Network {
+final class SimNetwork {
   private final Time time;
   private final List<String> nodes;
   private SimSettings settings;
@@ -49,6 +45,11 @@ final class SimNetwork implements Network {
 
   List<String> nodes() {
     return nodes;
+  }
+
+  /** Where faults are injected. */
+  Network links() {
+    return links;
   }
 
   SimSettings settings() {
@@ -205,26 +206,6 @@ final class SimNetwork implements Network {
             news.run();
           }
         });
-  }
-
-  @Override
-  public Evidence drop(Grudge grudge) throws FaultNotInjected {
-    return links.drop(grudge);
-  }
-
-  @Override
-  public Evidence heal() throws FaultNotInjected {
-    return links.heal();
-  }
-
-  @Override
-  public Evidence disturb(Disturbance wanted) throws FaultNotInjected {
-    return links.disturb(wanted);
-  }
-
-  @Override
-  public Evidence calm() {
-    return links.calm();
   }
 
   /** A message in transit. */

@@ -113,11 +113,11 @@ public record MachineInstallation(
     if (!lacking.isEmpty()) {
       progress.at("installing " + name, "");
       pack(packer, archive);
-      ParallelTasks.each(lacking, FaultNotInjected.class, it -> install(it, archive));
+      ParallelTasks.forEach(lacking, FaultNotInjected.class, it -> install(it, archive));
     }
     if (!having.isEmpty() && privateFiles.isPresent()) {
       pack(privateFiles.get(), archive);
-      ParallelTasks.each(having, FaultNotInjected.class, it -> restorePrivateFiles(it, archive));
+      ParallelTasks.forEach(having, FaultNotInjected.class, it -> restorePrivateFiles(it, archive));
     }
     Folders.deleteTemporary(archive);
   }
@@ -136,15 +136,14 @@ public record MachineInstallation(
         .formatted(remoteFolder(host), PRIVATE_LIST, host.folder());
   }
 
-  private Target restorePrivateFiles(Target target, Path archive) throws FaultNotInjected {
+  private void restorePrivateFiles(Target target, Path archive) throws FaultNotInjected {
     target.host.upload(
         archive,
         "%s && tar -xf - --no-same-owner --skip-old-files && xargs -0r chown %s <%s && sync -f ."
             .formatted(enter(target.host), target.user, PRIVATE_LIST));
-    return target;
   }
 
-  private Target install(Target target, Path archive) throws FaultNotInjected {
+  private void install(Target target, Path archive) throws FaultNotInjected {
     RemoteHost host = target.host;
     host.upload(
         archive,
@@ -179,6 +178,5 @@ public record MachineInstallation(
           "%s: 'install' failed: %s; see %s/.minos-log there"
               .formatted(host.name(), result.output().strip(), remoteFolder(host)));
     }
-    return target;
   }
 }

@@ -11,7 +11,7 @@ import minos.host.remote.RemoteNode;
 import minos.time.Polling;
 
 /** A node on a machine, which may lose its power. */
-final class MachineNode extends RemoteNode {
+public final class MachineNode extends RemoteNode {
   /** Between logins, since many in a short time set off guards against intruders. */
   private static final Duration LOGIN_PAUSE = Duration.ofSeconds(2);
 

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
@@ -27,7 +26,7 @@ import minos.text.MinosCommandName;
 import minos.time.Time;
 
 /** The servers of a cluster on machines, one on each. */
-public final class Machines extends RemoteServers {
+public final class Machines extends RemoteServers<MachineNode> {
   static final String RUN_FOLDER = Machine.HOME + "/run";
 
   /** The data folder of each server. */
@@ -36,14 +35,13 @@ public final class Machines extends RemoteServers {
   private static final String NOBODY = "65534:65534";
 
   private final Map<String, Machine> machines;
-  private final Map<String, MachineNode> byName;
   private final Path local;
 
   private Machines(List<MachineNode> nodes, Map<String, Machine> machines, Path local, Time time)
       throws FaultNotInjected {
     super(nodes, time);
     this.machines = machines;
-    this.byName = nodes.stream().collect(Collectors.toMap(MachineNode::name, node -> node));
+
     this.local = local;
     for (Machine machine : machines.values()) {
       machine
@@ -83,18 +81,18 @@ public final class Machines extends RemoteServers {
     List<MachineNode> nodes = new ArrayList<>();
     try {
       List<Machine> all = List.copyOf(machines.values());
-      ParallelTasks.each(
+      ParallelTasks.forEach(
           all, FaultNotInjected.class, machine -> named(machine, () -> requireFit(machine, hosts)));
       requireApart(all);
       for (Map.Entry<String, Machine> each : machines.entrySet()) {
         nodes.add(new MachineNode(each.getKey(), each.getValue(), local));
       }
-      ParallelTasks.each(
+      ParallelTasks.forEach(
           nodes,
           FaultNotInjected.class,
           node -> {
             Machine machine = all.get(nodes.indexOf(node));
-            return named(machine, () -> node.connect(machine.addresses()));
+            named(machine, () -> node.connect(machine.addresses()));
           });
       return new Machines(nodes, machines, local, time);
     } catch (FaultNotInjected | IOException e) {
@@ -109,10 +107,9 @@ public final class Machines extends RemoteServers {
     void run() throws FaultNotInjected;
   }
 
-  private static Machine named(Machine machine, Step step) throws FaultNotInjected {
+  private static void named(Machine machine, Step step) throws FaultNotInjected {
     try {
       step.run();
-      return machine;
     } catch (FaultNotInjected e) {
       throw new FaultNotInjected(machine.destination() + ": " + e.getMessage(), e);
     }
@@ -225,7 +222,7 @@ public final class Machines extends RemoteServers {
 
   /** Enables power losses of a node. */
   public void use(String node, PowerSwitch power) {
-    Objects.requireNonNull(byName.get(node)).use(power);
+    node(node).use(power);
   }
 
   /** The name by which ssh knows the machine of a node. */

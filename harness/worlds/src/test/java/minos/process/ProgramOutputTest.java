@@ -21,6 +21,6 @@ class ProgramOutputTest {
     Files.writeString(outputFiles.file("n1", ProgramOutput.ERRORS), "");
     Files.writeString(outputFiles.file("n1", ProgramOutput.OUTPUT), "port in use\n");
 
-    assertEquals("port in use", outputFiles.lastWords("n1"));
+    assertEquals("port in use", outputFiles.lastOutput("n1"));
   }
 }

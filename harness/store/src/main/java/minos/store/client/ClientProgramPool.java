@@ -114,7 +114,7 @@ public final class ClientProgramPool implements AutoCloseable {
       // The first that was started may still be running.
       String words =
           IntStream.range(0, started)
-              .mapToObj(client -> programs.lastWords("client-" + client))
+              .mapToObj(client -> programs.lastOutput("client-" + client))
               .filter(it -> !it.isEmpty())
               .findFirst()
               .orElse("");

@@ -64,7 +64,7 @@ public final class ContainerLogs {
   }
 
   /** The last error in the output, or the end of the output, in one line. */
-  public static String lastWords(Engine engine, String container) {
+  public static String lastOutput(Engine engine, String container) {
     ByteArrayOutputStream end = new ByteArrayOutputStream();
     // Each line has at least one character.
     copy(engine.client().logContainerCmd(container).withTail(LAST_CHARACTERS), end::writeBytes);

@@ -55,14 +55,11 @@ public record DockerObjectRemover(Engine engine) {
       return true;
     } catch (NotFoundException e) {
       return true;
-    } catch (ConflictException e) {
-      // The engine is removing it already.
-      boolean going = String.valueOf(e.getMessage()).contains("already in progress");
-      if (!going) {
-        LOG.warn("{} was not removed: {}", what, Engine.reason(e));
-      }
-      return going;
     } catch (DockerException e) {
+      if (e instanceof ConflictException
+          && String.valueOf(e.getMessage()).contains("already in progress")) {
+        return true; // The engine is removing it already.
+      }
       LOG.warn("{} was not removed: {}", what, Engine.reason(e));
       return false;
     }

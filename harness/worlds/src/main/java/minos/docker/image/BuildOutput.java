@@ -23,7 +23,7 @@ public final class BuildOutput {
   }
 
   /** The last error lines of the last step, or its last line, joined; empty if it had no output. */
-  public String lastWords() {
+  public String lastOutput() {
     List<String> lines = lines(complaints).toList();
     if (lines.isEmpty()) {
       return lines(printed).reduce("", (before, last) -> last);

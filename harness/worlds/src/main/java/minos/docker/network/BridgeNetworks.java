@@ -25,12 +25,9 @@ public final class BridgeNetworks {
     void in(Subnet subnet) throws ClusterFailed;
   }
 
-  /** Creates a network with the first subnet that the engine accepts. */
-  public static Subnet make(Engine engine, Making making) throws ClusterFailed {
-    return make(engine, List.of(), making);
-  }
-
   /**
+   * Creates a network with the first subnet that the engine accepts.
+   *
    * @param fixed addresses that it must have
    */
   public static Subnet make(Engine engine, Collection<String> fixed, Making making)

@@ -67,7 +67,9 @@ public final class ContainerAddressingProbe {
     try {
       Subnet subnet =
           BridgeNetworks.make(
-              engine, free -> BridgeNetworks.create(engine, name, free, DockerLabels.of("probe")));
+              engine,
+              List.of(),
+              free -> BridgeNetworks.create(engine, name, free, DockerLabels.of("probe")));
       return isBridgeHere(subnet.gateway()) ? ContainerReachability.DIRECT : askContainer();
     } catch (DockerException e) {
       throw new ClusterFailed("cannot find out how to reach containers: " + Engine.reason(e), e);

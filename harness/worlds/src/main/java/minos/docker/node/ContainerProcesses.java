@@ -96,7 +96,7 @@ final class ContainerProcesses implements ServerProcess {
 
   @Override
   public String lastWords() {
-    return ContainerLogs.lastWords(engine, id);
+    return ContainerLogs.lastOutput(engine, id);
   }
 
   @Override

@@ -53,13 +53,12 @@ public abstract class HostServers<N extends HostNode> implements Servers {
   public void start(List<String> names, StartProgress progress) throws ClusterFailed {
     AtomicInteger up = new AtomicInteger();
     try {
-      ParallelTasks.each(
+      ParallelTasks.forEach(
           names,
           FaultNotInjected.class,
           name -> {
             node(name).startFirst();
             progress.at("starting nodes", up.incrementAndGet() + " of " + names.size());
-            return name;
           });
     } catch (FaultNotInjected e) {
       throw new ClusterFailed(String.valueOf(e.getMessage()), e);

@@ -4,12 +4,9 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BiPredicate;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.StoredFiles;
 import minos.local.Folders;
@@ -49,22 +46,16 @@ public final class VolumeFiles implements StoredFiles {
 
   @Override
   public List<String> list(Kind kind) throws FaultNotInjected {
-    Predicate<String> wanted = name -> layout.test(kind, name);
-    return names().stream().filter(wanted).toList();
+    return names().stream().filter(name -> layout.test(kind, name)).toList();
   }
 
   /** Without links, which may point to any file of this machine. */
   private List<String> names() throws FaultNotInjected {
-    return with(
-        ".",
-        ignored -> {
-          try (Stream<Path> all = Files.walk(folder)) {
-            return all.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
-                .map(file -> folder.relativize(file).toString())
-                .sorted()
-                .toList();
-          }
-        });
+    return with(".", ignored -> Folders.files(folder)).stream()
+        .filter(file -> !Files.isSymbolicLink(file))
+        .map(file -> folder.relativize(file).toString())
+        .sorted()
+        .toList();
   }
 
   @Override

@@ -20,6 +20,7 @@ import minos.cluster.Grudge;
 import minos.cluster.Network;
 import minos.host.Host;
 import minos.host.HostNode;
+import minos.host.ParallelTasks;
 import minos.host.net.PartitionScripts.Counter;
 import minos.time.Polling;
 import minos.time.Time;
@@ -82,18 +83,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
 
   /** Runs {@link #removal} on a host, and verifies the result. */
   public static void removeAllRules(Host host) throws FaultNotInjected {
-    String left = Peers.run(host, removal());
-    if (isLeft(left)) {
-      throw new FaultNotInjected(host.name() + " still has rules of Minos: " + left.strip());
-    }
-  }
-
-  private static String removePartition(Host host) throws FaultNotInjected {
-    String left = Peers.run(host, PartitionScripts.remove());
-    if (PartitionScripts.isLeft(left)) {
-      throw new FaultNotInjected(host.name() + " still has rules of Minos: " + left.strip());
-    }
-    return left;
+    Peers.removeRules(host, removal(), HostNetwork::isLeft);
   }
 
   /** Faults that ended while the server was down were not healed on its host. */
@@ -133,7 +123,10 @@ public final class HostNetwork implements Network, HostNode.StartListener {
     inForce = Grudge.NONE;
     setRules(alive);
     observations.addAll(prove(alive));
-    Peers.each(alive, HostNetwork::removePartition);
+    ParallelTasks.forEach(
+        alive,
+        FaultNotInjected.class,
+        node -> Peers.removeRules(node, PartitionScripts.remove(), PartitionScripts::isLeft));
     cut = false;
     observations.add("all rules of Minos removed from " + names(alive));
     observations.addAll(skipped(alive));

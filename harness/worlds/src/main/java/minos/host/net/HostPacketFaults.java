@@ -67,10 +67,7 @@ final class HostPacketFaults {
     }
     inForce = Optional.empty();
     for (Host node : alive) {
-      String left = Peers.run(node, PacketFaultScripts.remove());
-      if (PacketFaultScripts.isLeft(left)) {
-        throw new FaultNotInjected(node.name() + " still has rules of Minos: " + left.strip());
-      }
+      Peers.removeRules(node, PacketFaultScripts.remove(), PacketFaultScripts::isLeft);
       observations.add(node.name() + ": all rules and queues of Minos removed");
     }
     return new Evidence(List.copyOf(observations));

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -79,6 +80,19 @@ record Peers(List<HostNode> nodes) {
       throw new FaultNotInjected(host.name() + ": iptables or tc " + result.failure());
     }
     return result.output();
+  }
+
+  /**
+   * Runs a script that removes rules and then prints those that remain.
+   *
+   * @param isLeft whether such output shows any of those
+   */
+  static void removeRules(Host host, String script, Predicate<String> isLeft)
+      throws FaultNotInjected {
+    String left = run(host, script);
+    if (isLeft.test(left)) {
+      throw new FaultNotInjected(host.name() + " still has rules of Minos: " + left.strip());
+    }
   }
 
   /**

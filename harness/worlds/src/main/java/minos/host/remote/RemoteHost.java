@@ -234,19 +234,19 @@ public final class RemoteHost implements Host {
 
   /** Whether it can open a connection to a port. */
   public boolean reaches(String address, int port) {
-    try {
-      return run("timeout 1 bash -c '</dev/tcp/%s/%d'".formatted(address, port)).succeeded();
-    } catch (FaultNotInjected e) {
-      return false;
-    }
+    return succeeds("timeout 1 bash -c '</dev/tcp/%s/%d'".formatted(address, port));
   }
 
   /** Whether an address, or the one that a name stands for there, is its own. */
   public boolean owns(String address) {
+    return succeeds(
+        "ip route get $(getent ahosts %s | sed 's/ .*//;q') | grep -q '^local '"
+            .formatted(ShellText.word(address)));
+  }
+
+  private boolean succeeds(String script) {
     try {
-      return run("ip route get $(getent ahosts %s | sed 's/ .*//;q') | grep -q '^local '"
-              .formatted(ShellText.word(address)))
-          .succeeded();
+      return run(script).succeeded();
     } catch (FaultNotInjected e) {
       return false;
     }

@@ -30,7 +30,7 @@ import minos.time.Time;
  * Servers on {@link RemoteHost}s that are connected. A world adds how clients reach them, and
  * removes what it has made.
  */
-public abstract class RemoteServers extends HostServers<RemoteNode> {
+public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N> {
   /** The faults that need iproute2 and perl on the hosts. */
   public static final Set<Capability> PACKET_FAULTS =
       Set.of(
@@ -63,8 +63,8 @@ public abstract class RemoteServers extends HostServers<RemoteNode> {
   private final Map<Capability, String> lacks = new EnumMap<>(Capability.class);
   private final AtomicBoolean isClosed = new AtomicBoolean();
 
-  protected RemoteServers(List<? extends RemoteNode> nodes, Time time) {
-    super(List.copyOf(nodes), time);
+  protected RemoteServers(List<N> nodes, Time time) {
+    super(nodes, time);
   }
 
   /** Where clients on this machine reach a port of a node, also after it has restarted. */
@@ -184,7 +184,7 @@ public abstract class RemoteServers extends HostServers<RemoteNode> {
 
   @Override
   public void collectLogs(Path folder) throws IOException {
-    ParallelTasks.each(
+    ParallelTasks.forEach(
         nodes,
         IOException.class,
         node -> {
@@ -193,7 +193,6 @@ public abstract class RemoteServers extends HostServers<RemoteNode> {
           } catch (FaultNotInjected e) {
             throw new IOException(e.getMessage(), e);
           }
-          return node;
         });
   }
 
@@ -208,12 +207,11 @@ public abstract class RemoteServers extends HostServers<RemoteNode> {
 
   /** Heals these hosts, and removes their servers. */
   public static void release(List<? extends RemoteNode> nodes) {
-    ParallelTasks.each(
+    ParallelTasks.forEach(
         nodes,
         RuntimeException.class,
         node -> {
           node.release().ifPresent(left -> LOG.warn("{}: {}", node.name(), left));
-          return node;
         });
   }
 }

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +29,7 @@ public final class MessageLog implements AutoCloseable {
   /** Waking the writer for each line would cost more than writing it. */
   private static final Duration BATCH = Duration.ofMillis(30);
 
-  private static final ObjectWriter TREES =
+  private static final ObjectWriter LINES =
       JSON.writer().without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE);
 
   private final Path folder;
@@ -41,34 +40,20 @@ public final class MessageLog implements AutoCloseable {
   private final Thread writer;
   private volatile @Nullable IOException failure;
 
+  /** Its components are the fields of its JSON. */
+  private sealed interface Line {}
+
+  private record Began(long time, String wall) implements Line {}
+
+  private record Sent(
+      long id, long time, String event, String source, String target, JsonNode message)
+      implements Line {}
+
   /**
-   * @param event {@code sent}, {@code arrived}, or why it was lost
-   * @param message only for {@code sent}
+   * @param event {@code arrived}, or why it was lost
    */
-  private record Line(
-      long id, long nanos, String event, String source, String target, @Nullable JsonNode message) {
-    void write(JsonGenerator out) throws IOException {
-      out.writeStartObject();
-      if (event.equals("began") && message != null) {
-        out.writeNumberField("time", nanos);
-        out.writeStringField("wall", message.asText());
-        out.writeEndObject();
-        out.writeRaw('\n');
-        return;
-      }
-      out.writeNumberField("id", id);
-      out.writeNumberField("time", nanos);
-      out.writeStringField("event", event);
-      out.writeStringField("source", source);
-      out.writeStringField("target", target);
-      if (message != null) {
-        out.writeFieldName("message");
-        TREES.writeValue(out, message);
-      }
-      out.writeEndObject();
-      out.writeRaw('\n');
-    }
-  }
+  private record Ended(long id, long time, String event, String source, String target)
+      implements Line {}
 
   public MessageLog(Path folder) {
     this.folder = folder;
@@ -77,15 +62,15 @@ public final class MessageLog implements AutoCloseable {
 
   /** Relates the times of this log to the clock of the machine. */
   public void began(long nanos, Instant wall) {
-    put(Optional.of(new Line(0, nanos, "began", "", "", TextNode.valueOf(wall.toString()))));
+    put(Optional.of(new Began(nanos, wall.toString())));
   }
 
   public void sent(long id, long nanos, String source, String target, JsonNode message) {
-    put(Optional.of(new Line(id, nanos, "sent", source, target, message)));
+    put(Optional.of(new Sent(id, nanos, "sent", source, target, message)));
   }
 
   public void ended(long id, long nanos, String event, String source, String target) {
-    put(Optional.of(new Line(id, nanos, event, source, target, null)));
+    put(Optional.of(new Ended(id, nanos, event, source, target)));
   }
 
   private void put(Optional<Line> line) {
@@ -100,7 +85,8 @@ public final class MessageLog implements AutoCloseable {
     try (JsonGenerator out = JSON.createGenerator(Files.newOutputStream(folder.resolve(FILE)))) {
       out.setRootValueSeparator(new SerializedString(""));
       for (Optional<Line> next = waiting.take(); next.isPresent(); next = waiting.take()) {
-        next.get().write(out);
+        LINES.writeValue(out, next.get());
+        out.writeRaw('\n');
         if (waiting.isEmpty()) {
           Polling.pause(BATCH);
         }

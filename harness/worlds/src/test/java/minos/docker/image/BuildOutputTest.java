@@ -17,7 +17,7 @@ class BuildOutputTest {
   void are_the_last_complaints_of_its_last_step() {
     assertEquals(
         "E: Unable to locate package redis-sever; E: Unable to locate package ectd",
-        lastWords(
+        lastOutput(
             "Step 2/3 : RUN make",
             "\u001b[91mwarning: old\n\u001b[0m",
             "Step 3/3 : RUN apt-get install redis-sever ectd",
@@ -32,17 +32,17 @@ class BuildOutputTest {
 
   @Test
   void are_its_last_line_where_it_did_not_complain() {
-    assertEquals("no luck", lastWords("Step 1/1 : RUN false", "so\nno ", "luck\n", REMOVED));
+    assertEquals("no luck", lastOutput("Step 1/1 : RUN false", "so\nno ", "luck\n", REMOVED));
   }
 
   @Test
   void are_none_where_no_command_ran() {
-    assertEquals("", lastWords("Step 1/2 : FROM a", "\n", " ---> f7156b62883a\n"));
+    assertEquals("", lastOutput("Step 1/2 : FROM a", "\n", " ---> f7156b62883a\n"));
   }
 
-  private static String lastWords(String... pieces) {
+  private static String lastOutput(String... pieces) {
     BuildOutput output = new BuildOutput();
     List.of(pieces).forEach(output::add);
-    return output.lastWords();
+    return output.lastOutput();
   }
 }

@@ -1,5 +1,6 @@
 package minos.disk;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
@@ -7,8 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A disk that fails on command, for tests and the simulation. A failing write may have written half
- * of its data. One thread may set faults while another uses the disk.
+ * A disk that fails on command. A failing write may have written half of its data. One thread may
+ * set faults while another uses the disk.
  */
 public final class FailingDisk extends ForwardingDisk {
   /** The operations that can fail. */
@@ -42,12 +43,6 @@ public final class FailingDisk extends ForwardingDisk {
    */
   public synchronized void fail(Operation operation, int goodBefore, int failures, String reason) {
     plans.put(operation, new Plan(goodBefore, failures, reason));
-  }
-
-  /** Whether the next operation of this kind will fail. */
-  public synchronized boolean failsNext(Operation operation) {
-    Plan plan = plans.get(operation);
-    return plan != null && plan.goodBefore == 0 && plan.failures > 0;
   }
 
   /** The number of operations that have failed. */

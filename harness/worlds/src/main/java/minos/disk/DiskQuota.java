@@ -1,0 +1,41 @@
+package minos.disk;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/** Limits the total size of the files that were opened on a disk. Thread-safe. */
+final class DiskQuota {
+  private final Map<String, Long> sizes = new HashMap<>();
+  private long limit = Long.MAX_VALUE;
+
+  synchronized void limitTo(long bytes) {
+    limit = bytes;
+  }
+
+  synchronized void opened(String name, long size) {
+    sizes.put(name, size);
+  }
+
+  /** Lets a file reach this size, and returns true, unless it would grow beyond the limit. */
+  synchronized boolean tryGrow(String name, long end) {
+    long growth = end - sizes.getOrDefault(name, 0L);
+    if (growth > 0 && sizes.values().stream().mapToLong(Long::longValue).sum() + growth > limit) {
+      return false;
+    }
+    sizes.merge(name, end, Math::max);
+    return true;
+  }
+
+  synchronized void truncated(String name, long size) {
+    sizes.merge(name, size, Math::min);
+  }
+
+  synchronized void deleted(String name) {
+    sizes.remove(name);
+  }
+
+  synchronized void renamed(String from, String to) {
+    sizes.put(to, sizes.getOrDefault(from, 0L));
+    sizes.remove(from);
+  }
+}
