@@ -28,10 +28,10 @@ public final class EmbeddedCommandLine {
     return execute(arguments, InstalledExtensions.installed());
   }
 
-  public static Result execute(List<String> arguments, InstalledExtensions catalogue) {
+  public static Result execute(List<String> arguments, InstalledExtensions extensions) {
     return execute(
         new StringWriter(),
-        console -> Main.execute(console, catalogue, arguments.toArray(String[]::new)));
+        console -> Main.execute(console, extensions, arguments.toArray(String[]::new)));
   }
 
   /**

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.stream.Stream;
 import minos.check.Validity;
 import minos.history.Columns;
 import minos.history.convert.ExportTarget;
@@ -31,7 +30,8 @@ final class ExportFolderWriter {
       throws BadArguments, FileAccessException, NotRepresentableException {
     Path part = Path.of(target + ".part");
     try {
-      if (Files.exists(target) && !isEmptyFolder(target)) {
+      if (Files.exists(target)
+          && !(Files.isDirectory(target) && Folders.children(target).isEmpty())) {
         throw new BadArguments(target + " exists; name a new folder");
       }
       if (Files.exists(part)) {
@@ -59,15 +59,6 @@ final class ExportFolderWriter {
     }
     JepsenFolderWriter.write(columns, results(source), folder);
     return List.of();
-  }
-
-  private static boolean isEmptyFolder(Path path) throws IOException {
-    if (!Files.isDirectory(path)) {
-      return false;
-    }
-    try (Stream<Path> files = Files.list(path)) {
-      return files.findAny().isEmpty();
-    }
   }
 
   /** The verdict that Jepsen or Minos stored with the history, as {@code results.edn}. */

@@ -55,7 +55,7 @@ final class ListCommand implements Callable<Integer> {
   private static final int NAMES_LENGTH_MAX = 100;
 
   private final Console console;
-  private final InstalledExtensions catalogue;
+  private final InstalledExtensions extensions;
 
   @Parameters(
       arity = "0..1",
@@ -74,15 +74,15 @@ final class ListCommand implements Callable<Integer> {
   /** Names with their meanings, under a heading. */
   private record TopicTable(String heading, Map<String, String> entries) {}
 
-  ListCommand(Console console, InstalledExtensions catalogue) {
+  ListCommand(Console console, InstalledExtensions extensions) {
     this.console = console;
-    this.catalogue = catalogue;
+    this.extensions = extensions;
   }
 
   @Override
   public Integer call() throws BadArguments {
     SystemUnderTest store =
-        program == null ? null : catalogue.system(DESCRIBED, ResolvedRun.words(program));
+        program == null ? null : extensions.system(DESCRIBED, ResolvedRun.words(program));
     if (topic != null) {
       for (String each : topics(topic)) {
         printTopic(each, store);
@@ -137,7 +137,7 @@ final class ListCommand implements Callable<Integer> {
       return;
     }
     if (store == null) {
-      catalogue.systems().forEach(this::printLacks);
+      extensions.systems().forEach(this::printLacks);
     } else {
       printFaultsOf(store);
     }
@@ -151,7 +151,7 @@ final class ListCommand implements Callable<Integer> {
       case "stores" -> stores();
       case "faults" -> faults();
       case "schedules" -> table("fault schedules (--fault-schedule)", schedules());
-      case "flaws" -> catalogue.systems().stream().map(ListCommand::flaws).toList();
+      case "flaws" -> extensions.systems().stream().map(ListCommand::flaws).toList();
       case "models" -> table("models (check --model)", Models.summaries());
       case "consistency" ->
           table("consistency models (check --consistency)", InstalledExtensions.consistencies());
@@ -166,9 +166,9 @@ final class ListCommand implements Callable<Integer> {
 
   private List<Workload> workloads(@Nullable SystemUnderTest store) {
     if (store == null) {
-      return catalogue.workloads();
+      return extensions.workloads();
     }
-    return catalogue.workloads(store).stream()
+    return extensions.workloads(store).stream()
         .filter(workload -> store.refuses(workload.name()).isEmpty())
         .toList();
   }
@@ -190,7 +190,7 @@ final class ListCommand implements Callable<Integer> {
 
   private Map<String, String> systems() {
     Map<String, String> systems = new TreeMap<>();
-    for (SystemUnderTest system : catalogue.systems()) {
+    for (SystemUnderTest system : extensions.systems()) {
       systems.put(system.name(), system.summary() + " [" + worlds(system) + "]");
     }
     return systems;
@@ -198,7 +198,7 @@ final class ListCommand implements Callable<Integer> {
 
   private List<TopicTable> stores() {
     Map<String, String> versions = new LinkedHashMap<>();
-    catalogue.versionedSystems().forEach(stores -> versions.putAll(stores.summaries()));
+    extensions.versionedSystems().forEach(stores -> versions.putAll(stores.summaries()));
     return table(
         "real stores, fetched on first use (--system NAME@VERSION; default: the newest version)",
         versions);

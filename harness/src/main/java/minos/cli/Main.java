@@ -77,8 +77,8 @@ public final class Main {
   }
 
   /** Runs one command, and returns its {@link ExitCode}. */
-  static int execute(Console console, InstalledExtensions catalogue, String... args) {
-    return reportingErrors(console, List.of(args), () -> executeWith(console, catalogue, args));
+  static int execute(Console console, InstalledExtensions extensions, String... args) {
+    return reportingErrors(console, List.of(args), () -> executeWith(console, extensions, args));
   }
 
   /** Runs a command that the caller has created, with these options. */
@@ -105,28 +105,28 @@ public final class Main {
     }
   }
 
-  private static int executeWith(Console console, InstalledExtensions catalogue, String... args) {
+  private static int executeWith(Console console, InstalledExtensions extensions, String... args) {
     // Loading picocli takes longer than all the rest of these three.
     if (args.length == 1 && List.of("--version", "-V").contains(args[0])) {
       List.of(new VersionText().getVersion()).forEach(console::say);
       return 0;
     }
     if (args.length == 1 && List.of("--help", "-h").contains(args[0])) {
-      console.print(overview(console, catalogue));
+      console.print(overview(console, extensions));
       return 0;
     }
     if (args.length > 1
         && args[0].equals("check")
         && Stream.of(args).noneMatch(Main::needsParser)) {
       try {
-        return new CheckCommand(console, catalogue, List.of(args).subList(1, args.length)).call();
+        return new CheckCommand(console, extensions, List.of(args).subList(1, args.length)).call();
       } catch (BadArguments | FileAccessException e) {
         return failed(console, e);
       }
     }
-    Supplier<Object> asked = args.length == 0 ? null : commands(console, catalogue).get(args[0]);
+    Supplier<Object> asked = args.length == 0 ? null : commands(console, extensions).get(args[0]);
     if (asked == null) {
-      return commandLine(console, catalogue).execute(args);
+      return commandLine(console, extensions).execute(args);
     }
     CommandLine line = new CommandLine(new Minos());
     line.addSubcommand(asked.get());
@@ -138,25 +138,25 @@ public final class Main {
     return word.startsWith("-") || word.startsWith("@");
   }
 
-  private static String overview(Console console, InstalledExtensions catalogue) {
+  private static String overview(Console console, InstalledExtensions extensions) {
     Stream<Object> added =
-        catalogue.subcommands().stream()
+        extensions.subcommands().stream()
             .filter(it -> it.parent().isEmpty())
             .map(it -> it.command(console));
     return CommandOverview.of(
-        Stream.concat(commands(console, catalogue).values().stream().map(Supplier::get), added));
+        Stream.concat(commands(console, extensions).values().stream().map(Supplier::get), added));
   }
 
   /** Creates all commands: those of the harness, and the {@link Subcommand}s of other modules. */
-  static CommandLine commandLine(Console console, InstalledExtensions catalogue) {
+  static CommandLine commandLine(Console console, InstalledExtensions extensions) {
     CommandLine line = new CommandLine(new Minos());
     line.getCommandSpec()
         .usageMessage()
         .sectionKeys(List.of("all"))
-        .sectionMap(Map.of("all", help -> overview(console, catalogue)));
-    commands(console, catalogue).values().forEach(command -> line.addSubcommand(command.get()));
+        .sectionMap(Map.of("all", help -> overview(console, extensions)));
+    commands(console, extensions).values().forEach(command -> line.addSubcommand(command.get()));
     line.addSubcommand(new AutoComplete.GenerateCompletion());
-    addSubcommands(line, console, catalogue);
+    addSubcommands(line, console, extensions);
     return configured(line, console);
   }
 
@@ -165,23 +165,23 @@ public final class Main {
    * check of a small file should not wait for all.
    */
   private static Map<String, Supplier<Object>> commands(
-      Console console, InstalledExtensions catalogue) {
+      Console console, InstalledExtensions extensions) {
     Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
-    commands.put("run", () -> new RunCommand(console, catalogue));
-    commands.put("check", () -> new CheckCommand(console, catalogue));
-    commands.put("suite", () -> new SuiteCommand(console, catalogue));
+    commands.put("run", () -> new RunCommand(console, extensions));
+    commands.put("check", () -> new CheckCommand(console, extensions));
+    commands.put("suite", () -> new SuiteCommand(console, extensions));
     commands.put("merge", () -> new MergeCommand(console));
-    commands.put("replay", () -> new ReplayCommand(console, catalogue));
-    commands.put("shrink", () -> new ShrinkCommand(console, catalogue));
-    commands.put("trace", () -> new TraceCommand(console, catalogue));
-    commands.put("hunt", () -> new HuntCommand(console, catalogue));
+    commands.put("replay", () -> new ReplayCommand(console, extensions));
+    commands.put("shrink", () -> new ShrinkCommand(console, extensions));
+    commands.put("trace", () -> new TraceCommand(console, extensions));
+    commands.put("hunt", () -> new HuntCommand(console, extensions));
     commands.put("convert", () -> new ConvertCommand(console));
     commands.put("results", () -> new ResultsCommand(console));
     commands.put("clean", () -> new CleanCommand(console));
     commands.put("serve", () -> new ServeCommand(console));
-    commands.put("list", () -> new ListCommand(console, catalogue));
+    commands.put("list", () -> new ListCommand(console, extensions));
     commands.put("doctor", () -> new DoctorCommand(console));
-    commands.put("self-test", () -> new SelfTestCommand(console, catalogue));
+    commands.put("self-test", () -> new SelfTestCommand(console, extensions));
     return commands;
   }
 
@@ -217,9 +217,9 @@ public final class Main {
   }
 
   private static void addSubcommands(
-      CommandLine line, Console console, InstalledExtensions catalogue) {
+      CommandLine line, Console console, InstalledExtensions extensions) {
     // A jar that adds a benchmark may come before the one that has its parent.
-    List<Subcommand> parentsFirst = new ArrayList<>(catalogue.subcommands());
+    List<Subcommand> parentsFirst = new ArrayList<>(extensions.subcommands());
     parentsFirst.sort(Comparator.comparing(it -> !it.parent().isEmpty()));
     for (Subcommand contribution : parentsFirst) {
       String name = contribution.parent();

@@ -22,19 +22,19 @@ import picocli.CommandLine.Unmatched;
     })
 final class SelfTestCommand implements Callable<Integer> {
   private final Console console;
-  private final InstalledExtensions catalogue;
+  private final InstalledExtensions extensions;
 
   @Unmatched private List<String> options = new ArrayList<>();
 
-  SelfTestCommand(Console console, InstalledExtensions catalogue) {
+  SelfTestCommand(Console console, InstalledExtensions extensions) {
     this.console = console;
-    this.catalogue = catalogue;
+    this.extensions = extensions;
   }
 
   @Override
   public Integer call() {
     List<String> words = new ArrayList<>(List.of("suite", "smoke"));
     words.addAll(options);
-    return Main.execute(console, catalogue, words.toArray(String[]::new));
+    return Main.execute(console, extensions, words.toArray(String[]::new));
   }
 }

@@ -19,7 +19,7 @@ public final class StatusLine implements RunListener {
 
   private final Console console;
   private final LongSupplier clock;
-  private final long begun;
+  private final long startNanos;
   private long shownAt;
   private int shownLength;
   private String step = "";
@@ -31,8 +31,8 @@ public final class StatusLine implements RunListener {
   public StatusLine(Console console, LongSupplier clock) {
     this.console = console;
     this.clock = clock;
-    this.begun = clock.getAsLong();
-    this.shownAt = begun;
+    this.startNanos = clock.getAsLong();
+    this.shownAt = startNanos;
   }
 
   @Override
@@ -127,7 +127,7 @@ public final class StatusLine implements RunListener {
   }
 
   private boolean isQuiet() {
-    return clock.getAsLong() - begun < QUIET_NANOS;
+    return clock.getAsLong() - startNanos < QUIET_NANOS;
   }
 
   private void show(String text) {

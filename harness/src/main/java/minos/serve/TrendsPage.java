@@ -26,7 +26,7 @@ final class TrendsPage {
   private record Measure(
       String name,
       double full,
-      Function<RunSummary, @Nullable Double> value,
+      Function<RunSummary, @Nullable Number> value,
       Function<Double, String> words) {}
 
   private static final List<Measure> MEASURES =
@@ -86,9 +86,9 @@ final class TrendsPage {
     for (Measure measure : MEASURES) {
       List<TrendChart.Point> points = new ArrayList<>();
       for (int i = 0; i < runs.size(); i++) {
-        Double value = measure.value().apply(runs.get(i));
+        Number value = measure.value().apply(runs.get(i));
         if (value != null) {
-          points.add(new TrendChart.Point(i, value, runs.get(i)));
+          points.add(new TrendChart.Point(i, value.doubleValue(), runs.get(i)));
         }
       }
       if (!points.isEmpty()) {
@@ -100,14 +100,7 @@ final class TrendsPage {
     markup.close();
   }
 
-  private static Measure nanos(String name, Function<RunSummary, @Nullable Long> value) {
-    return new Measure(
-        name,
-        0,
-        run -> {
-          Long nanos = value.apply(run);
-          return nanos == null ? null : (double) nanos;
-        },
-        nanos -> RunTable.nanos(nanos.longValue()));
+  private static Measure nanos(String name, Function<RunSummary, @Nullable Number> value) {
+    return new Measure(name, 0, value, nanos -> RunTable.nanos(nanos.longValue()));
   }
 }

@@ -24,7 +24,9 @@ class PromisedIsolationTest {
   @CsvSource({"read-committed, read-committed", ", strict-serializable"})
   void is_that_which_the_store_promises(String promised, String checked) throws Exception {
     SystemUnderTest database = new Database(Optional.ofNullable(promised));
-    ResolvedRun run = new ResolvedRun(RunDescription.EMPTY, database, TestCommandLine.REGISTERS, 5);
+    ResolvedRun run =
+        new ResolvedRun(
+            RunDescription.EMPTY, database, TestCommandLine.REGISTERS, 5, Optional.empty());
 
     Isolation isolation = run.test(World.SIM, 1).clients().isolation();
 

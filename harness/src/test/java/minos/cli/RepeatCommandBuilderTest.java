@@ -259,7 +259,7 @@ class RepeatCommandBuilderTest {
             .map(counts -> counts.get(""))
             .orElse(
                 system.hasPeers() ? options.find(RunOptions.HOSTS).map(List::size).orElse(5) : 1);
-    return new ResolvedRun(named, system, TestCommandLine.REGISTERS, nodes)
+    return new ResolvedRun(named, system, TestCommandLine.REGISTERS, nodes, Optional.empty())
         .request(
             options.get(RunOptions.IN),
             options.find(RunOptions.SEED).orElse(1L),

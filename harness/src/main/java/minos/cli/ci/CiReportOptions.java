@@ -2,6 +2,7 @@ package minos.cli.ci;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
@@ -83,7 +84,11 @@ public final class CiReportOptions {
       GitHubAnnotations.of(report).forEach(console::annotate);
       String summary = System.getenv().getOrDefault("GITHUB_STEP_SUMMARY", "");
       if (!summary.isEmpty()) {
-        append(Path.of(summary), MarkdownSummary.of(report));
+        write(
+            Path.of(summary),
+            MarkdownSummary.of(report),
+            StandardOpenOption.CREATE,
+            StandardOpenOption.APPEND);
       }
     }
   }
@@ -93,7 +98,8 @@ public final class CiReportOptions {
   }
 
   /** Writes a report to a file, if one is named, and creates its folder. */
-  static void write(@Nullable Path file, String content) throws FileAccessException {
+  static void write(@Nullable Path file, String content, OpenOption... options)
+      throws FileAccessException {
     if (file == null) {
       return;
     }
@@ -102,15 +108,7 @@ public final class CiReportOptions {
       if (folder != null) {
         Files.createDirectories(folder);
       }
-      Files.writeString(file, content);
-    } catch (IOException e) {
-      throw FileAccessException.writingNamed(file, e);
-    }
-  }
-
-  private static void append(Path file, String content) throws FileAccessException {
-    try {
-      Files.writeString(file, content, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+      Files.writeString(file, content, options);
     } catch (IOException e) {
       throw FileAccessException.writingNamed(file, e);
     }

@@ -50,22 +50,18 @@ public record ResolvedRun(
     Optional<Scenario> scenario) {
   private static final int NODES_MAX = 99;
 
-  public ResolvedRun(RunDescription options, SystemUnderTest system, Workload workload, int nodes) {
-    this(options, system, workload, nodes, Optional.empty());
-  }
-
   /** Resolves the options that the user gave. */
-  public static ResolvedRun of(RunDescription given, InstalledExtensions catalogue)
+  public static ResolvedRun of(RunDescription given, InstalledExtensions extensions)
       throws BadArguments {
     RunDescription all = FaultOptions.scenario(given).map(it -> it.options(given)).orElse(given);
-    return of(given, catalogue.system(all.get(SYSTEM), words(all.get(PROGRAM))), catalogue);
+    return of(given, extensions.system(all.get(SYSTEM), words(all.get(PROGRAM))), extensions);
   }
 
   /**
    * @param named the system that the options name, with the user's program
    */
   public static ResolvedRun of(
-      RunDescription given, SystemUnderTest named, InstalledExtensions catalogue)
+      RunDescription given, SystemUnderTest named, InstalledExtensions extensions)
       throws BadArguments {
     Optional<Scenario> scenario = FaultOptions.scenario(given);
     RunDescription options =
@@ -75,7 +71,7 @@ public record ResolvedRun(
     requireInRange(options);
     SystemUnderTest system = InstalledExtensions.chosen(named, options.storeChoices());
     String wanted = options.find(WORKLOAD).or(system::workload).orElse(options.get(WORKLOAD));
-    Workload workload = catalogue.workload(wanted, system);
+    Workload workload = extensions.workload(wanted, system);
     ResolvedRun run =
         new ResolvedRun(
             SystemDefaults.withLoadFor(

@@ -67,7 +67,7 @@ import picocli.CommandLine.Option;
 public final class HuntCommand implements Callable<Integer> {
   private final RealTime clock = new RealTime();
   private final Console console;
-  private final InstalledExtensions catalogue;
+  private final InstalledExtensions extensions;
 
   @Mixin private HuntOptions choice = new HuntOptions();
 
@@ -133,22 +133,22 @@ public final class HuntCommand implements Callable<Integer> {
           "Compare with an earlier file of --json: which flaws are caught more or less often now.")
   private @Nullable Path compare;
 
-  public HuntCommand(Console console, InstalledExtensions catalogue) {
+  public HuntCommand(Console console, InstalledExtensions extensions) {
     this.console = console;
-    this.catalogue = catalogue;
+    this.extensions = extensions;
   }
 
   @Override
   public Integer call() throws BadArguments, ClusterFailed, FileAccessException {
     RunDescription options = typed.values();
     Test pattern = pattern(options);
-    SystemUnderTest tested = catalogue.system(options.get(RunOptions.SYSTEM));
+    SystemUnderTest tested = extensions.system(options.get(RunOptions.SYSTEM));
     BadArguments.unless(
         tested.worlds().contains(World.SIM),
         "--system %s: hunt needs the simulation, where this system does not run; put the bug into"
                 .formatted(tested.name())
             + " the store itself, and count its failed runs with 'minos run --runs 20'");
-    Map<String, Workload> chosen = choice.workloads(catalogue, tested);
+    Map<String, Workload> chosen = choice.workloads(extensions, tested);
     List<String> hunted = choice.flaws(tested);
     List<TrialConditions> conditions =
         choice.conditions(
@@ -183,9 +183,9 @@ public final class HuntCommand implements Callable<Integer> {
                 choice.judges()));
     text.printHeader(hunted, conditions.size(), budget);
     InterruptHandlers.stopSeries(console, hunt::stop, () -> {});
-    long begun = clock.nanos();
+    long startNanos = clock.nanos();
     List<FlawResult> rows = hunt.run(together, text::print);
-    text.printSummary(rows, choice.leftOut(tested), clock.nanos() - begun);
+    text.printSummary(rows, choice.leftOut(tested), clock.nanos() - startNanos);
     write(rows);
     return exitCode(rows);
   }

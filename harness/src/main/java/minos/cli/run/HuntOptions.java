@@ -73,10 +73,10 @@ final class HuntOptions {
               + " be repeated (default: all of them).")
   private List<String> judges = new ArrayList<>();
 
-  Map<String, Workload> workloads(InstalledExtensions catalogue, SystemUnderTest tested)
+  Map<String, Workload> workloads(InstalledExtensions extensions, SystemUnderTest tested)
       throws BadArguments {
     List<String> possible =
-        catalogue.workloads().stream()
+        extensions.workloads().stream()
             .map(Workload::name)
             .filter(name -> tested.refuses(name).isEmpty())
             .toList();
@@ -84,7 +84,7 @@ final class HuntOptions {
     List<String> names = workloads.isEmpty() ? usual : workloads;
     Map<String, Workload> chosen = new LinkedHashMap<>();
     for (String name : names) {
-      chosen.put(name, catalogue.workload(name));
+      chosen.put(name, extensions.workload(name));
     }
     return chosen;
   }

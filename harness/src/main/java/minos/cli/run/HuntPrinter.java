@@ -59,7 +59,7 @@ final class HuntPrinter {
     this.ofAllRuns = ofAllRuns(pattern);
   }
 
-  void printHeader(List<String> hunted, int grounds, Duration budget) {
+  void printHeader(List<String> hunted, int conditions, Duration budget) {
     long flaws = hunted.stream().filter(flaw -> !flaw.equals(Hunt.NONE)).count();
     List<String> subjects = new ArrayList<>();
     if (flaws > 0) {
@@ -72,7 +72,7 @@ final class HuntPrinter {
         "testing %s, with %s, for at most %s"
             .formatted(
                 String.join(" and ", subjects),
-                grounds == 1 ? "one workload" : grounds + " workloads and faults",
+                conditions == 1 ? "one workload" : conditions + " workloads and faults",
                 Durations.label(budget)));
     if (!hasOnlyOwnBugs()) {
       console.say(
@@ -170,12 +170,12 @@ final class HuntPrinter {
   /** Compares the result with that of an earlier hunt; empty if the difference may be random. */
   private static Optional<String> comparison(FlawResult row, HuntResultJson.Earlier before) {
     ConfidenceInterval now = row.probability();
-    ConfidenceInterval then = before.probability();
+    ConfidenceInterval earlier = before.probability();
     String was = " than before: " + percent(before.caught(), before.trials());
-    if (now.low() > then.high()) {
+    if (now.low() > earlier.high()) {
       return Optional.of("       caught more often" + was);
     }
-    return now.high() < then.low()
+    return now.high() < earlier.low()
         ? Optional.of("       caught LESS often" + was)
         : Optional.empty();
   }
@@ -250,7 +250,7 @@ final class HuntPrinter {
       }
     }
     return groups.entrySet().stream()
-        .map(group -> printSummary(group.getKey(), group.getValue()))
+        .map(group -> summary(group.getKey(), group.getValue()))
         .toList();
   }
 
@@ -258,7 +258,7 @@ final class HuntPrinter {
    * Summarizes the flaws that one kind of observer can see, such as clients; a flaw may be visible
    * to several kinds.
    */
-  private static String printSummary(String sight, List<FlawResult> rows) {
+  private static String summary(String sight, List<FlawResult> rows) {
     List<FlawResult.Effort> medians = rows.stream().flatMap(row -> row.median().stream()).toList();
     int middle = rows.size() / 2;
     long byHistory =

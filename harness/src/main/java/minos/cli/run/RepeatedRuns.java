@@ -87,14 +87,14 @@ public final class RepeatedRuns {
   }
 
   private Result one(Test test) throws FileAccessException, ClusterFailed {
-    long begun = clock.nanos();
+    long startNanos = clock.nanos();
     RunOutcome outcome =
         runs.execute(
             first.with(test).with(RunRequest.Mode.ONLY_ONCE, test.seed() != first.test().seed()),
             listener);
     Validity validity = outcome.verdict().validity();
     RunReport report = CaseRunResultFactory.writeReport(outcome);
-    long nanos = clock.nanos() - begun;
+    long nanos = clock.nanos() - startNanos;
     return new Result(
         outcome.info(),
         validity,

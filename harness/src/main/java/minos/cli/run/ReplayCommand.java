@@ -83,7 +83,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class ReplayCommand implements Callable<Integer> {
   private final Console console;
-  private final InstalledExtensions catalogue;
+  private final InstalledExtensions extensions;
 
   @Parameters(
       paramLabel = "RUN|SEED",
@@ -116,9 +116,9 @@ public final class ReplayCommand implements Callable<Integer> {
 
   @Mixin private ResultsOption results = new ResultsOption();
 
-  public ReplayCommand(Console console, InstalledExtensions catalogue) {
+  public ReplayCommand(Console console, InstalledExtensions extensions) {
     this.console = console;
-    this.catalogue = catalogue;
+    this.extensions = extensions;
   }
 
   @Override
@@ -166,7 +166,8 @@ public final class ReplayCommand implements Callable<Integer> {
                         + " is no scenario; name the scenario.json that minos shrink has written,"
                         + " or the folder of a run"));
     BadArguments.unless(slower == 1, "--slower does not apply to a scenario; drop it");
-    ResolvedRun run = ResolvedRun.of(place.values().with(RunOptions.FAULT_SCRIPT, file), catalogue);
+    ResolvedRun run =
+        ResolvedRun.of(place.values().with(RunOptions.FAULT_SCRIPT, file), extensions);
     World world = available(run.system(), run.options().get(RunOptions.IN));
     results.prepare(console);
     return new ScenarioReplay(console, scenario)
@@ -175,19 +176,19 @@ public final class ReplayCommand implements Callable<Integer> {
             Optional.ofNullable(timesAsked));
   }
 
-  private void warnIfOtherVersion(String then) {
+  private void warnIfOtherVersion(String recorded) {
     String now = SoftwareVersions.current().minos();
-    if (!then.equals(now)) {
+    if (!recorded.equals(now)) {
       console.complain(
           ("warning: Minos %s recorded this run, and this is %s: the same seed may now give other"
                   + " operations and faults; use that version to repeat it exactly")
-              .formatted(then, now));
+              .formatted(recorded, now));
     }
   }
 
   private RunRequest request(Test test) throws BadArguments {
     return RunRequest.of(
-        test, catalogue.workload(test), catalogue.system(test.deployment()), results.folder());
+        test, extensions.workload(test), extensions.system(test.deployment()), results.folder());
   }
 
   private void printFailureRate(int failed, int times) {
@@ -199,7 +200,7 @@ public final class ReplayCommand implements Callable<Integer> {
 
   /** The default test with that seed. */
   private Test testFor(long seed) throws BadArguments {
-    ResolvedRun usual = ResolvedRun.of(RunDescription.EMPTY, catalogue);
+    ResolvedRun usual = ResolvedRun.of(RunDescription.EMPTY, extensions);
     return usual.test(available(usual.system(), place.values().world().orElse(World.SIM)), seed);
   }
 
@@ -207,7 +208,7 @@ public final class ReplayCommand implements Callable<Integer> {
     Test test = RunInfo.read(folder).test();
     World chosen =
         available(
-            catalogue.system(test.deployment()),
+            extensions.system(test.deployment()),
             place.values().world().orElse(test.deployment().world()));
     if (chosen == test.deployment().world() && slower > 1) {
       throw new BadArguments(
@@ -232,7 +233,7 @@ public final class ReplayCommand implements Callable<Integer> {
    */
   private Test asRecorded(RecordedRun run) throws BadArguments {
     Test test = run.testAsFarAsRun();
-    SystemUnderTest system = catalogue.system(test.deployment());
+    SystemUnderTest system = extensions.system(test.deployment());
     RunSchedule schedule =
         RunSchedule.of(run.info().testAsRun(), run.history(), run.faults(), true).byRole(system);
     Optional<FaultScript> scenario = schedule.script(false).filter(FaultScript::isScenario);
@@ -271,7 +272,7 @@ public final class ReplayCommand implements Callable<Integer> {
             ? Optional.empty()
             : Optional.of(new FaultScript(run.folder().faults().toString(), faults));
     FaultPlan plan = test.faults().scripted(script);
-    FaultSupport support = FaultSupport.of(catalogue.system(there), there);
+    FaultSupport support = FaultSupport.of(extensions.system(there), there);
     ArgumentChecks.parsed(
         "in " + chosen.label() + ": ", () -> NamedFaults.of(plan.kinds(), support));
     Duration time = test.time().multipliedBy(slower);
@@ -310,15 +311,15 @@ public final class ReplayCommand implements Callable<Integer> {
       if (differs < 0) {
         return Optional.empty();
       }
-      List<String> then = Files.readAllLines(was, StandardCharsets.UTF_8);
+      List<String> before = Files.readAllLines(was, StandardCharsets.UTF_8);
       List<String> now = Files.readAllLines(is, StandardCharsets.UTF_8);
       int line = 0;
-      while (line < Math.min(then.size(), now.size()) && then.get(line).equals(now.get(line))) {
+      while (line < Math.min(before.size(), now.size()) && before.get(line).equals(now.get(line))) {
         line++;
       }
       return Optional.of(
           "history.jsonl differs from %s in line %d: it was %s, and now is %s"
-              .formatted(was, line + 1, at(then, line), at(now, line)));
+              .formatted(was, line + 1, at(before, line), at(now, line)));
     } catch (IOException e) {
       throw FileAccessException.reading(was, e);
     }

@@ -73,7 +73,7 @@ public final class RunCommand implements Callable<Integer> {
 
   private final RealTime clock = new RealTime();
   private final Console console;
-  private final InstalledExtensions catalogue;
+  private final InstalledExtensions extensions;
   private final RunDescription preset;
   private final boolean isRepeatable;
   private final Consumer<Path> onReport;
@@ -106,8 +106,8 @@ public final class RunCommand implements Callable<Integer> {
    */
   private boolean began;
 
-  public RunCommand(Console console, InstalledExtensions catalogue) {
-    this(console, catalogue, RunDescription.EMPTY, true, folder -> {});
+  public RunCommand(Console console, InstalledExtensions extensions) {
+    this(console, extensions, RunDescription.EMPTY, true, folder -> {});
   }
 
   /**
@@ -117,12 +117,12 @@ public final class RunCommand implements Callable<Integer> {
    */
   public RunCommand(
       Console console,
-      InstalledExtensions catalogue,
+      InstalledExtensions extensions,
       RunDescription preset,
       boolean isRepeatable,
       Consumer<Path> onReport) {
     this.console = console;
-    this.catalogue = catalogue;
+    this.extensions = extensions;
     this.preset = preset;
     this.isRepeatable = isRepeatable;
     this.onReport = onReport;
@@ -130,7 +130,7 @@ public final class RunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    ResolvedRun run = ResolvedRun.of(typed.values().withDefaults(preset), catalogue);
+    ResolvedRun run = ResolvedRun.of(typed.values().withDefaults(preset), extensions);
     takeOwnDefaults(run.system());
     secondOpinion.validate(run.workload());
     ArgumentChecks.requirePositive("--runs", runs);
@@ -206,14 +206,14 @@ public final class RunCommand implements Callable<Integer> {
 
   private int executeOne(RunRequest request) throws FileAccessException, ClusterFailed {
     RunSuiteReportWriter reported = new RunSuiteReportWriter(request.system().storeName());
-    long begun = clock.nanos();
+    long startNanos = clock.nanos();
     RunOutcome outcome;
     try {
       outcome = new ConsoleTestRun(console, isRepeatable).execute(request);
     } catch (ClusterFailed e) {
       // A suite that has started this process may skip the case then.
       if (reports.isRequested() && FaultUnavailableException.caused(e)) {
-        long wall = clock.nanos() - begun;
+        long wall = clock.nanos() - startNanos;
         reported.add(
             request.test(), request.failFast(), request.limits(), CaseRunResultFactory.of(e, wall));
         reports.write(reported.report(1, Duration.ofNanos(wall)), results.folder(), console);
@@ -222,7 +222,7 @@ public final class RunCommand implements Callable<Integer> {
     }
     onReport.accept(outcome.folder().path());
     if (reports.isRequested()) {
-      long wall = clock.nanos() - begun;
+      long wall = clock.nanos() - startNanos;
       reported.add(
           outcome.info(),
           CaseRunResultFactory.of(
@@ -277,7 +277,7 @@ public final class RunCommand implements Callable<Integer> {
     ConsoleTestRun.onInterrupt(status, "no further run starts", batch::stop, batch::abandon);
     String checker = first.run().checker().name();
     RepeatedRunsPrinter text = new RepeatedRunsPrinter(console, VerdictLine.property(checker));
-    long begun = clock.nanos();
+    long startNanos = clock.nanos();
     batch.run(result -> {
       status.clear();
       began = true;
@@ -285,7 +285,7 @@ public final class RunCommand implements Callable<Integer> {
       result.report().ifPresent(report -> onReport.accept(Path.of(report.folder())));
       reported.add(result.info(), result.attempt());
     });
-    long wall = clock.nanos() - begun;
+    long wall = clock.nanos() - startNanos;
     text.printSummary(runs, wall, threads);
     if (reports.isRequested()) {
       reports.write(reported.report(runs, Duration.ofNanos(wall)), results.folder(), console);

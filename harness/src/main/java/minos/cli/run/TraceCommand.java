@@ -47,7 +47,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true)
 public final class TraceCommand implements Callable<Integer> {
   private final Console console;
-  private final InstalledExtensions catalogue;
+  private final InstalledExtensions extensions;
 
   @Parameters(paramLabel = "RUN", description = "The run's folder, latest, or latest-failed.")
   private String run = RunFolder.LATEST;
@@ -63,9 +63,9 @@ public final class TraceCommand implements Callable<Integer> {
 
   @Mixin private ResultsOption results = new ResultsOption();
 
-  public TraceCommand(Console console, InstalledExtensions catalogue) {
+  public TraceCommand(Console console, InstalledExtensions extensions) {
     this.console = console;
-    this.catalogue = catalogue;
+    this.extensions = extensions;
   }
 
   @Override
@@ -116,7 +116,7 @@ public final class TraceCommand implements Callable<Integer> {
                 status.progress("repeating the run", Duration.ofNanos(nanos).toSeconds() + " s");
     Optional<List<Traced>> events =
         new SimulationTracer(recorded.history().ops(), window, progress)
-            .events(test, catalogue.workload(test), catalogue.system(test.deployment()));
+            .events(test, extensions.workload(test), extensions.system(test.deployment()));
     if (events.isPresent()) {
       return TraceWriter.trace(recorded, test.nodeNames(), window, events.get());
     }

@@ -59,7 +59,7 @@ import picocli.CommandLine.Parameters;
 public final class ShrinkCommand implements Callable<Integer> {
   private final RealTime clock = new RealTime();
   private final Console console;
-  private final InstalledExtensions catalogue;
+  private final InstalledExtensions extensions;
 
   @Parameters(paramLabel = "RUN", description = "The run's folder, latest, or latest-failed.")
   private String run = RunFolder.LATEST;
@@ -75,9 +75,9 @@ public final class ShrinkCommand implements Callable<Integer> {
 
   @Mixin private ResultsOption results = new ResultsOption();
 
-  public ShrinkCommand(Console console, InstalledExtensions catalogue) {
+  public ShrinkCommand(Console console, InstalledExtensions extensions) {
     this.console = console;
-    this.catalogue = catalogue;
+    this.extensions = extensions;
   }
 
   @Override
@@ -86,8 +86,8 @@ public final class ShrinkCommand implements Callable<Integer> {
     ShrinkDeadline deadline = new ShrinkDeadline(clock, budget);
     RecordedRun recorded = RecordedRun.in(folder());
     Test test = recorded.info().test();
-    SystemUnderTest system = catalogue.system(test.deployment());
-    Workload workload = catalogue.workload(test);
+    SystemUnderTest system = extensions.system(test.deployment());
+    Workload workload = extensions.workload(test);
     return test.isSimulated()
         ? new SimulatedRunShrink(console, deadline, results).run(recorded, workload, system)
         : new ProgramRunShrink(console, deadline, results).run(recorded, workload, system);

@@ -17,12 +17,12 @@ import minos.suite.SuiteCase;
 
 /** Parses the options of cases as {@code minos run} would. */
 public final class CaseParser {
-  private final InstalledExtensions catalogue;
+  private final InstalledExtensions extensions;
   private final Map<Map<String, String>, ResolvedRun> parsed = new HashMap<>();
   private final Map<List<String>, SystemUnderTest> systems = new HashMap<>();
 
-  CaseParser(InstalledExtensions catalogue) {
-    this.catalogue = catalogue;
+  CaseParser(InstalledExtensions extensions) {
+    this.extensions = extensions;
   }
 
   /**
@@ -43,7 +43,7 @@ public final class CaseParser {
     List<String> key = List.of(name, program);
     SystemUnderTest system = systems.get(key);
     if (system == null) {
-      system = catalogue.system(name, ResolvedRun.words(program));
+      system = extensions.system(name, ResolvedRun.words(program));
       systems.put(key, system);
     }
     return system;
@@ -88,7 +88,7 @@ public final class CaseParser {
           ResolvedRun.of(
               ResolvedRun.parse(texts),
               system(one.option(SuiteCase.SYSTEM), one.option(SuiteCase.PROGRAM)),
-              catalogue);
+              extensions);
       requireRunnable(run);
       parsed.put(texts, run);
     }

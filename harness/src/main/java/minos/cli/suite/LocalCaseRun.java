@@ -56,13 +56,13 @@ final class LocalCaseRun implements CaseRun {
 
   @Override
   public CaseRunResult execute() throws FileAccessException {
-    long begun = clock.nanos();
+    long startNanos = clock.nanos();
     try {
       RunOutcome outcome = run.execute();
       RunReport report = CaseRunResultFactory.writeReport(outcome);
-      return CaseRunResultFactory.of(outcome, report, results, clock.nanos() - begun);
+      return CaseRunResultFactory.of(outcome, report, results, clock.nanos() - startNanos);
     } catch (ClusterFailed | RuntimeException e) {
-      return CaseRunResultFactory.of(e, clock.nanos() - begun);
+      return CaseRunResultFactory.of(e, clock.nanos() - startNanos);
     }
   }
 

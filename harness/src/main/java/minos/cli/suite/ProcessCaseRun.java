@@ -45,11 +45,11 @@ final class ProcessCaseRun implements CaseRun {
 
   @Override
   public CaseRunResult execute() throws FileAccessException {
-    long begun = clock.nanos();
+    long startNanos = clock.nanos();
     Path answer = log.resolveSibling(log.getFileName() + ".json");
     try {
       if (stopped) {
-        return failed("The run was stopped before it started.", begun);
+        return failed("The run was stopped before it started.", startNanos);
       }
       Process process = start(answer);
       running.set(Optional.of(process));
@@ -57,10 +57,10 @@ final class ProcessCaseRun implements CaseRun {
         process.destroy();
       }
       int exit = process.waitFor();
-      return attempt(answer, exit, begun);
+      return attempt(answer, exit, startNanos);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return failed("The run was interrupted.", begun);
+      return failed("The run was interrupted.", startNanos);
     } catch (IOException e) {
       throw FileAccessException.writing(log, e);
     }
@@ -103,9 +103,9 @@ final class ProcessCaseRun implements CaseRun {
         .toList();
   }
 
-  private CaseRunResult attempt(Path answer, int exit, long begun) throws IOException {
+  private CaseRunResult attempt(Path answer, int exit, long startNanos) throws IOException {
     if (!Files.exists(answer)) {
-      return failed(lastError(exit), begun);
+      return failed(lastError(exit), startNanos);
     }
     CaseRunResult attempt =
         SuiteJson.read(answer.toString(), Files.readString(answer))
@@ -128,11 +128,11 @@ final class ProcessCaseRun implements CaseRun {
     }
   }
 
-  private CaseRunResult failed(String why, long begun) {
+  private CaseRunResult failed(String why, long startNanos) {
     return CaseRunResult.failed(
         CaseRunResult.Ending.ERROR,
         WallClock.system().now(),
         why,
-        Duration.ofNanos(clock.nanos() - begun));
+        Duration.ofNanos(clock.nanos() - startNanos));
   }
 }

@@ -24,13 +24,9 @@ public final class BaselineComparison {
 
   private BaselineComparison() {}
 
-  /**
-   * Describes the values that are worse than the tolerance allows, in sentences.
-   *
-   * @param then the baseline
-   */
-  public static List<String> worse(SuiteReport now, SuiteReport then, Tolerance tolerance) {
-    Map<String, List<CaseRunResult>> before = groups(then);
+  /** Describes the values that are worse than the tolerance allows, in sentences. */
+  public static List<String> worse(SuiteReport now, SuiteReport baseline, Tolerance tolerance) {
+    Map<String, List<CaseRunResult>> before = groups(baseline);
     List<String> findings = new ArrayList<>();
     int compared = 0;
     for (Map.Entry<String, List<CaseRunResult>> group : groups(now).entrySet()) {
@@ -62,12 +58,13 @@ public final class BaselineComparison {
                 + " passed runs in both suites.");
   }
 
-  private static boolean isWorse(String figure, double now, double then, Tolerance tolerance) {
+  private static boolean isWorse(String figure, double now, double baseline, Tolerance tolerance) {
     return switch (figure) {
-      case "availability" -> now < then * (1 - tolerance.availability());
-      case "p99 in ms" -> now > then * (1 + tolerance.p99());
-      case "check time in ms" -> now > Math.max(CHECK_LEAST_MILLIS, then) * (1 + tolerance.check());
-      default -> now > then * (1 + tolerance.recovery());
+      case "availability" -> now < baseline * (1 - tolerance.availability());
+      case "p99 in ms" -> now > baseline * (1 + tolerance.p99());
+      case "check time in ms" ->
+          now > Math.max(CHECK_LEAST_MILLIS, baseline) * (1 + tolerance.check());
+      default -> now > baseline * (1 + tolerance.recovery());
     };
   }
 

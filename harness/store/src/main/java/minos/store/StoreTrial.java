@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicReference;
@@ -330,7 +331,7 @@ public record StoreTrial(StoreDescription store) {
           completion.value() == null ? "nil" : ClientProgramProtocol.text(completion.value());
       return step.returnsValue() ? "ok " + value : "ok";
     }
-    return completion.type().name().toLowerCase(java.util.Locale.ROOT)
+    return completion.type().name().toLowerCase(Locale.ROOT)
         + ": "
         + completion.extra().getOrDefault("error", "no reason");
   }

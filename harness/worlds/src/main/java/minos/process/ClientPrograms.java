@@ -48,12 +48,10 @@ public final class ClientPrograms implements AutoCloseable {
 
   /** Copies the standard error of all clients to {@code target/<name>/stderr}. */
   public void copyOutput(Path target) throws IOException {
-    try (var files = Files.list(folder)) {
-      for (Path file : files.toList()) {
-        String name = file.getFileName().toString();
-        if (name.endsWith("." + ProgramOutput.ERRORS) && Files.size(file) > 0) {
-          output.copyTo(target, name.substring(0, name.lastIndexOf('.')));
-        }
+    for (Path file : Folders.children(folder)) {
+      String name = file.getFileName().toString();
+      if (name.endsWith("." + ProgramOutput.ERRORS) && Files.size(file) > 0) {
+        output.copyTo(target, name.substring(0, name.lastIndexOf('.')));
       }
     }
   }

@@ -69,6 +69,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   /** By the name of each role that has a leader. */
   private final Map<String, LeaderWatch> leaders = new HashMap<>();
 
+  private final Optional<ClientPrograms> programs;
   private final Optional<ClientProgramPool> clients;
   private final UnaryOperator<Client> positions;
   private final UnaryOperator<Client> guard = AnswerGuard.ofRun();
@@ -92,6 +93,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
       RunKeys keys,
       Time time) {
     this.keys = keys;
+    this.programs = programs;
     this.cluster = prepared.cluster();
     this.store = cluster.store();
     this.roles = store.nodeRoles();
@@ -251,8 +253,8 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   @Override
   public void collectClientOutput(Path folder) throws IOException {
-    if (clients.isPresent()) {
-      clients.get().copyOutput(folder);
+    if (programs.isPresent()) {
+      programs.get().copyOutput(folder);
     }
   }
 
@@ -337,7 +339,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     }
     leaders.values().forEach(LeaderWatch::close);
     maintenance.ifPresent(MaintenanceWatch::close);
-    clients.ifPresent(ClientProgramPool::close);
+    programs.ifPresent(ClientPrograms::close);
     driver.ifPresent(StoreDriver::close);
     sender.close();
   }

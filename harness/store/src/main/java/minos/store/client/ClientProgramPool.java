@@ -1,7 +1,6 @@
 package minos.store.client;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -20,7 +19,7 @@ import minos.time.Time;
  * <p>Programs are reused: each unknown outcome starts a new process in the history, but a client
  * program may be slow to start.
  */
-public final class ClientProgramPool implements AutoCloseable {
+public final class ClientProgramPool {
   private static final Duration START_MAX = Duration.ofSeconds(30);
 
   /** The run fails after this many programs exit before their first answer. */
@@ -127,15 +126,5 @@ public final class ClientProgramPool implements AutoCloseable {
     if (mistake.isEmpty()) {
       mistake = "client " + what;
     }
-  }
-
-  /** Copies the standard error of all programs to {@code folder/client-N/stderr}. */
-  public void copyOutput(Path folder) throws IOException {
-    programs.copyOutput(folder);
-  }
-
-  @Override
-  public void close() {
-    programs.close();
   }
 }

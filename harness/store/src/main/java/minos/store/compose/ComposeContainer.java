@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import minos.docker.ContainerSettings;
 import minos.docker.image.ImageDefaults;
 import minos.host.ServerFile;
+import minos.local.Folders;
 
 /** The container that Docker Compose would create for a service from its image. */
 public record ComposeContainer(ComposeService service, ImageDefaults image) {
@@ -59,11 +60,8 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
   }
 
   static boolean isEmpty(Path folder) {
-    if (!Files.exists(folder)) {
-      return true;
-    }
-    try (Stream<Path> files = Files.list(folder)) {
-      return files.findAny().isEmpty();
+    try {
+      return !Files.exists(folder) || Folders.children(folder).isEmpty();
     } catch (IOException e) {
       return false; // a file
     }

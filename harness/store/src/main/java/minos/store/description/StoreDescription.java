@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.check.anomaly.Isolation;
 import minos.cluster.NodeRole;
@@ -44,17 +43,7 @@ public record StoreDescription(
    * @param secrets passwords and tokens that the file has or refers to
    */
   public record Source(
-      String file, String text, Path folder, Map<String, String> variables, Secrets secrets) {
-    /** The file and the line of a key, for messages. */
-    public String place(String key) {
-      List<String> lines = text.lines().toList();
-      return IntStream.range(0, lines.size())
-          .filter(i -> lines.get(i).startsWith(key + ":"))
-          .mapToObj(i -> file + ":" + (i + 1))
-          .findFirst()
-          .orElse(file);
-    }
-  }
+      String file, String text, Path folder, Map<String, String> variables, Secrets secrets) {}
 
   public Isolation isolation() {
     return promises.isolation();

@@ -39,7 +39,9 @@ public sealed interface RequestTemplate {
   }
 
   /** All texts of the request that may have placeholders. */
-  List<TextTemplate> texts();
+  default List<TextTemplate> texts() {
+    return destination();
+  }
 
   /**
    * @param headers by name
@@ -78,11 +80,6 @@ public sealed interface RequestTemplate {
   record Command(List<TextTemplate> words) implements RequestTemplate {
     @Override
     public List<TextTemplate> destination() {
-      return words;
-    }
-
-    @Override
-    public List<TextTemplate> texts() {
       return words;
     }
   }

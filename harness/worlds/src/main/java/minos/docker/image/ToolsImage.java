@@ -1,6 +1,9 @@
 package minos.docker.image;
 
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.model.HostConfig;
 import java.nio.file.Files;
+import java.util.Map;
 import java.util.function.Consumer;
 import minos.cluster.ClusterFailed;
 import minos.docker.Engine;
@@ -55,5 +58,16 @@ public final class ToolsImage {
           Files.writeString(folder.resolve(ServerClocks.CLOCKS), clocks);
         },
         log);
+  }
+
+  /** The command that creates a container which only waits, until Minos runs its tools there. */
+  public static CreateContainerCmd idle(
+      Engine engine, Map<String, String> labels, HostConfig host) {
+    return engine
+        .client()
+        .createContainerCmd(NAME)
+        .withLabels(labels)
+        .withEntrypoint("sleep", "infinity")
+        .withHostConfig(host);
   }
 }

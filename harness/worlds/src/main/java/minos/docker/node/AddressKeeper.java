@@ -68,15 +68,8 @@ public final class AddressKeeper {
     List<String> placeholders = new ArrayList<>();
     try {
       for (long free = isFixed(container) ? 0 : freeBelow(of(container)); free > 0; free--) {
-        placeholders.add(
-            engine
-                .client()
-                .createContainerCmd(ToolsImage.NAME)
-                .withLabels(labels)
-                .withEntrypoint("sleep", "infinity")
-                .withHostConfig(HostConfig.newHostConfig().withNetworkMode(network))
-                .exec()
-                .getId());
+        HostConfig host = HostConfig.newHostConfig().withNetworkMode(network);
+        placeholders.add(ToolsImage.idle(engine, labels, host).exec().getId());
         engine.client().startContainerCmd(placeholders.getLast()).exec();
       }
       start.run();

@@ -47,17 +47,11 @@ public final class AdoptedContainer implements ServerProcess {
 
   /** Creates the container with the tools for another one, and returns its id. */
   public static String createTools(Engine engine, String id, Map<String, String> labels) {
-    return engine
-        .client()
-        .createContainerCmd(ToolsImage.NAME)
-        .withLabels(labels)
-        .withEntrypoint("sleep", "infinity")
-        .withHostConfig(
-            HostConfig.newHostConfig()
-                .withNetworkMode("container:" + id)
-                .withCapAdd(Capability.NET_ADMIN))
-        .exec()
-        .getId();
+    HostConfig host =
+        HostConfig.newHostConfig()
+            .withNetworkMode("container:" + id)
+            .withCapAdd(Capability.NET_ADMIN);
+    return ToolsImage.idle(engine, labels, host).exec().getId();
   }
 
   public Host host() {

@@ -3,6 +3,10 @@ package minos.docker.node;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.NotFoundException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -105,7 +109,7 @@ final class ContainerProcesses implements ServerProcess {
     if (pid == 0) {
       return State.GONE;
     }
-    List<Character> letters = NodeShell.isHere(id, pid) ? ProcessStates.of(pid) : lettersThere();
+    List<Character> letters = NodeShell.isHere(id, pid) ? lettersHere(pid) : lettersThere();
     if (letters.isEmpty()) {
       return State.GONE;
     }
@@ -160,6 +164,31 @@ final class ContainerProcesses implements ServerProcess {
       return Optional.ofNullable(
           engine.client().inspectContainerCmd(id).exec().getState().getExitCodeLong());
     } catch (RuntimeException e) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * The states of a process of this machine and its descendants, as letters of proc(5): R running,
+   * S sleeping, T stopped; omits processes that have ended.
+   */
+  private static List<Character> lettersHere(long pid) {
+    Stream<Long> descendants =
+        ProcessHandle.of(pid).stream().flatMap(ProcessHandle::descendants).map(ProcessHandle::pid);
+    return Stream.concat(Stream.of(pid), descendants)
+        .map(ContainerProcesses::letter)
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private static Optional<Character> letter(long pid) {
+    try (Stream<String> lines = Files.lines(Path.of("/proc/" + pid + "/status"))) {
+      return lines
+          .filter(line -> line.startsWith("State:"))
+          .map(line -> line.substring("State:".length()).strip().charAt(0))
+          .filter(letter -> letter != 'Z' && letter != 'X')
+          .findFirst();
+    } catch (IOException | UncheckedIOException e) {
       return Optional.empty();
     }
   }

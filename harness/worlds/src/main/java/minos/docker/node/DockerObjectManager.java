@@ -233,15 +233,12 @@ public final class DockerObjectManager {
   /** Creates a container that holds the network of a node whose image has no bash and iptables. */
   private String holder(NodeSpec node, String address, HostConfig host, Map<String, String> labels)
       throws ClusterFailed {
-    CreateContainerCmd create = engine.client().createContainerCmd(ToolsImage.NAME);
-    connect(create, node, address, host);
+
     Map<String, String> own = new HashMap<>(labels);
     own.remove(DockerLabels.NODE);
-    create
-        .withName(spec.containerName(node) + "-network")
-        .withLabels(own)
-        .withEntrypoint("sleep", "infinity")
-        .withHostConfig(host);
+    CreateContainerCmd create =
+        ToolsImage.idle(engine, own, host).withName(spec.containerName(node) + "-network");
+    connect(create, node, address, host);
     return make(containers, () -> create.exec().getId());
   }
 
