@@ -1,9 +1,7 @@
 package minos.store.world;
 
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,7 +67,7 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
 
   private ServerLocation location(
       String node, StoreVersion version, Map<String, String> addresses) {
-    return location(node, node, ports(node), data(node, images.of(node, version)).getFirst())
+    return location(node, data(node, images.of(node, version)).getFirst())
         .withIp(addresses.getOrDefault(node, node));
   }
 
@@ -211,26 +209,16 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
     return place >= 0 && place < own.size() ? own.get(place) : port;
   }
 
-  private ServerLocation location(
-      String node, String address, Map<String, Integer> ports, String data) {
+  private ServerLocation location(String node, String data) {
     return store
         .roleOf(node)
-        .location(node, setup.nodes().indexOf(node) + 1, address, Path.of(data), ports);
+        .location(node, setup.nodes().indexOf(node) + 1, node, Path.of(data), ports(node));
   }
 
   /** The servers, with the addresses at which this machine reaches them. */
   List<ServerLocation> fromHere(Containers containers) {
-    List<ServerLocation> servers = new ArrayList<>();
-    for (String node : setup.nodes()) {
-      Map<String, Integer> ports = new LinkedHashMap<>();
-      String address = node;
-      for (Map.Entry<String, Integer> port : ports(node).entrySet()) {
-        InetSocketAddress reached = containers.address(node, port.getValue());
-        ports.put(port.getKey(), reached.getPort());
-        address = reached.getAddress().getHostAddress();
-      }
-      servers.add(location(node, address, ports, "/"));
-    }
-    return servers;
+    return setup.nodes().stream()
+        .map(node -> location(node, "/").reachedBy(containers::address))
+        .toList();
   }
 }

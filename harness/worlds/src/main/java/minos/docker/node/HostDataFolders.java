@@ -2,21 +2,16 @@ package minos.docker.node;
 
 import com.github.dockerjava.api.command.InspectContainerResponse.Mount;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.function.BiPredicate;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.StoredFiles;
 import minos.docker.Engine;
 import minos.host.clock.ServerClocks;
-import minos.host.disk.LoopDisk;
-import minos.host.disk.LoopDiskFiles;
-import minos.host.disk.VolumeFiles;
+import minos.host.disk.DataFolderFiles;
 
 /** Finds the folders with the data of a node on the Docker host. */
 public final class HostDataFolders {
@@ -55,71 +50,12 @@ public final class HostDataFolders {
   /** The files of a node: those of its first folder by relative names, others by full paths. */
   static StoredFiles files(Engine engine, ContainerNode node) throws FaultNotInjected {
     try {
-      SequencedMap<String, StoredFiles> folders = new LinkedHashMap<>();
-      for (Map.Entry<String, Path> folder : of(engine, node).entrySet()) {
-        String prefix = folders.isEmpty() ? "" : folder.getKey() + "/";
-        BiPredicate<StoredFiles.Kind, String> layout =
-            (kind, name) -> node.spec().layout().is(kind, prefix + name);
-        folders.put(
-            prefix,
-            node.ownDisk().isPresent()
-                ? new LoopDiskFiles(new LoopDisk(folder.getValue()), layout)
-                : new VolumeFiles(folder.getValue(), layout));
-      }
-      return new AllFolders(folders);
+      SequencedMap<String, Path> folders = new LinkedHashMap<>();
+      of(engine, node)
+          .forEach((inside, path) -> folders.put(folders.isEmpty() ? "" : inside + "/", path));
+      return new DataFolderFiles(folders, node.spec().layout()::is, node.ownDisk().isPresent());
     } catch (RuntimeException e) {
       throw new FaultNotInjected(node.name() + ": its volume: " + Engine.reason(e), e);
-    }
-  }
-
-  /**
-   * @param folders by the prefix of the names of their files
-   */
-  private record AllFolders(SequencedMap<String, StoredFiles> folders) implements StoredFiles {
-    @Override
-    public List<String> list(Kind kind) throws FaultNotInjected {
-      List<String> names = new ArrayList<>();
-      for (Map.Entry<String, StoredFiles> folder : folders.entrySet()) {
-        folder.getValue().list(kind).forEach(name -> names.add(folder.getKey() + name));
-      }
-      return names;
-    }
-
-    private record Located(StoredFiles folder, String name) {}
-
-    private Located locate(String name) {
-      return folders.entrySet().stream()
-          .filter(folder -> name.startsWith(folder.getKey()))
-          .max(Comparator.comparingInt(folder -> folder.getKey().length()))
-          .map(folder -> new Located(folder.getValue(), name.substring(folder.getKey().length())))
-          .orElseThrow();
-    }
-
-    @Override
-    public byte[] read(String name) throws FaultNotInjected {
-      Located file = locate(name);
-      return file.folder().read(file.name());
-    }
-
-    @Override
-    public void write(String name, long position, byte[] bytes) throws FaultNotInjected {
-      Located file = locate(name);
-      file.folder().write(file.name(), position, bytes);
-    }
-
-    @Override
-    public void truncate(String name, long size) throws FaultNotInjected {
-      Located file = locate(name);
-      file.folder().truncate(file.name(), size);
-    }
-
-    @Override
-    public int wipe() throws FaultNotInjected {
-      int removed = 0;
-      for (StoredFiles folder : folders.values()) {
-        removed += folder.wipe();
-      }
-      return removed;
     }
   }
 }

@@ -7,6 +7,7 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -141,5 +142,22 @@ public record ServerLocation(
       socket.close();
       throw e;
     }
+  }
+
+  /** Finds where clients on this machine reach a port of a node. */
+  public interface Route<E extends Exception> {
+    InetSocketAddress to(String node, int port) throws E;
+  }
+
+  /** The same server, as this machine reaches it. */
+  public <E extends Exception> ServerLocation reachedBy(Route<E> route) throws E {
+    Map<String, Integer> reached = new LinkedHashMap<>();
+    String host = address;
+    for (Map.Entry<String, Integer> port : ports.entrySet()) {
+      InetSocketAddress target = route.to(node, port.getValue());
+      reached.put(port.getKey(), target.getPort());
+      host = target.getAddress().getHostAddress();
+    }
+    return new ServerLocation(node, number, host, data, reached, reached, optional);
   }
 }

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -99,21 +98,9 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
   public List<ServerLocation> fromHere(List<ServerLocation> inside) throws ClusterFailed {
     List<ServerLocation> reached = new ArrayList<>();
     for (ServerLocation server : inside) {
-      reached.add(fromHere(server));
+      reached.add(server.reachedBy(this::address));
     }
     return reached;
-  }
-
-  private ServerLocation fromHere(ServerLocation inside) throws ClusterFailed {
-    Map<String, Integer> ports = new LinkedHashMap<>();
-    String address = inside.address();
-    for (Map.Entry<String, Integer> port : inside.ports().entrySet()) {
-      InetSocketAddress reached = address(inside.node(), port.getValue());
-      ports.put(port.getKey(), reached.getPort());
-      address = reached.getAddress().getHostAddress();
-    }
-    return new ServerLocation(
-        inside.node(), inside.number(), address, inside.data(), ports, ports, inside.optional());
   }
 
   /** Finds the processes of attached servers, and leaves out the faults that would miss them. */

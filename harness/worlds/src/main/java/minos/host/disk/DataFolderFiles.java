@@ -1,0 +1,88 @@
+package minos.host.disk;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.function.BiPredicate;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.StoredFiles;
+
+/**
+ * The files in all data folders of a node.
+ *
+ * @param folders on this machine, by the prefix of the names of their files; one has none
+ * @param areLoopDisks if so, each access mounts its {@link LoopDisk} while the node is down
+ */
+public record DataFolderFiles(
+    SequencedMap<String, Path> folders,
+    BiPredicate<StoredFiles.Kind, String> layout,
+    boolean areLoopDisks)
+    implements StoredFiles {
+  private interface Work<T> {
+    T on(VolumeFiles files, String nameInFolder) throws FaultNotInjected;
+  }
+
+  /**
+   * @param name of a file, or the prefix of a folder
+   */
+  private <T> T with(String name, Work<T> work) throws FaultNotInjected {
+    String prefix =
+        folders.keySet().stream()
+            .filter(name::startsWith)
+            .max(Comparator.comparingInt(String::length))
+            .orElseThrow();
+    LoopDisk.Access<T> access =
+        folder ->
+            work.on(
+                new VolumeFiles(folder, (kind, file) -> layout.test(kind, prefix + file)),
+                name.substring(prefix.length()));
+    LoopDisk disk = new LoopDisk(Objects.requireNonNull(folders.get(prefix)));
+    return areLoopDisks && !disk.isMounted() ? disk.whileDown(access) : access.with(disk.folder());
+  }
+
+  @Override
+  public List<String> list(Kind kind) throws FaultNotInjected {
+    List<String> names = new ArrayList<>();
+    for (String prefix : folders.keySet()) {
+      with(prefix, (files, none) -> files.list(kind)).forEach(name -> names.add(prefix + name));
+    }
+    return names;
+  }
+
+  @Override
+  public byte[] read(String name) throws FaultNotInjected {
+    return with(name, VolumeFiles::read);
+  }
+
+  @Override
+  public void write(String name, long position, byte[] bytes) throws FaultNotInjected {
+    with(
+        name,
+        (files, file) -> {
+          files.write(file, position, bytes);
+          return file;
+        });
+  }
+
+  @Override
+  public void truncate(String name, long size) throws FaultNotInjected {
+    with(
+        name,
+        (files, file) -> {
+          files.truncate(file, size);
+          return file;
+        });
+  }
+
+  @Override
+  public int wipe() throws FaultNotInjected {
+    int removed = 0;
+    for (String prefix : folders.keySet()) {
+      removed += with(prefix, (files, none) -> files.wipe());
+    }
+    return removed;
+  }
+}
