@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import minos.local.Folders;
 import minos.report.html.markup.MarkupWriter;
 import minos.text.UrlPath;
 
@@ -110,15 +109,18 @@ final class FilesPage {
       markup.leaf("a", "download as zip", "href", "/zip/" + address + ".zip");
     }
     markup.close().leaf("p", note).open("ul");
-    List<Path> files =
-        Folders.children(folder).stream()
-            .filter(file -> !file.getFileName().toString().startsWith("."))
-            .limit(SHOWN_MAX)
-            .toList();
-    for (Path file : files) {
-      String name = file.getFileName() + (Files.isDirectory(file) ? "/" : "");
-      String below = address.isEmpty() ? "" : address + "/";
-      markup.open("li").leaf("a", name, "href", "/files/" + below + UrlPath.encode(name)).close();
+    try (Stream<Path> files = Files.list(folder)) {
+      for (Path file :
+          files
+              .filter(file -> !file.getFileName().toString().startsWith("."))
+              .sorted()
+              .limit(SHOWN_MAX)
+              .toList()) {
+        String name = file.getFileName() + (Files.isDirectory(file) ? "/" : "");
+        String below = address.isEmpty() ? "" : address + "/";
+        markup.open("li").leaf("a", name, "href", "/files/" + below + UrlPath.encode(name));
+        markup.close();
+      }
     }
     markup.close();
     return PageLayout.end(markup);

@@ -37,7 +37,7 @@ record SuiteSource(String file, String text, SuiteParser.FileReader neighbours) 
         return new SuiteSource(
             named + ENDING,
             packed.get(),
-            other -> packed(other).orElseThrow(() -> new FileAccessException("no such file")));
+            other -> packed(other).orElseThrow(() -> new IOException("no such file")));
       }
     }
     throw new BadArguments(
@@ -48,7 +48,7 @@ record SuiteSource(String file, String text, SuiteParser.FileReader neighbours) 
   }
 
   private static SuiteSource onDisk(Path file) throws FileAccessException {
-    return new SuiteSource(file.toString(), text(file), other -> text(Path.of(other)));
+    return new SuiteSource(file.toString(), text(file), SuiteSource::neighbour);
   }
 
   private static String text(Path file) throws FileAccessException {
@@ -56,6 +56,14 @@ record SuiteSource(String file, String text, SuiteParser.FileReader neighbours) 
       return Files.readString(file);
     } catch (IOException e) {
       throw FileAccessException.reading(file, e);
+    }
+  }
+
+  private static String neighbour(String file) throws IOException {
+    try {
+      return text(Path.of(file));
+    } catch (FileAccessException e) {
+      throw new IOException(e.getMessage(), e);
     }
   }
 

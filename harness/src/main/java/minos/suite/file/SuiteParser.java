@@ -1,5 +1,6 @@
 package minos.suite.file;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
@@ -8,13 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import minos.results.FileAccessException;
 import minos.suite.CaseMatrix;
 import minos.suite.Quarantine;
 import minos.suite.RequiredCases;
 import minos.suite.Suite;
 import minos.suite.Suite.Tolerance;
 import minos.suite.SuiteCase;
+import minos.text.ClosestMatch;
 import minos.time.Durations;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
@@ -50,7 +51,10 @@ public record SuiteParser(Options options, FileReader neighbours) {
 
   /** Reads a file that a suite includes. */
   public interface FileReader {
-    String read(String file) throws FileAccessException;
+    /**
+     * @throws IOException with the reason as its message
+     */
+    String read(String file) throws IOException;
   }
 
   /** The cases and quarantines of one file. */
@@ -92,7 +96,11 @@ public record SuiteParser(Options options, FileReader neighbours) {
 
   private YamlFields root(String file, String text) {
     YamlFields root =
-        YamlFields.of(file, YamlParser.read(file, text, "a suite needs scenarios or a matrix"));
+        YamlFields.of(
+            file,
+            YamlParser.read(file, text, "a suite needs scenarios or a matrix"),
+            "the file",
+            (key, known) -> ClosestMatch.unknownMessage("key", key, known));
     root.requireKnownKeys(KEYS);
     return root;
   }
@@ -107,7 +115,7 @@ public record SuiteParser(Options options, FileReader neighbours) {
             "is not allowed in a file that another suite includes; name these files there, too");
       }
       return content(content, suite);
-    } catch (FileAccessException e) {
+    } catch (IOException e) {
       throw root.error(ALSO, "names " + other + ": " + e.getMessage());
     }
   }

@@ -3,12 +3,12 @@ package minos.suite.file;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import minos.results.FileAccessException;
 import minos.suite.Suite;
 import minos.suite.SuiteCase;
 import minos.suite.SuitePlan;
@@ -180,12 +180,12 @@ class SuiteParserTest {
         .read("x/nightly.yaml", text);
   }
 
-  private static String neighbour(String file) throws FileAccessException {
+  private static String neighbour(String file) throws IOException {
     return switch (file) {
       case "x/canary.yaml" ->
           "suite: canary\nscenarios:\n  - { name: a, flaw: RD01, expect: invalid }\n";
       case "x/nested.yaml" -> "suite: nested\nalso: canary.yaml\n";
-      default -> throw new FileAccessException("cannot read " + file);
+      default -> throw new IOException("cannot read " + file);
     };
   }
 }

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
-import minos.text.ClosestMatch;
 
 /**
  * Reads the values of a YAML mapping by key; every error names the line.
@@ -16,12 +15,6 @@ import minos.text.ClosestMatch;
  */
 public record YamlFields(
     String file, YamlNode.Mapping mapping, BiFunction<String, Collection<String>, String> unknown) {
-
-  /** The top level of a file. */
-  public static YamlFields of(String file, YamlNode root) {
-    return of(
-        file, root, "the file", (key, known) -> ClosestMatch.unknownMessage("key", key, known));
-  }
 
   public static YamlFields of(
       String file,
@@ -121,20 +114,6 @@ public record YamlFields(
       throw error(key, "is an empty list; remove it, or add a value");
     }
     return texts;
-  }
-
-  /**
-   * The same, if each must be one of some names.
-   *
-   * @param what such a name stands for, such as {@code role}
-   */
-  public List<String> names(String key, String what, Collection<String> known) {
-    for (String name : texts(key)) {
-      if (!known.contains(name)) {
-        throw error(key, "has an " + ClosestMatch.unknownMessage(what, name, known));
-      }
-    }
-    return texts(key);
   }
 
   /** The mapping under a key, or its list of mappings; empty if the key is missing. */

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.text.ClosestMatch;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 import minos.yaml.YamlNode;
@@ -71,11 +72,10 @@ public record ComposeFile(
   static ComposeFile unresolved(Path path, YamlNode written, Map<String, String> chosen, String why)
       throws IOException {
     Map<String, String> variables = variables(path, chosen);
-    YamlFields root = YamlFields.of(path.toString(), written);
+    YamlFields root = fields(path, written);
     variables.putIfAbsent("COMPOSE_PROJECT_NAME", project(path, root));
     YamlFields resolved =
-        YamlFields.of(
-            path.toString(), new ComposeVariables(path.toString(), variables).resolve(written));
+        fields(path, new ComposeVariables(path.toString(), variables).resolve(written));
     for (YamlFields all : resolved.parts(SERVICES)) {
       for (String name : all.keys()) {
         for (YamlFields service : all.parts(name)) {
@@ -100,7 +100,7 @@ public record ComposeFile(
 
   private static ComposeFile parse(
       Path path, YamlNode tree, Map<String, String> variables, List<String> ignored) {
-    YamlFields root = YamlFields.of(path.toString(), tree);
+    YamlFields root = fields(path, tree);
     if (root.parts(SERVICES).isEmpty()) {
       throw new MalformedYamlException(
           path.toString(),
@@ -167,6 +167,14 @@ public record ComposeFile(
 
   private static Map<String, YamlNode.Entry> keys(YamlNode node) {
     return node instanceof YamlNode.Mapping mapping ? mapping.keys() : Map.of();
+  }
+
+  private static YamlFields fields(Path path, YamlNode tree) {
+    return YamlFields.of(
+        path.toString(),
+        tree,
+        "the file",
+        (key, known) -> ClosestMatch.unknownMessage("key", key, known));
   }
 
   private static Path folder(Path path) {

@@ -49,7 +49,8 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
             .flatMap(it -> it.start().profiles().stream())
             .distinct()
             .toList();
-    return new ComposeSelectionParser(Optional.of(file), root.names(PROFILES, "profile", known));
+    return new ComposeSelectionParser(
+        Optional.of(file), StoreDescriptionParser.names(root, PROFILES, "profile", known));
   }
 
   /**

@@ -207,7 +207,7 @@ record RoleParser(
 
   /** The roles that clients talk to. */
   private List<String> clients(List<Draft> drafts, List<String> names) {
-    List<String> named = root.names(CLIENTS, "role", names);
+    List<String> named = StoreDescriptionParser.names(root, CLIENTS, "role", names);
     List<String> servers =
         drafts.stream().filter(draft -> draft.use == NodeRole.Use.SERVER).map(Draft::name).toList();
     if (servers.isEmpty()) {
@@ -287,7 +287,7 @@ record RoleParser(
         role,
         keys,
         new RoleDescription.Start(
-            keys.names(AFTER, "role", names),
+            StoreDescriptionParser.names(keys, AFTER, "role", names),
             keys.text(JOINS),
             isJob && draft.use == NodeRole.Use.HELPER,
             server.attachment()),

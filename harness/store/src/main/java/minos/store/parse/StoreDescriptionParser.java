@@ -189,7 +189,7 @@ public final class StoreDescriptionParser {
       }
       String name =
           step.text("role").isPresent()
-              ? step.names("role", "role", started).getFirst()
+              ? names(step, "role", "role", started).getFirst()
               : roles.stream()
                   .filter(role -> role.role().servesClients())
                   .findFirst()
@@ -289,5 +289,19 @@ public final class StoreDescriptionParser {
     return root.matching("name", NAME, "use up to 60 letters, digits, spaces, dots, - and _")
         .orElseGet(
             () -> Path.of(root.file()).getFileName().toString().replaceFirst("\\.[^.]*$", ""));
+  }
+
+  /**
+   * The values of a key, each of which must be one of some names.
+   *
+   * @param what such a name stands for, such as {@code role}
+   */
+  static List<String> names(YamlFields part, String key, String what, List<String> known) {
+    for (String name : part.texts(key)) {
+      if (!known.contains(name)) {
+        throw part.error(key, "has an " + ClosestMatch.unknownMessage(what, name, known));
+      }
+    }
+    return part.texts(key);
   }
 }

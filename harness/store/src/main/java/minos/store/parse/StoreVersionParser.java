@@ -113,7 +113,7 @@ record StoreVersionParser(
   private List<String> atStart(List<StoreVersion> versions) {
     List<String> known = versions.stream().map(StoreVersion::name).toList();
     return root.parts("start").stream()
-        .map(start -> start.names(AT_START, "version", known))
+        .map(start -> StoreDescriptionParser.names(start, AT_START, "version", known))
         .filter(names -> !names.isEmpty())
         .findFirst()
         .orElse(known.subList(0, 1));
