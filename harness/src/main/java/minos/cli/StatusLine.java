@@ -19,7 +19,7 @@ public final class StatusLine implements RunListener {
 
   private final Console console;
   private final LongSupplier clock;
-  private final long begun;
+  private final long startNanos;
   private long shownAt;
   private int shownLength;
   private String step = "";
@@ -31,8 +31,8 @@ public final class StatusLine implements RunListener {
   public StatusLine(Console console, LongSupplier clock) {
     this.console = console;
     this.clock = clock;
-    this.begun = clock.getAsLong();
-    this.shownAt = begun;
+    this.startNanos = clock.getAsLong();
+    this.shownAt = startNanos;
   }
 
   @Override
@@ -86,21 +86,6 @@ public final class StatusLine implements RunListener {
     StatusLine all = this;
     return new RunListener() {
       @Override
-      public void phase(String what) {}
-
-      @Override
-      public void progress(String step, String share) {}
-
-      @Override
-      public void status(RunStatus status) {}
-
-      @Override
-      public void checked(Progress progress) {}
-
-      @Override
-      public void notice(String what) {}
-
-      @Override
       public synchronized void warning(String what) {
         all.warning(what);
       }
@@ -142,7 +127,7 @@ public final class StatusLine implements RunListener {
   }
 
   private boolean isQuiet() {
-    return clock.getAsLong() - begun < QUIET_NANOS;
+    return clock.getAsLong() - startNanos < QUIET_NANOS;
   }
 
   private void show(String text) {

@@ -172,10 +172,7 @@ class RepeatCommandBuilderTest {
             suite.append("    %s: '%s'\n".formatted(name, value.replace("'", "''"))));
 
     List<SuiteCase> cases =
-        new SuiteParser(
-                new SuiteParser.Options(CaseParser.optionNames(), Map.of()),
-                (word, known) -> "unknown " + word,
-                file -> "")
+        new SuiteParser(new SuiteParser.Options(CaseParser.optionNames(), Map.of()), file -> "")
             .read("s.yaml", suite.toString())
             .scenarios();
 
@@ -262,7 +259,7 @@ class RepeatCommandBuilderTest {
             .map(counts -> counts.get(""))
             .orElse(
                 system.hasPeers() ? options.find(RunOptions.HOSTS).map(List::size).orElse(5) : 1);
-    return new ResolvedRun(named, system, TestCommandLine.REGISTERS, nodes)
+    return new ResolvedRun(named, system, TestCommandLine.REGISTERS, nodes, Optional.empty())
         .request(
             options.get(RunOptions.IN),
             options.find(RunOptions.SEED).orElse(1L),

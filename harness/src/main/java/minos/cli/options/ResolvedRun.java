@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.check.anomaly.Isolation;
+import minos.cli.ArgumentChecks;
 import minos.cli.BadArguments;
 import minos.cli.InstalledExtensions;
 import minos.cluster.Deployment;
@@ -49,22 +50,18 @@ public record ResolvedRun(
     Optional<Scenario> scenario) {
   private static final int NODES_MAX = 99;
 
-  public ResolvedRun(RunDescription options, SystemUnderTest system, Workload workload, int nodes) {
-    this(options, system, workload, nodes, Optional.empty());
-  }
-
   /** Resolves the options that the user gave. */
-  public static ResolvedRun of(RunDescription given, InstalledExtensions catalogue)
+  public static ResolvedRun of(RunDescription given, InstalledExtensions extensions)
       throws BadArguments {
     RunDescription all = FaultOptions.scenario(given).map(it -> it.options(given)).orElse(given);
-    return of(given, catalogue.system(all.get(SYSTEM), words(all.get(PROGRAM))), catalogue);
+    return of(given, extensions.system(all.get(SYSTEM), words(all.get(PROGRAM))), extensions);
   }
 
   /**
    * @param named the system that the options name, with the user's program
    */
   public static ResolvedRun of(
-      RunDescription given, SystemUnderTest named, InstalledExtensions catalogue)
+      RunDescription given, SystemUnderTest named, InstalledExtensions extensions)
       throws BadArguments {
     Optional<Scenario> scenario = FaultOptions.scenario(given);
     RunDescription options =
@@ -74,7 +71,7 @@ public record ResolvedRun(
     requireInRange(options);
     SystemUnderTest system = InstalledExtensions.chosen(named, options.storeChoices());
     String wanted = options.find(WORKLOAD).or(system::workload).orElse(options.get(WORKLOAD));
-    Workload workload = catalogue.workload(wanted, system);
+    Workload workload = extensions.workload(wanted, system);
     ResolvedRun run =
         new ResolvedRun(
             SystemDefaults.withLoadFor(
@@ -94,11 +91,7 @@ public record ResolvedRun(
 
   /** Parses options that are text by name, as in a suite. */
   public static RunDescription parse(Map<String, String> texts) throws BadArguments {
-    try {
-      return RunDescription.parse(texts);
-    } catch (IllegalArgumentException e) {
-      throw new BadArguments(String.valueOf(e.getMessage()));
-    }
+    return ArgumentChecks.parsed("", () -> RunDescription.parse(texts));
   }
 
   static void requireInRange(RunDescription options) throws BadArguments {
@@ -107,7 +100,7 @@ public record ResolvedRun(
   }
 
   private void requireNodes() throws BadArguments {
-    BadArguments.unless(nodes >= 1, "--nodes " + nodes + ": must be at least 1");
+    ArgumentChecks.requirePositive("--nodes", nodes);
     BadArguments.unless(nodes <= NODES_MAX, "--nodes " + nodes + ": must be at most " + NODES_MAX);
     BadArguments.unless(
         nodes >= system.minNodes(),
@@ -203,10 +196,6 @@ public record ResolvedRun(
     if (new File(program).isFile()) {
       return List.of(program);
     }
-    try {
-      return CommandSplitter.of(program);
-    } catch (IllegalArgumentException e) {
-      throw new BadArguments("--program " + program + ": " + e.getMessage());
-    }
+    return ArgumentChecks.parsed("--program " + program + ": ", () -> CommandSplitter.of(program));
   }
 }

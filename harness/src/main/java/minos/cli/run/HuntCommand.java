@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import minos.cli.ArgumentChecks;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ExitCode;
@@ -66,7 +67,7 @@ import picocli.CommandLine.Option;
 public final class HuntCommand implements Callable<Integer> {
   private final RealTime clock = new RealTime();
   private final Console console;
-  private final InstalledExtensions catalogue;
+  private final InstalledExtensions extensions;
 
   @Mixin private HuntOptions choice = new HuntOptions();
 
@@ -132,22 +133,22 @@ public final class HuntCommand implements Callable<Integer> {
           "Compare with an earlier file of --json: which flaws are caught more or less often now.")
   private @Nullable Path compare;
 
-  public HuntCommand(Console console, InstalledExtensions catalogue) {
+  public HuntCommand(Console console, InstalledExtensions extensions) {
     this.console = console;
-    this.catalogue = catalogue;
+    this.extensions = extensions;
   }
 
   @Override
   public Integer call() throws BadArguments, ClusterFailed, FileAccessException {
     RunDescription options = typed.values();
     Test pattern = pattern(options);
-    SystemUnderTest tested = catalogue.system(options.get(RunOptions.SYSTEM));
+    SystemUnderTest tested = extensions.system(options.get(RunOptions.SYSTEM));
     BadArguments.unless(
         tested.worlds().contains(World.SIM),
         "--system %s: hunt needs the simulation, where this system does not run; put the bug into"
                 .formatted(tested.name())
             + " the store itself, and count its failed runs with 'minos run --runs 20'");
-    Map<String, Workload> chosen = choice.workloads(catalogue, tested);
+    Map<String, Workload> chosen = choice.workloads(extensions, tested);
     List<String> hunted = choice.flaws(tested);
     List<TrialConditions> conditions =
         choice.conditions(
@@ -155,14 +156,13 @@ public final class HuntCommand implements Callable<Integer> {
             chosen,
             tested,
             new FaultSupport(pattern.deployment().nodes(), tested.lacks(World.SIM)));
-    BadArguments.unless(catches >= 1, "--catches " + catches + ": must be at least 1");
-    BadArguments.unless(runs == null || runs >= 1, "--runs " + runs + ": must be at least 1");
+    ArgumentChecks.requirePositive("--catches", catches);
+    ArgumentChecks.requirePositive("--runs", runs);
     BadArguments.unless(!budget.isZero(), "--budget 0s: must be longer than 0, such as 10m");
 
     search.validate(console);
     Map<String, HuntResultJson.Earlier> earlier = earlier();
-    BadArguments.unless(
-        threads == null || threads >= 1, "--threads " + threads + ": must be at least 1");
+    ArgumentChecks.requirePositive("--threads", threads);
     int together = threads == null ? Runtime.getRuntime().availableProcessors() : threads;
 
     for (Workload workload : chosen.values()) {
@@ -182,10 +182,10 @@ public final class HuntCommand implements Callable<Integer> {
                 budget,
                 choice.judges()));
     text.printHeader(hunted, conditions.size(), budget);
-    onInterrupt(hunt);
-    long begun = clock.nanos();
+    InterruptHandlers.stopSeries(console, hunt::stop, () -> {});
+    long startNanos = clock.nanos();
     List<FlawResult> rows = hunt.run(together, text::print);
-    text.printSummary(rows, choice.leftOut(tested), clock.nanos() - begun);
+    text.printSummary(rows, choice.leftOut(tested), clock.nanos() - startNanos);
     write(rows);
     return exitCode(rows);
   }
@@ -218,16 +218,6 @@ public final class HuntCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw FileAccessException.reading(compare, e);
     }
-  }
-
-  private void onInterrupt(Hunt hunt) {
-    InterruptHandlers.handle(
-        () -> {
-          console.complain("stopping: no further run starts (Ctrl-C again to abort)");
-          hunt.stop();
-        },
-        () -> System.exit(ExitCode.FAILED),
-        () -> Runtime.getRuntime().halt(ExitCode.FAILED));
   }
 
   private void write(List<FlawResult> rows) throws FileAccessException {

@@ -37,9 +37,7 @@ record SuiteSource(String file, String text, SuiteParser.FileReader neighbours) 
         return new SuiteSource(
             named + ENDING,
             packed.get(),
-            other ->
-                packed(other)
-                    .orElseThrow(() -> new SuiteParser.FileReader.Missing("no such file")));
+            other -> packed(other).orElseThrow(() -> new IOException("no such file")));
       }
     }
     throw new BadArguments(
@@ -61,11 +59,11 @@ record SuiteSource(String file, String text, SuiteParser.FileReader neighbours) 
     }
   }
 
-  private static String neighbour(String file) throws SuiteParser.FileReader.Missing {
+  private static String neighbour(String file) throws IOException {
     try {
       return text(Path.of(file));
     } catch (FileAccessException e) {
-      throw new SuiteParser.FileReader.Missing(String.valueOf(e.getMessage()));
+      throw new IOException(e.getMessage(), e);
     }
   }
 

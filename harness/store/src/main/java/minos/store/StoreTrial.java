@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicReference;
@@ -37,7 +38,6 @@ import minos.text.MinosCommandName;
 import minos.time.Polling;
 import minos.time.RealTime;
 import minos.untested.NotTestedText;
-import minos.yaml.MalformedYamlException;
 
 /**
  * Tries out a store description: starts servers, performs each operation, and shows the request,
@@ -81,8 +81,6 @@ public record StoreTrial(StoreDescription store) {
     try {
       return new StoreTrial(
           StoreDescriptionParser.reread(StoreDescriptionParser.read(file), choices));
-    } catch (MalformedYamlException e) {
-      throw new IllegalArgumentException(e.getMessage(), e);
     } catch (IOException e) {
       throw new IllegalArgumentException(
           "cannot read the store description %s; %s init writes one"
@@ -333,7 +331,7 @@ public record StoreTrial(StoreDescription store) {
           completion.value() == null ? "nil" : ClientProgramProtocol.text(completion.value());
       return step.returnsValue() ? "ok " + value : "ok";
     }
-    return completion.type().name().toLowerCase(java.util.Locale.ROOT)
+    return completion.type().name().toLowerCase(Locale.ROOT)
         + ": "
         + completion.extra().getOrDefault("error", "no reason");
   }

@@ -42,18 +42,16 @@ public final class ClientPrograms implements AutoCloseable {
   }
 
   /** The last lines that a client wrote to its standard error; empty if there are none. */
-  public String lastWords(String name) {
-    return Files.exists(output.file(name, ProgramOutput.ERRORS)) ? output.lastWords(name) : "";
+  public String lastOutput(String name) {
+    return Files.exists(output.file(name, ProgramOutput.ERRORS)) ? output.lastOutput(name) : "";
   }
 
   /** Copies the standard error of all clients to {@code target/<name>/stderr}. */
   public void copyOutput(Path target) throws IOException {
-    try (var files = Files.list(folder)) {
-      for (Path file : files.toList()) {
-        String name = file.getFileName().toString();
-        if (name.endsWith("." + ProgramOutput.ERRORS) && Files.size(file) > 0) {
-          output.copyTo(target, name.substring(0, name.lastIndexOf('.')));
-        }
+    for (Path file : Folders.children(folder)) {
+      String name = file.getFileName().toString();
+      if (name.endsWith("." + ProgramOutput.ERRORS) && Files.size(file) > 0) {
+        output.copyTo(target, name.substring(0, name.lastIndexOf('.')));
       }
     }
   }

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,7 +29,7 @@ import minos.time.Time;
  * Servers on {@link RemoteHost}s that are connected. A world adds how clients reach them, and
  * removes what it has made.
  */
-public abstract class RemoteServers extends HostServers<RemoteNode> {
+public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N> {
   /** The faults that need iproute2 and perl on the hosts. */
   public static final Set<Capability> PACKET_FAULTS =
       Set.of(
@@ -63,8 +62,8 @@ public abstract class RemoteServers extends HostServers<RemoteNode> {
   private final Map<Capability, String> lacks = new EnumMap<>(Capability.class);
   private final AtomicBoolean isClosed = new AtomicBoolean();
 
-  protected RemoteServers(List<? extends RemoteNode> nodes, Time time) {
-    super(List.copyOf(nodes), time);
+  protected RemoteServers(List<N> nodes, Time time) {
+    super(nodes, time);
   }
 
   /** Where clients on this machine reach a port of a node, also after it has restarted. */
@@ -99,21 +98,9 @@ public abstract class RemoteServers extends HostServers<RemoteNode> {
   public List<ServerLocation> fromHere(List<ServerLocation> inside) throws ClusterFailed {
     List<ServerLocation> reached = new ArrayList<>();
     for (ServerLocation server : inside) {
-      reached.add(fromHere(server));
+      reached.add(server.reachedBy(this::address));
     }
     return reached;
-  }
-
-  private ServerLocation fromHere(ServerLocation inside) throws ClusterFailed {
-    Map<String, Integer> ports = new LinkedHashMap<>();
-    String address = inside.address();
-    for (Map.Entry<String, Integer> port : inside.ports().entrySet()) {
-      InetSocketAddress reached = address(inside.node(), port.getValue());
-      ports.put(port.getKey(), reached.getPort());
-      address = reached.getAddress().getHostAddress();
-    }
-    return new ServerLocation(
-        inside.node(), inside.number(), address, inside.data(), ports, ports, inside.optional());
   }
 
   /** Finds the processes of attached servers, and leaves out the faults that would miss them. */
@@ -184,7 +171,7 @@ public abstract class RemoteServers extends HostServers<RemoteNode> {
 
   @Override
   public void collectLogs(Path folder) throws IOException {
-    ParallelTasks.each(
+    ParallelTasks.forEach(
         nodes,
         IOException.class,
         node -> {
@@ -193,7 +180,6 @@ public abstract class RemoteServers extends HostServers<RemoteNode> {
           } catch (FaultNotInjected e) {
             throw new IOException(e.getMessage(), e);
           }
-          return node;
         });
   }
 
@@ -208,12 +194,11 @@ public abstract class RemoteServers extends HostServers<RemoteNode> {
 
   /** Heals these hosts, and removes their servers. */
   public static void release(List<? extends RemoteNode> nodes) {
-    ParallelTasks.each(
+    ParallelTasks.forEach(
         nodes,
         RuntimeException.class,
         node -> {
           node.release().ifPresent(left -> LOG.warn("{}: {}", node.name(), left));
-          return node;
         });
   }
 }
