@@ -97,6 +97,16 @@ class AnyStoreRunTest {
   }
 
   @Test
+  void loses_them_with_the_power_at_a_call_on_its_log(@TempDir Path results) throws Exception {
+    try (MinosProcess run = start(results, "power-loss-at-call")) {
+      assertEquals(1, run.exit(), run.said());
+      String evidence = run.json("faults.json").at("/faults/0/evidence").toString();
+      assertTrue(evidence.matches(".*n1: GONE at \\w+.*; power loss.*"), evidence);
+      assertEquals(List.of(), InEngine.of(run.run()));
+    }
+  }
+
+  @Test
   void is_tried_in_a_container(@TempDir Path results) throws Exception {
     try (MinosProcess trial = MinosProcess.start(results, "try", STORE.toString())) {
       assertEquals(0, trial.exit(), trial.said());

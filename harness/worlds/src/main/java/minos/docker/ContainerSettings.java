@@ -16,6 +16,8 @@ import java.util.Map;
  * @param workingFolder of the server; empty for that of the image
  * @param image image of its own; empty for that of the cluster
  * @param moreData further folders that are treated like its data folder
+ * @param watchedCalls whether Minos watches the system calls of its server; this, too, needs its
+ *     whole command
  */
 public record ContainerSettings(
     boolean settableClocks,
@@ -24,7 +26,8 @@ public record ContainerSettings(
     String user,
     String workingFolder,
     String image,
-    List<String> moreData) {
+    List<String> moreData,
+    boolean watchedCalls) {
   public static final ContainerSettings NONE =
       new ContainerSettings(false, List.of(), Map.of(), "", "", "");
 
@@ -39,19 +42,37 @@ public record ContainerSettings(
     this(settableClocks, hostNames, readOnly, user, workingFolder, image, List.of());
   }
 
+  /** Creates the settings of a container whose system calls nobody watches. */
+  public ContainerSettings(
+      boolean settableClocks,
+      List<String> hostNames,
+      Map<String, String> readOnly,
+      String user,
+      String workingFolder,
+      String image,
+      List<String> moreData) {
+    this(settableClocks, hostNames, readOnly, user, workingFolder, image, moreData, false);
+  }
+
+  public ContainerSettings withWatchedCalls() {
+    return new ContainerSettings(
+        settableClocks, hostNames, readOnly, user, workingFolder, image, moreData, true);
+  }
+
   /** A copy with further data folders. */
   public ContainerSettings withMoreData(List<String> folders) {
     return new ContainerSettings(
-        settableClocks, hostNames, readOnly, user, workingFolder, image, folders);
+        settableClocks, hostNames, readOnly, user, workingFolder, image, folders, watchedCalls);
   }
 
   public ContainerSettings withClocks() {
-    return new ContainerSettings(true, hostNames, readOnly, user, workingFolder, image, moreData);
+    return new ContainerSettings(
+        true, hostNames, readOnly, user, workingFolder, image, moreData, watchedCalls);
   }
 
   /** A copy with another image. */
   public ContainerSettings withImage(String other) {
     return new ContainerSettings(
-        settableClocks, hostNames, readOnly, user, workingFolder, other, moreData);
+        settableClocks, hostNames, readOnly, user, workingFolder, other, moreData, watchedCalls);
   }
 }

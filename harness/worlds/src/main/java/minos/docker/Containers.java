@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.StartProgress;
@@ -29,6 +30,7 @@ import minos.docker.node.SelfReportedClockProbe;
 import minos.host.clock.PreloadedLibraryClockProbe;
 import minos.host.cluster.HostServers;
 import minos.host.disk.LoopDisk;
+import minos.host.syscall.CallKinds;
 import minos.local.CommandResult;
 import minos.time.Time;
 
@@ -65,6 +67,8 @@ public final class Containers extends HostServers<ContainerNode> {
     nodes.stream()
         .filter(node -> node.spec().settings().settableClocks())
         .forEach(node -> useClocks(node, new PreloadedLibraryClockProbe(node.host())));
+    CallKinds kinds = new CallKinds(spec.image());
+    nodes.forEach(node -> node.watchCalls(kinds));
   }
 
   /** Prepares the images of a cluster. */
@@ -255,6 +259,15 @@ public final class Containers extends HostServers<ContainerNode> {
     }
   }
 
+  @Override
+  public Map<Capability, String> lacks() {
+    return spec.keep()
+        ? Map.of(
+            Capability.SYSTEM_CALLS,
+            "servers that are kept would outlive the watch over their calls")
+        : Map.of();
+  }
+
   /** Image, engine and addresses, for run.json. */
   @Override
   public Map<String, String> description() {
@@ -304,6 +317,7 @@ public final class Containers extends HostServers<ContainerNode> {
     super.close();
     if (removes) {
       construction.remove();
+      nodes.forEach(ContainerNode::unwatchCalls);
       forgetExit();
     }
     if (ownsEngine) {

@@ -16,7 +16,7 @@ import minos.cluster.StoredFiles;
 import minos.cluster.SystemCalls;
 import minos.host.ServerNode;
 import minos.host.clock.VdsoClock;
-import minos.process.syscall.SupervisedServer;
+import minos.host.syscall.SupervisedServer;
 import minos.time.Polling;
 import org.jspecify.annotations.Nullable;
 
@@ -250,7 +250,7 @@ final class ProcessNode implements ServerNode {
 
   @Override
   public Optional<SystemCalls> systemCalls() {
-    return supervised.map(it -> it);
+    return supervised.map(SupervisedServer::calls);
   }
 
   @Override

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.StoredFiles;
-import minos.process.syscall.Supervisor;
+import minos.host.syscall.Supervisor;
 
 /** The program of a node, from its start to its end. */
 public interface RunningProgram {

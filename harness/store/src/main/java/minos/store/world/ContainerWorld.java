@@ -20,6 +20,7 @@ import minos.docker.Kernel;
 import minos.docker.engine.VolumeAccessCheck;
 import minos.docker.image.ToolsImage;
 import minos.host.clock.VdsoClock;
+import minos.host.syscall.SupervisorProbe;
 import minos.log.MinosLog;
 import minos.store.description.ClusterPlaceholders;
 import minos.store.description.RoleDescription;
@@ -62,13 +63,20 @@ public final class ContainerWorld implements StoreWorld {
         withoutLibrary.flatMap(why ->
             VolumeAccessCheck.obstacle().or(VdsoClock::obstacle).map(more -> why + "; " + more)),
         Capability.CLOCK_WALL);
+    Optional<String> diskObstacle = Containers.diskObstacle();
     EngineFaultLimits.add(
         lacks,
-        Containers.diskObstacle(),
+        diskObstacle,
         Capability.POWER_LOSS,
         Capability.TORN_WRITES,
         Capability.DISK_TROUBLE,
         Capability.DISK_SLOW);
+    // A power loss at a call needs such a disk, too.
+    lacks.remove(Capability.SYSTEM_CALLS);
+    EngineFaultLimits.add(
+        lacks,
+        diskObstacle.or(() -> SupervisorProbe.here().filesObstacle()),
+        Capability.SYSTEM_CALLS);
     return lacks;
   }
 

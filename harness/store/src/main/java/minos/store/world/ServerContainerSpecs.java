@@ -100,13 +100,17 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
             .orElse(ContainerSettings.NONE)
             .withMoreData(data.subList(1, data.size()))
             .withImage(images.image(node, version).name());
+    // A cluster that is kept would outlive its supervisors, and could then write nothing.
+    boolean watchesCalls = needs(node, Capability.SYSTEM_CALLS) && !setup.keep();
+    settings = watchesCalls ? settings.withWatchedCalls() : settings;
     boolean hasOwnDisk =
-        needs(
-            node,
-            Capability.POWER_LOSS,
-            Capability.TORN_WRITES,
-            Capability.DISK_TROUBLE,
-            Capability.DISK_SLOW);
+        watchesCalls
+            || needs(
+                node,
+                Capability.POWER_LOSS,
+                Capability.TORN_WRITES,
+                Capability.DISK_TROUBLE,
+                Capability.DISK_SLOW);
     NodeSpec container =
         new NodeSpec(
             node,

@@ -30,7 +30,8 @@ public final class ToolsImage {
       RUN mkdir -p %2$s/lib \\
           && cp -L /bin/dash %2$s/sh \\
           && cp -L /lib*/ld-linux-*.so.? %2$s/ld.so \\
-          && cp -L /lib/*/libc.so.6 %2$s/lib \\
+          && cp -L /usr/bin/perl %2$s/perl \\
+          && cp -L /lib/*/libc.so.6 /lib/*/libm.so.6 /lib/*/libcrypt.so.1 %2$s/lib \\
           && cp -L /usr/lib/*/faketime/libfaketimeMT.so.1 %2$s/libfaketime.so \\
           && echo +0 > %2$s/clock \\
           && chmod 1777 %2$s

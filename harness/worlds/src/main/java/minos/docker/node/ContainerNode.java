@@ -2,31 +2,44 @@ package minos.docker.node;
 
 import com.github.dockerjava.api.exception.DockerException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Resources;
 import minos.cluster.StoredFiles;
+import minos.cluster.SystemCalls;
 import minos.docker.ContainerSpec;
 import minos.docker.Engine;
 import minos.docker.engine.ContainerLogs;
 import minos.host.HostNode;
 import minos.host.ServerFile;
+import minos.host.cluster.FileGlob;
+import minos.host.syscall.CallKinds;
+import minos.host.syscall.CallStriker;
+import minos.host.syscall.Supervisor;
 
 /** A node in a container, with the faults that need the engine: limits, and files in volumes. */
 public final class ContainerNode extends HostNode {
   private final Engine engine;
   private final ContainerProcesses processes;
+  private final ContainerProcesses tools;
   private volatile ContainerSpec.NodeSpec spec;
 
   private volatile List<ServerFile> files = List.of();
   private volatile boolean hasGotFiles;
+  private Optional<Supervisor> supervisor = Optional.empty();
+  private Optional<SystemCalls> calls = Optional.empty();
 
   ContainerNode(Engine engine, ContainerHost host, ContainerSpec.NodeSpec spec) {
     super(host, host.server());
     this.engine = engine;
     this.processes = host.server();
+    this.tools = host.tools();
     this.spec = spec;
   }
 
@@ -55,7 +68,51 @@ public final class ContainerNode extends HostNode {
       }
       hasGotFiles = true;
     }
+    if (supervisor.isPresent() && state() == State.GONE) {
+      listen(supervisor.get());
+    }
     super.start();
+  }
+
+  /**
+   * Enables faults at system calls, before the first start, if the container was created for them.
+   */
+  public void watchCalls(CallKinds kinds) {
+    if (spec.settings().watchedCalls()) {
+      List<PathMatcher> logs =
+          spec.files().stream().map(log -> new FileGlob(log).matcher()).toList();
+      supervisor =
+          Optional.of(
+              new Supervisor(
+                  Path.of(spec.dataPath()),
+                  file -> logs.stream().anyMatch(log -> log.matches(file)),
+                  kinds));
+      calls = supervisor.map(it -> new CallStriker(this, it, this::losePower));
+    }
+  }
+
+  /** The sidecar has the same folder of tools, and its way there is short enough for a socket. */
+  private void listen(Supervisor next) throws FaultNotInjected {
+    if (tools.hasEnded()) {
+      tools.start();
+    }
+    Path socket = Path.of("/proc/" + tools.pid() + "/root" + ServerStartConfigurer.SOCKET);
+    try {
+      next.listenAt(socket);
+      Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-rw-rw-"));
+    } catch (IOException e) {
+      throw new FaultNotInjected(name() + ": cannot watch its system calls: " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public Optional<SystemCalls> systemCalls() {
+    return calls;
+  }
+
+  /** Ends the watch over its system calls, which fail from then on. */
+  public void unwatchCalls() {
+    supervisor.ifPresent(Supervisor::close);
   }
 
   String id() {

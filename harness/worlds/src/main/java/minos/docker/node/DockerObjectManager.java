@@ -160,12 +160,12 @@ public final class DockerObjectManager {
   }
 
   /**
-   * Creates an empty volume for the folder that {@code launch.sh} needs; the engine fills it from
-   * the first container that mounts it, which is the sidecar of the node.
+   * Creates an empty volume for the tools that start a server; the engine fills it from the first
+   * container that mounts it, which is the sidecar of the node.
    */
   private List<Bind> tools(NodeSpec node, String name, Map<String, String> own)
       throws ClusterFailed {
-    if (!node.settings().settableClocks()) {
+    if (!node.settings().settableClocks() && !node.settings().watchedCalls()) {
       return List.of();
     }
     String tools = name + "-tools";

@@ -29,6 +29,7 @@ import minos.host.cluster.ServerLocation;
 import minos.host.cluster.ServerPort;
 import minos.host.cluster.Servers;
 import minos.host.disk.VolumeFiles;
+import minos.host.syscall.Supervisor;
 import minos.local.FreePorts;
 import minos.local.MachineLoad;
 import minos.process.ClusterPrograms;
@@ -36,7 +37,6 @@ import minos.process.ProgramOutput;
 import minos.process.ProtocolViolations;
 import minos.process.RunningProgram;
 import minos.process.message.MessageLog;
-import minos.process.syscall.Supervisor;
 import minos.time.Time;
 
 /** Ordinary servers on this machine, with a relay between them. */

@@ -17,11 +17,11 @@ import minos.cluster.Capability;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.host.cluster.FileGlob;
 import minos.host.cluster.ServerLocation;
+import minos.host.syscall.CallKinds;
+import minos.host.syscall.Supervisor;
+import minos.host.syscall.SupervisorProbe;
 import minos.local.LocalProgram;
 import minos.process.ScriptInterpreter;
-import minos.process.syscall.CallKinds;
-import minos.process.syscall.Supervisor;
-import minos.process.syscall.SupervisorProbe;
 
 /** The supervisors of a cluster's servers; none if its faults need none. */
 public final class ServerSupervisors implements AutoCloseable {

@@ -1,4 +1,4 @@
-package minos.process.syscall;
+package minos.host.syscall;
 
 import java.nio.file.Path;
 import java.util.HashMap;

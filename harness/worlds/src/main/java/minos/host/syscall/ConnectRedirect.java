@@ -1,4 +1,4 @@
-package minos.process.syscall;
+package minos.host.syscall;
 
 import com.sun.jna.Native;
 import java.io.IOException;

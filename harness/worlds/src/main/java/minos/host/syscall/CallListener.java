@@ -1,4 +1,4 @@
-package minos.process.syscall;
+package minos.host.syscall;
 
 import com.sun.jna.Memory;
 import com.sun.jna.Native;
@@ -11,12 +11,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
-import minos.local.LocalProgram;
 import minos.text.BundledText;
 import minos.time.Polling;
 
@@ -25,7 +25,10 @@ import minos.time.Polling;
  * see seccomp_unotify(2). Each caller waits until its {@link Call} is answered.
  */
 final class CallListener implements AutoCloseable {
-  private static final String LAUNCHER = BundledText.of(CallListener.class, "filter.pl");
+  /** Without its pragmas, which are modules: the Perl that containers get has none. */
+  private static final String LAUNCHER =
+      BundledText.of(CallListener.class, "filter.pl").replaceAll("(?m)^use .*", "");
+
   private static final short AF_UNIX = 1;
   private static final int SOCK_DGRAM_CLOEXEC = 2 | 0x80000;
   private static final int MSG_CMSG_CLOEXEC = 0x40000000;
@@ -42,7 +45,6 @@ final class CallListener implements AutoCloseable {
   /** Since Linux 6.6: caller and supervisor take turns on one processor, which is much faster. */
   private static final long SYNC_WAKE_UP = 1;
 
-  private final Path socketFile;
   private final Consumer<Call> handler;
   private final Memory polled = new Memory(8);
   private final Memory response = new Memory(24);
@@ -108,7 +110,7 @@ final class CallListener implements AutoCloseable {
    * @param handler must answer each call, at once or later, unless its thread is to be killed
    */
   CallListener(Path socketFile, Consumer<Call> handler) throws IOException {
-    this.socketFile = socketFile;
+
     this.handler = handler;
     byte[] path = socketFile.toString().getBytes(StandardCharsets.UTF_8);
     if (path.length >= PATH_BYTES) {
@@ -131,19 +133,17 @@ final class CallListener implements AutoCloseable {
   }
 
   /**
-   * The command that installs a filter for this listener, and then becomes the program.
+   * The arguments with which Perl installs a filter for the listener at a socket, and then becomes
+   * a program.
    *
-   * @param executable the file of the program
+   * @param executable the file of the program, or a name on the path
    */
-  LocalProgram launching(LocalProgram program, Path executable, byte[] filter) {
-    return new LocalProgram(
-            List.of(LocalProgram.find("perl").orElseThrow().toString()),
-            program.folder(),
-            program.environment())
-        .with("PERL_BADLANG", "0")
-        .and("-e", LAUNCHER, "--", socketFile.toString(), SystemCall.OF_LAUNCHER)
-        .and(HexFormat.of().formatHex(filter), executable.toString())
-        .and(program.words());
+  static List<String> launching(Path socket, byte[] filter, String executable, List<String> words) {
+    List<String> all =
+        new ArrayList<>(List.of("-e", LAUNCHER, "--", socket.toString(), SystemCall.OF_LAUNCHER));
+    all.addAll(List.of(HexFormat.of().formatHex(filter), executable));
+    all.addAll(words);
+    return all;
   }
 
   private void listen() {

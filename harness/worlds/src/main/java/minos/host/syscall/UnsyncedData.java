@@ -1,4 +1,4 @@
-package minos.process.syscall;
+package minos.host.syscall;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -35,6 +35,7 @@ final class UnsyncedData {
   private static final long ALWAYS_SYNCED = Long.MAX_VALUE;
 
   private final Path folder;
+  private final Path kept;
   private final Predicate<Path> isSpared;
   private final UnsyncedNames names;
 
@@ -57,11 +58,16 @@ final class UnsyncedData {
    */
   UnsyncedData(Path folder, Path kept, Predicate<Path> isSpared) {
     this.folder = folder;
+    this.kept = kept;
     this.isSpared = isSpared;
     // Another file may get its identity.
     this.names =
         new UnsyncedNames(
             kept, link -> attributes(link).ifPresent(it -> syncedSizes.remove(it.fileKey())));
+  }
+
+  Path kept() {
+    return kept;
   }
 
   /** Called just before a call takes place. */

@@ -1,4 +1,4 @@
-package minos.process.syscall;
+package minos.host.syscall;
 
 import java.io.IOException;
 import java.net.InetAddress;

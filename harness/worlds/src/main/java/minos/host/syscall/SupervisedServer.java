@@ -1,13 +1,10 @@
-package minos.process.syscall;
+package minos.host.syscall;
 
 import java.io.IOException;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import minos.cluster.CallPoint;
 import minos.cluster.DiskUse;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
@@ -18,12 +15,7 @@ import minos.time.Polling;
 import minos.time.WallClock;
 
 /** The faults that a {@link Supervisor} gives a plain process: of its disk, and at its calls. */
-public final class SupervisedServer implements SystemCalls, Saboteur {
-  private static final Duration CALL_LIMIT = Duration.ofSeconds(3);
-
-  /** A thread that makes no further call is killed after this time. */
-  private static final Duration NEXT_CALL_LIMIT = Duration.ofMillis(20);
-
+public final class SupervisedServer implements Saboteur {
   /** Long enough for a server to acknowledge writes whose sync it has not awaited. */
   private static final Duration STALL = Duration.ofMillis(60);
 
@@ -32,16 +24,28 @@ public final class SupervisedServer implements SystemCalls, Saboteur {
 
   private final Node node;
   private final Supervisor supervisor;
+  private final CallStriker calls;
 
   /** Not from the seed: what is unsynced differs from run to run anyway. */
   private final SplittableRandom chance = new SplittableRandom(UniqueNumber.next());
 
-  private volatile Optional<CallTrap> holding = Optional.empty();
   private volatile Optional<UnsyncedData.Loss> loss = Optional.empty();
 
   public SupervisedServer(Node node, Supervisor supervisor) {
     this.node = node;
     this.supervisor = supervisor;
+    this.calls =
+        new CallStriker(
+            node,
+            supervisor,
+            () -> {
+              node.kill();
+              loseUnsynced(chance.nextBoolean());
+            });
+  }
+
+  public SystemCalls calls() {
+    return calls;
   }
 
   /**
@@ -50,7 +54,7 @@ public final class SupervisedServer implements SystemCalls, Saboteur {
   public void losePower(boolean tears) throws FaultNotInjected {
     try {
       if (node.state() == Node.State.RUNNING) {
-        release(); // a held thread cannot be paused
+        calls.release(); // a held thread cannot be paused
         node.pause();
         supervisor.stall(FileTime.from(WallClock.system().now().minus(RECENT)));
         node.resume();
@@ -86,73 +90,6 @@ public final class SupervisedServer implements SystemCalls, Saboteur {
             .map(name -> name.getFileName().toString())
             .toList(),
         supervisor.blindness());
-  }
-
-  @Override
-  public Optional<Hit> strike(CallPoint wanted) throws FaultNotInjected {
-    if (wanted.atStart()) {
-      end(wanted);
-    }
-    CallTrap trap = supervisor.set(wanted);
-    // A start does not return while its thread is held.
-    CompletableFuture<?> start =
-        CompletableFuture.runAsync(() -> startIf(wanted.atStart()), Thread::startVirtualThread);
-    Object unused = CompletableFuture.anyOf(start, trap.sprung).join();
-    await(trap.sprung, CALL_LIMIT);
-    supervisor.removeUnlessSprung(trap);
-    if (!trap.sprung.isDone()) {
-      return Optional.empty();
-    }
-    if (wanted.then() == CallPoint.Then.GO_ON) {
-      holding = Optional.of(trap);
-      CompletableFuture.delayedExecutor(wanted.holdMillis(), TimeUnit.MILLISECONDS)
-          .execute(() -> supervisor.remove(trap, true));
-      return Optional.of(trap.sprung.join());
-    }
-    try {
-      await(trap.held, NEXT_CALL_LIMIT);
-      Polling.pause(Duration.ofMillis(wanted.holdMillis()));
-      end(wanted);
-    } finally {
-      supervisor.remove(trap, false);
-    }
-    await(start, CALL_LIMIT);
-    return Optional.of(trap.sprung.join());
-  }
-
-  private void startIf(boolean wanted) {
-    try {
-      if (wanted) {
-        node.start();
-      }
-    } catch (FaultNotInjected e) {
-      // It was killed at the call; an exit of its own is reported like any other.
-    }
-  }
-
-  private void end(CallPoint point) throws FaultNotInjected {
-    node.kill();
-    if (point.then() == CallPoint.Then.POWER_LOSS) {
-      loseUnsynced(chance.nextBoolean());
-    }
-  }
-
-  private static void await(CompletableFuture<?> event, Duration limit) {
-    boolean unused =
-        event
-            .thenApply(any -> true)
-            .completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS)
-            .join();
-  }
-
-  @Override
-  public void release() {
-    holding.ifPresent(trap -> supervisor.remove(trap, true));
-  }
-
-  @Override
-  public Kinds kinds() {
-    return supervisor.kinds();
   }
 
   @Override

@@ -1,8 +1,8 @@
 /**
  * Faults at the system calls of unchanged programs, by seccomp's user notification, without root.
- * Start with {@link minos.process.syscall.Supervisor}.
+ * Start with {@link minos.host.syscall.Supervisor}.
  */
 @NullMarked
-package minos.process.syscall;
+package minos.host.syscall;
 
 import org.jspecify.annotations.NullMarked;

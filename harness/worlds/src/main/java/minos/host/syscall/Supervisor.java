@@ -1,4 +1,4 @@
-package minos.process.syscall;
+package minos.host.syscall;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -20,15 +21,18 @@ import java.util.regex.Pattern;
 import minos.cluster.CallPoint;
 import minos.cluster.Saboteur;
 import minos.cluster.SystemCalls;
+import minos.host.syscall.SystemCall.Effect;
 import minos.local.LocalProgram;
 import minos.log.MinosLog;
-import minos.process.syscall.SystemCall.Effect;
 
 /**
  * Watches the system calls of one server, over all its restarts, and answers each by rules that it
  * already has: go on, hold, fail, or connect elsewhere. {@link SupervisedServer} sets these rules.
  */
 public final class Supervisor implements AutoCloseable {
+  /** With 0 in this variable, Perl does not complain of a locale that it lacks. */
+  public static final String QUIET_PERL = "PERL_BADLANG";
+
   private static final MinosLog LOG = MinosLog.of(Supervisor.class);
   private static final int EIO = 5;
   private static final int ENOSPC = 28;
@@ -40,9 +44,13 @@ public final class Supervisor implements AutoCloseable {
   private static final Pattern SET_UID = Pattern.compile("\\b(sudo|su|doas|pkexec)\\s");
 
   private final Path data;
-  private final Path own;
   private final Watch watch;
-  private final UnsyncedData unsynced;
+
+  /**
+   * Empty for a container, whose files have other names here, and whose disk loses data by itself.
+   */
+  private final Optional<UnsyncedData> unsynced;
+
   private final Map<String, String> latestCalls = new HashMap<>();
   private volatile Optional<CallListener> listener = Optional.empty();
   private Optional<CallTrap> trap = Optional.empty();
@@ -85,13 +93,25 @@ public final class Supervisor implements AutoCloseable {
    */
   public Supervisor(Path data, Path own, Watch watch) throws IOException {
     this.data = data.toRealPath();
-    this.own = Files.createDirectories(own);
     this.watch = watch;
-    this.unsynced = new UnsyncedData(this.data, own, watch.isSpared());
+    this.unsynced =
+        Optional.of(new UnsyncedData(this.data, Files.createDirectories(own), watch.isSpared()));
+  }
+
+  /**
+   * Creates one for a server in a container, which only root can watch.
+   *
+   * @param data as the server sees it
+   */
+  public Supervisor(Path data, Predicate<Path> isSpared, CallKinds kinds) {
+    this.data = data;
+    this.watch = new Watch(true, Optional.empty(), isSpared, kinds);
+    this.unsynced = Optional.empty();
   }
 
   /** The command that runs a program under this supervisor; the same if that cannot work. */
   public synchronized LocalProgram around(LocalProgram program) throws IOException {
+    Path own = unsynced.orElseThrow().kept();
     String name = program.words().getFirst();
     Optional<Path> executable =
         (name.contains("/")
@@ -106,23 +126,39 @@ public final class Supervisor implements AutoCloseable {
       blindness = Optional.of("its command changes the user");
       return program;
     }
-    close();
     settleDoubt();
+    Path socket = own.resolve("socket");
+    listenAt(socket);
+    byte[] filter =
+        SystemCall.filter(
+            call -> call == SystemCall.CONNECT ? watch.redirects().isPresent() : watch.files());
+    return new LocalProgram(
+            List.of(LocalProgram.find("perl").orElseThrow().toString()),
+            program.folder(),
+            program.environment())
+        .with(QUIET_PERL, "0")
+        .and(CallListener.launching(socket, filter, executable.get().toString(), program.words()));
+  }
+
+  /**
+   * The arguments with which a Perl in a container runs a command under the supervisor at a socket.
+   */
+  public static List<String> perlArguments(Path socket, List<String> command) {
+    byte[] filter = SystemCall.filter(call -> call != SystemCall.CONNECT);
+    return CallListener.launching(socket, filter, command.getFirst(), command);
+  }
+
+  /** Waits for the next start of the server, in place of the previous one. */
+  public synchronized void listenAt(Path next) throws IOException {
+    close();
     latestCalls.clear();
-    listener = Optional.of(new CallListener(own.resolve("socket"), this::handle));
-    return listener
-        .get()
-        .launching(
-            program,
-            executable.get(),
-            SystemCall.filter(call ->
-                call == SystemCall.CONNECT ? watch.redirects().isPresent() : watch.files()));
+    listener = Optional.of(new CallListener(next, this::handle));
   }
 
   private void handle(CallListener.Call call) {
     try {
       if (call.which != SystemCall.CONNECT) {
-        decide(call, FileCall.of(call, data));
+        decide(call, FileCall.of(call, data, unsynced.isEmpty()));
       } else if (!ConnectRedirect.answer(call, watch.redirects().orElseThrow())) {
         call.proceed();
       }
@@ -203,7 +239,9 @@ public final class Supervisor implements AutoCloseable {
     }
     written += onFile.effect() == Effect.WRITE ? onFile.amount() : 0;
     try {
-      unsynced.record(onFile);
+      if (unsynced.isPresent()) {
+        unsynced.get().record(onFile);
+      }
     } catch (IOException | RuntimeException e) {
       missed(call, e);
     }
@@ -212,7 +250,7 @@ public final class Supervisor implements AutoCloseable {
 
   /** Takes all data for durable as it is now. */
   public synchronized void syncAll() throws IOException {
-    unsynced.syncAll();
+    unsynced.orElseThrow().syncAll();
   }
 
   /** Says that Minos itself may change the files, which no power loss must undo. */
@@ -222,7 +260,7 @@ public final class Supervisor implements AutoCloseable {
 
   private void settleDoubt() throws IOException {
     if (isInDoubt || blindness.isPresent()) {
-      unsynced.syncAll();
+      unsynced.orElseThrow().syncAll();
       isInDoubt = false;
     }
   }
@@ -272,7 +310,7 @@ public final class Supervisor implements AutoCloseable {
   /** From now on no sync ends, so that a power loss can also take what is overwritten. */
   synchronized void stall(FileTime changedSince) throws IOException {
     rule = DiskRule.STALLED;
-    unsynced.copyRecentFiles(changedSince);
+    unsynced.orElseThrow().copyRecentFiles(changedSince);
   }
 
   /** See {@link UnsyncedData#lose}. */
@@ -280,7 +318,7 @@ public final class Supervisor implements AutoCloseable {
     listener.ifPresent(CallListener::awaitEnd);
     synchronized (this) {
       settleDoubt();
-      return unsynced.lose(chance);
+      return unsynced.orElseThrow().lose(chance);
     }
   }
 

@@ -1,4 +1,4 @@
-package minos.process.syscall;
+package minos.host.syscall;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -10,7 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
-import minos.process.syscall.SystemCall.Effect;
+import minos.host.syscall.SystemCall.Effect;
 
 /**
  * A system call with its files.
@@ -19,8 +19,9 @@ import minos.process.syscall.SystemCall.Effect;
  * @param other the new name, for a rename or a link; for a descriptor, a name that is valid even if
  *     the file was renamed or removed; else the same
  * @param amount the flags of an open, the new size of a truncation, or the bytes of a write
+ * @param root in which Minos finds these names
  */
-record FileCall(Effect effect, Path file, Path other, long amount) {
+record FileCall(Effect effect, Path file, Path other, long amount, Path root) {
   static final int WRITE_MODES = 3;
   static final int CREATE = 0x40;
   static final int TRUNCATE = 0x200;
@@ -39,39 +40,50 @@ record FileCall(Effect effect, Path file, Path other, long amount) {
    *
    * @throws IOException if the caller is gone, or may not be looked at
    */
-  static Optional<FileCall> of(CallListener.Call call, Path folder) throws IOException {
+  static Optional<FileCall> of(CallListener.Call call, Path folder, boolean isInContainer)
+      throws IOException {
     SystemCall which = call.which;
+    Path root = isInContainer ? call.proc("root") : ROOT;
     if (which.target == SystemCall.Target.NONE) {
       boolean onlyBegins = which == SystemCall.MSYNC && (call.argument(2) & MS_SYNC) == 0;
-      return onlyBegins ? Optional.empty() : Optional.of(new FileCall(which.effect, ROOT, ROOT, 0));
+      return onlyBegins
+          ? Optional.empty()
+          : Optional.of(new FileCall(which.effect, ROOT, ROOT, 0, root));
     }
     try {
       boolean isOpen = which.target == SystemCall.Target.DESCRIPTOR;
       Path open = call.proc("fd/" + (int) call.argument(0));
-      Path file = isOpen ? Files.readSymbolicLink(open) : path(call, 0);
+      Path file = isOpen ? Files.readSymbolicLink(open) : path(call, 0, isInContainer);
       boolean hasTwo = which.effect == Effect.RENAME || which.effect == Effect.LINK;
-      Path other = hasTwo ? path(call, 1) : isOpen ? open : file;
+      Path other = hasTwo ? path(call, 1, isInContainer) : isOpen ? open : file;
       if (!file.startsWith(folder) && !other.startsWith(folder)) {
         return Optional.empty();
       }
       return Optional.of(
           which == SystemCall.PWRITEV2 && (call.argument(5) & RWF_DSYNC_OR_SYNC) != 0
-              ? new FileCall(Effect.OPEN, file, other, SYNCHRONOUS)
-              : new FileCall(which.effect, file, other, amount(call)));
+              ? new FileCall(Effect.OPEN, file, other, SYNCHRONOUS, root)
+              : new FileCall(which.effect, file, other, amount(call), root));
     } catch (NoSuchFileException e) {
       return Optional.empty(); // the call will fail, too
     }
   }
 
-  /** The first or the second name in the arguments, without links in its folders. */
-  private static Path path(CallListener.Call call, int ordinal) throws IOException {
+  /**
+   * The first or the second name in the arguments, without links in its folders. Those of a
+   * container stay, since they would lead to files of this machine.
+   */
+  private static Path path(CallListener.Call call, int ordinal, boolean isInContainer)
+      throws IOException {
     boolean hasFolder = call.which.target == SystemCall.Target.PATH_AT;
     int position = hasFolder ? 2 * ordinal + 1 : ordinal;
     String text = new String(call.memory(position, PATH_MAX), StandardCharsets.UTF_8);
     int base = hasFolder ? (int) call.argument(position - 1) : AT_FDCWD;
-    Path named =
-        call.proc(base == AT_FDCWD ? "cwd" : "fd/" + base)
-            .resolve(text.substring(0, Math.max(0, text.indexOf(0))));
+    Path from = call.proc(base == AT_FDCWD ? "cwd" : "fd/" + base);
+    Path name = Path.of(text.substring(0, Math.max(0, text.indexOf(0))));
+    if (isInContainer) {
+      return (name.isAbsolute() ? name : Files.readSymbolicLink(from).resolve(name)).normalize();
+    }
+    Path named = from.resolve(name);
     Path parent = named.getParent();
     return parent == null ? named : parent.toRealPath().resolve(named.getFileName());
   }
@@ -117,6 +129,7 @@ record FileCall(Effect effect, Path file, Path other, long amount) {
   }
 
   boolean creates() {
-    return has(CREATE) && !Files.exists(file, LinkOption.NOFOLLOW_LINKS);
+    return has(CREATE)
+        && !Files.exists(root.resolve(ROOT.relativize(file)), LinkOption.NOFOLLOW_LINKS);
   }
 }
