@@ -200,7 +200,8 @@ class ProgramWorkloadTest {
 
   @Test
   void gets_no_violation_from_such_a_model_during_the_run() {
-    LinearizabilityMonitor monitor = LinearizabilityMonitor.ofRun(talkative("\"impossible\""));
+    LinearizabilityMonitor monitor =
+        LinearizabilityMonitor.ofRun(new Linearizability(talkative("\"impossible\"")));
 
     WRITE_AND_READ.forEach(op -> assertEquals(Optional.empty(), monitor.take(op)));
 

@@ -5,10 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.LongFunction;
-import minos.check.Budget;
 import minos.check.linear.SpecializedAlgorithms;
-import minos.check.search.SearchBudget;
 import minos.history.Op;
 import minos.history.Operation;
 import minos.model.Elements;
@@ -22,77 +19,47 @@ import minos.model.OneValue;
  * open at once that there is never a moment without one.
  *
  * <p>What forgotten operations left is removed from later results, see {@link
- * DiscardedOperationEffects}.
+ * DiscardedOperationEffects}. The inherited fields hold what the current monitor does not know: the
+ * events that were skipped or that an earlier monitor checked, a read that lacks elements which the
+ * object certainly contains, and that the object was evicted.
  */
-final class AdaptiveObjectMonitor implements ObjectMonitor {
+final class AdaptiveObjectMonitor extends ObjectMonitor {
   private static final int OPEN_MANY = 40;
-
-  /** The number of events from which on a specialized algorithm is faster. */
-  static final int EVENTS_MIN = 256;
 
   /** Estimated memory for an object without its elements. */
   private static final long OBJECT_BYTES = 4_000;
 
-  private final LongFunction<SearchBudget> efforts;
-  private final LongFunction<Budget> budgets;
-  private final long memoryBytes;
-  private final int eventsMin;
   private final Map<Integer, Op> open = new HashMap<>();
   private DiscardedOperationEffects settled;
-  private ObjectMonitor following;
+  private ObjectMonitor current;
   private boolean mayWiden;
 
-  /** The number of events that were skipped, or checked by an earlier monitor of this object. */
-  private long judgedBefore;
-
-  private boolean observed;
+  private boolean isEvicted;
   private long lastIndex;
 
-  /** A read that lacks elements that the object certainly contains. */
-  private Optional<LinearizabilityViolation> contradiction = Optional.empty();
-
-  /**
-   * @param efforts limits for a number of configurations
-   * @param budgets likewise
-   * @param memoryBytes for kept events
-   * @param eventsMin fewer events are not checked with a specialized algorithm until {@link #look}
-   */
-  AdaptiveObjectMonitor(
-      Model<?> model,
-      LongFunction<SearchBudget> efforts,
-      LongFunction<Budget> budgets,
-      long memoryBytes,
-      int eventsMin) {
+  AdaptiveObjectMonitor(Model<?> model, MonitorLimits limits) {
+    super(limits);
     settled = DiscardedOperationEffects.nothing(model);
-    this.efforts = efforts;
-    this.budgets = budgets;
-    this.memoryBytes = memoryBytes;
-    this.eventsMin = eventsMin;
     mayWiden = model instanceof OneValue;
-    following = hasOwnAlgorithm(model) ? gathered() : inParts(settled.model());
-  }
-
-  private static boolean hasOwnAlgorithm(Model<?> model) {
-    return model instanceof Elements || SpecializedAlgorithms.existsFor(model);
-  }
-
-  private RecheckingObjectMonitor gathered() {
-    return new RecheckingObjectMonitor(settled, efforts, budgets, memoryBytes, eventsMin);
-  }
-
-  private <S> SegmentedObjectMonitor<S> inParts(Model<S> same) {
-    return new SegmentedObjectMonitor<>(same, efforts, memoryBytes);
+    current =
+        model instanceof Elements || SpecializedAlgorithms.existsFor(model)
+            ? new RecheckingObjectMonitor(settled, limits)
+            : new SegmentedObjectMonitor<>(model, limits);
   }
 
   @Override
-  public void take(Op op) {
+  void take(Op op) {
     Op invocation = invocation(op);
     lastIndex = op.index();
-    if (contradiction.isPresent()) {
+    if (isEvicted && unjudged.isEmpty()) {
+      String why = "the object had not been used for long, so its state was removed from memory";
+      unjudged = Optional.of(notChecked(op.index(), why));
+    }
+    if (isOver()) {
       return;
     }
     if (settled.has(invocation)) {
-      judgedBefore++;
+      judged++;
       return;
     }
     Optional<Op> beyond = settled.beyond(op);
@@ -100,12 +67,12 @@ final class AdaptiveObjectMonitor implements ObjectMonitor {
       refuse(new Operation(invocation, Optional.of(op)));
       return;
     }
-    following.take(beyond.get());
-    if (mayWiden
-        && open.size() > OPEN_MANY
-        && following instanceof SegmentedObjectMonitor<?> parts) {
+    current.take(beyond.get());
+    if (mayWiden && open.size() > OPEN_MANY && current instanceof SegmentedObjectMonitor<?> parts) {
       mayWiden = false;
-      parts.uncut().ifPresent(events -> follow(gathered(), events));
+      parts
+          .uncut()
+          .ifPresent(events -> follow(new RecheckingObjectMonitor(settled, limits), events));
     }
     settle();
   }
@@ -123,43 +90,47 @@ final class AdaptiveObjectMonitor implements ObjectMonitor {
   private void refuse(Operation read) {
     close();
     if (violation().isEmpty()) {
-      contradiction = Optional.of(new LinearizabilityViolation(read, List.of(), 0));
+      violation = Optional.of(new LinearizabilityViolation(read, List.of(), 0));
     }
   }
 
   private void follow(ObjectMonitor next, List<Op> events) {
-    judgedBefore += following.judged();
-    observed |= following.observes();
-    following = next;
-    events.forEach(following::take);
+    judged += current.judged();
+    observes |= current.observes();
+    current = next;
+    events.forEach(current::take);
   }
 
   /** Continues in segments if the specialized algorithm does not apply. */
   private void settle() {
-    if (following instanceof RecheckingObjectMonitor gathered) {
-      settled = gathered.settled();
-      gathered.givenBack().ifPresent(events -> follow(inParts(settled.model()), events));
+    if (current instanceof RecheckingObjectMonitor rechecking) {
+      settled = rechecking.settled();
+      rechecking
+          .givenBack()
+          .ifPresent(
+              events -> follow(new SegmentedObjectMonitor<>(settled.model(), limits), events));
     }
   }
 
   @Override
-  public void look() {
-    following.look();
+  void look() {
+    current.look();
     settle();
   }
 
   @Override
-  public void close() {
-    following.close();
-    if (following instanceof RecheckingObjectMonitor gathered && gathered.givenBack().isPresent()) {
+  void close() {
+    current.close();
+    if (current instanceof RecheckingObjectMonitor rechecking
+        && rechecking.givenBack().isPresent()) {
       settle();
-      following.close();
+      current.close();
     }
   }
 
   @Override
-  public boolean isIdle() {
-    return following.isIdle();
+  boolean isIdle() {
+    return current.isIdle();
   }
 
   /** The estimated memory of elements that are stored instead of the operations that added them. */
@@ -169,12 +140,12 @@ final class AdaptiveObjectMonitor implements ObjectMonitor {
 
   /** The estimated memory of a segment that was too hard to check; 0 if there is none. */
   long postponedBytes() {
-    return following instanceof SegmentedObjectMonitor<?> parts ? parts.postponedBytes() : 0;
+    return current instanceof SegmentedObjectMonitor<?> parts ? parts.postponedBytes() : 0;
   }
 
   /** Stops checking the object, because its events need too much memory. */
   void giveUp() {
-    if (following instanceof SegmentedObjectMonitor<?> parts && parts.postponedBytes() > 0) {
+    if (current instanceof SegmentedObjectMonitor<?> parts && parts.postponedBytes() > 0) {
       parts.giveUp();
     }
   }
@@ -184,14 +155,21 @@ final class AdaptiveObjectMonitor implements ObjectMonitor {
     return open.isEmpty() && isIdle() && violation().isEmpty() && unjudged().isEmpty();
   }
 
+  /** Forgets the elements of an explained object, so that further operations cannot be checked. */
+  void evict() {
+    isEvicted = true;
+    settled = DiscardedOperationEffects.nothing(settled.model());
+    follow(new RecheckingObjectMonitor(settled, limits), List.of());
+  }
+
   /** Index of the last event. */
   long lastIndex() {
     return lastIndex;
   }
 
   @Override
-  public Optional<LinearizabilityViolation> violation() {
-    return following.violation().map(this::asRecorded).or(() -> contradiction);
+  Optional<LinearizabilityViolation> violation() {
+    return current.violation().map(this::asRecorded).or(() -> violation);
   }
 
   /**
@@ -209,17 +187,17 @@ final class AdaptiveObjectMonitor implements ObjectMonitor {
   }
 
   @Override
-  public Optional<String> unjudged() {
-    return following.unjudged();
+  Optional<String> unjudged() {
+    return unjudged.or(current::unjudged);
   }
 
   @Override
-  public boolean observes() {
-    return observed || following.observes();
+  boolean observes() {
+    return observes || current.observes();
   }
 
   @Override
-  public long judged() {
-    return judgedBefore + following.judged();
+  long judged() {
+    return judged + current.judged();
   }
 }

@@ -17,50 +17,96 @@ import org.jspecify.annotations.Nullable;
 /**
  * What earlier operations have left in an object, after the operations themselves were removed from
  * memory. Later operations are checked as if the object began then, so what reads of a whole set or
- * list found is reduced by the settled elements.
+ * list found is reduced by the settled elements. Of other objects, only the count of a counter can
+ * be stored, and that a stack or a queue is empty again.
+ *
+ * @param model from which later operations can be checked
+ * @param elements of a list in their order, or of a set in ascending order; never changed
  */
-sealed interface DiscardedOperationEffects {
+@SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
+record DiscardedOperationEffects(Model<?> model, long[] elements) {
   /** The effects on a new object: none. */
   static DiscardedOperationEffects nothing(Model<?> model) {
-    return switch (model) {
-      case GrowOnlySet set -> new Elements(new long[0]);
-      case ListAppend list -> new Values(new long[0]);
-      default -> new Begun(model);
-    };
+    return new DiscardedOperationEffects(model, new long[0]);
   }
-
-  /** The model from which later operations can be checked. */
-  Model<?> model();
 
   /**
    * Adds the result of a read, so that the operations before it can be removed; empty if this kind
    * of object does not support that.
    */
-  Optional<DiscardedOperationEffects> and(Object found);
+  Optional<DiscardedOperationEffects> and(Object found) {
+    if (model instanceof Counter && found instanceof Long count) {
+      return Optional.of(nothing(new Counter(count)));
+    }
+    boolean grows = isSet() || model instanceof ListAppend;
+    if (!(found instanceof List<?> more)
+        || !(more.isEmpty() || (grows && more.stream().allMatch(Long.class::isInstance)))) {
+      return Optional.empty();
+    }
+    LongStream all =
+        LongStream.concat(Arrays.stream(elements), more.stream().mapToLong(Long.class::cast));
+    return Optional.of(
+        new DiscardedOperationEffects(model, (isSet() ? all.sorted() : all).toArray()));
+  }
 
-  /**
-   * Whether the operation adds an element that the object already contains, and so changes nothing.
-   */
-  default boolean has(Op invocation) {
-    return false;
+  /** Whether the operation adds an element that a set already contains, and so changes nothing. */
+  boolean has(Op invocation) {
+    return isSet() && invocation.f().equals("add") && placeInSet(invocation.value()) >= 0;
   }
 
   /**
    * Removes the known elements from the result of a read, so that the check can begin with an empty
    * object; empty if the read lacks such an element.
    */
-  default Optional<Op> beyond(Op op) {
-    return Optional.of(op);
+  Optional<Op> beyond(Op op) {
+    if (elements.length == 0 || !(found(op) instanceof List<?> all)) {
+      return Optional.of(op);
+    }
+    return (isSet() ? restOfSet(all) : restOfList(all)).map(rest -> with(op, rest));
   }
 
   /** Converts an operation back; the reverse of {@link #beyond}. */
-  default Op whole(Op op) {
-    return op;
+  Op whole(Op op) {
+    return elements.length > 0 && found(op) instanceof List<?> more
+        ? with(op, Stream.concat(Arrays.stream(elements).boxed(), more.stream()).toList())
+        : op;
   }
 
   /** The estimated memory of the effects. */
-  default long bytes() {
-    return 0;
+  long bytes() {
+    return (long) elements.length * Long.BYTES;
+  }
+
+  private boolean isSet() {
+    return model instanceof GrowOnlySet;
+  }
+
+  private Optional<List<?>> restOfList(List<?> all) {
+    for (int at = 0; at < elements.length; at++) {
+      if (at == all.size() || !(all.get(at) instanceof Long value) || value != elements[at]) {
+        return Optional.empty();
+      }
+    }
+    return Optional.of(all.subList(elements.length, all.size()));
+  }
+
+  /** Keeps the second occurrence of an element in the result, so that the check reports it. */
+  private Optional<List<?>> restOfSet(List<?> all) {
+    BitSet seen = new BitSet();
+    List<Object> more = new ArrayList<>();
+    for (Object element : all) {
+      int place = placeInSet(element);
+      if (place < 0 || seen.get(place)) {
+        more.add(element);
+      } else {
+        seen.set(place);
+      }
+    }
+    return seen.cardinality() == elements.length ? Optional.of(more) : Optional.empty();
+  }
+
+  private int placeInSet(@Nullable Object element) {
+    return element instanceof Long number ? Arrays.binarySearch(elements, number) : -1;
   }
 
   /** What a read of the whole object found; null for other operations. */
@@ -71,144 +117,5 @@ sealed interface DiscardedOperationEffects {
   private static Op with(Op op, List<?> found) {
     return new Op(
         op.index(), op.time(), op.process(), op.type(), op.f(), op.key(), found, op.extra());
-  }
-
-  private static Op withMore(Op op, long[] settled) {
-    return found(op) instanceof List<?> more
-        ? with(op, Stream.concat(Arrays.stream(settled).boxed(), more.stream()).toList())
-        : op;
-  }
-
-  /** Converts a list of whole numbers to an array; empty if an element is something else. */
-  private static Optional<long[]> numbers(Object found) {
-    return found instanceof List<?> all && all.stream().allMatch(Long.class::isInstance)
-        ? Optional.of(all.stream().mapToLong(Long.class::cast).toArray())
-        : Optional.empty();
-  }
-
-  /**
-   * The effects on objects other than sets and lists. Only the count of a counter can be stored,
-   * and that a stack or a queue is empty again.
-   */
-  record Begun(Model<?> model) implements DiscardedOperationEffects {
-    @Override
-    public Optional<DiscardedOperationEffects> and(Object found) {
-      if (found instanceof List<?> rest && rest.isEmpty()) {
-        return Optional.of(this);
-      }
-      return model instanceof Counter && found instanceof Long count
-          ? Optional.of(new Begun(new Counter(count)))
-          : Optional.empty();
-    }
-  }
-
-  /**
-   * The elements of a list whose appends were removed from memory, in order.
-   *
-   * @param begin never changed
-   */
-  @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
-  record Values(long[] begin) implements DiscardedOperationEffects {
-    @Override
-    public Model<?> model() {
-      return new ListAppend();
-    }
-
-    @Override
-    public Optional<DiscardedOperationEffects> and(Object found) {
-      return numbers(found)
-          .map(more -> {
-            long[] longer = Arrays.copyOf(begin, begin.length + more.length);
-            System.arraycopy(more, 0, longer, begin.length, more.length);
-            return new Values(longer);
-          });
-    }
-
-    @Override
-    public Optional<Op> beyond(Op op) {
-      if (!(found(op) instanceof List<?> all)) {
-        return Optional.of(op);
-      }
-      if (all.size() < begin.length) {
-        return Optional.empty();
-      }
-      for (int at = 0; at < begin.length; at++) {
-        if (!(all.get(at) instanceof Long value) || value != begin[at]) {
-          return Optional.empty();
-        }
-      }
-      return Optional.of(with(op, all.subList(begin.length, all.size())));
-    }
-
-    @Override
-    public Op whole(Op op) {
-      return withMore(op, begin);
-    }
-
-    @Override
-    public long bytes() {
-      return (long) begin.length * Long.BYTES;
-    }
-  }
-
-  /**
-   * The elements of a set whose additions were removed from memory.
-   *
-   * @param sorted never changed
-   */
-  @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
-  record Elements(long[] sorted) implements DiscardedOperationEffects {
-    @Override
-    public Model<?> model() {
-      return new GrowOnlySet();
-    }
-
-    @Override
-    public Optional<DiscardedOperationEffects> and(Object found) {
-      return numbers(found)
-          .map(more ->
-              new Elements(
-                  LongStream.concat(Arrays.stream(sorted), Arrays.stream(more))
-                      .sorted()
-                      .toArray()));
-    }
-
-    @Override
-    public boolean has(Op invocation) {
-      return invocation.f().equals("add") && placeOf(invocation.value()) >= 0;
-    }
-
-    private int placeOf(@Nullable Object element) {
-      return element instanceof Long number ? Arrays.binarySearch(sorted, number) : -1;
-    }
-
-    /** Keeps the second occurrence of an element in the result, so that the check reports it. */
-    @Override
-    public Optional<Op> beyond(Op op) {
-      if (!(found(op) instanceof List<?> all)) {
-        return Optional.of(op);
-      }
-      BitSet seen = new BitSet();
-      List<Object> more = new ArrayList<>();
-      for (Object element : all) {
-        int place = placeOf(element);
-        if (place < 0 || seen.get(place)) {
-          more.add(element);
-        } else {
-          seen.set(place);
-        }
-      }
-      return seen.cardinality() == sorted.length ? Optional.of(with(op, more)) : Optional.empty();
-    }
-
-    @Override
-    public Op whole(Op op) {
-      return withMore(op, sorted);
-    }
-
-    @Override
-    public long bytes() {
-      return (long) sorted.length * Long.BYTES;
-    }
   }
 }

@@ -252,11 +252,10 @@ final class HistorySegment<S> {
                     calls.operation(refused.call()), refused.possible(), 0));
         case SearchResult.Exhausted exhausted ->
             new SegmentResult.TooHard<>(
-                ("Not checked from index %d on: a few concurrent operations have too many "
-                        + "possible orders (%,d tried). Run minos check on the recorded history.")
-                    .formatted(
-                        calls.operation(exhausted.call()).completion().orElseThrow().index(),
-                        budget.configurations()));
+                ObjectMonitor.notChecked(
+                    calls.operation(exhausted.call()).completion().orElseThrow().index(),
+                    "a few concurrent operations have too many possible orders (%,d tried)"
+                        .formatted(budget.configurations())));
       };
     }
 

@@ -16,7 +16,6 @@ import minos.check.Limits;
 import minos.check.ModelTrust;
 import minos.check.Verdict;
 import minos.check.linear.Linearizability;
-import minos.check.search.SearchBudget;
 import minos.history.Op;
 import minos.model.ExternalModel;
 import minos.model.Model;
@@ -35,6 +34,9 @@ public final class LinearizabilityMonitor {
   private static final String NAME = "linearizable";
   private static final long LOOK_NANOS = 250_000_000;
 
+  /** The number of events from which on a specialized algorithm is faster. */
+  private static final int EVENTS_MIN = 256;
+
   /**
    * Searches may use the heap size divided by this number, since a growing table needs twice its
    * size.
@@ -49,9 +51,8 @@ public final class LinearizabilityMonitor {
   private final Model<?> model;
   private final boolean acceptsUnread;
   private final long memoryBytes;
-  private final Map<Optional<Object>, ObjectMonitor> objects = new LinkedHashMap<>();
-  private final Set<ObjectMonitor> busy = new LinkedHashSet<>();
-  private final Set<ObjectMonitor> givenUp = new LinkedHashSet<>();
+  private final Map<Optional<Object>, AdaptiveObjectMonitor> objects = new LinkedHashMap<>();
+  private final Set<AdaptiveObjectMonitor> busy = new LinkedHashSet<>();
   private long now;
   private long taken;
   private long judged;
@@ -68,12 +69,7 @@ public final class LinearizabilityMonitor {
     this.memoryBytes = Math.min(memoryBytes, Runtime.getRuntime().maxMemory() / HEAP_PART);
   }
 
-  /** Creates a monitor for a run of Minos, in which some operation must observe the state. */
-  public static LinearizabilityMonitor ofRun(Model<?> model) {
-    return ofRun(new Linearizability(model));
-  }
-
-  /** Creates a monitor that judges a run as its checker does. */
+  /** Creates a monitor that judges a run of Minos as its checker does. */
   public static LinearizabilityMonitor ofRun(Linearizability checker) {
     return new LinearizabilityMonitor(
         checker.model(), checker.acceptsUnread(), Limits.DEFAULT.memoryBytes());
@@ -112,16 +108,12 @@ public final class LinearizabilityMonitor {
     taken++;
     now = op.time();
     boolean wasSound = violation.isEmpty();
-    ObjectMonitor object =
+    AdaptiveObjectMonitor object =
         objects.computeIfAbsent(
             Optional.ofNullable(op.key()),
             key ->
                 new AdaptiveObjectMonitor(
-                    model,
-                    this::searchBudget,
-                    this::budget,
-                    memoryBytes,
-                    AdaptiveObjectMonitor.EVENTS_MIN));
+                    model, new MonitorLimits(this::budget, memoryBytes, EVENTS_MIN)));
     see(object, () -> object.take(op));
     busy.add(object);
     if (op.time() >= nextLook) {
@@ -133,10 +125,10 @@ public final class LinearizabilityMonitor {
 
   /** Checks all events that can be checked now, even if there are few. */
   private void look() {
-    for (ObjectMonitor object : List.copyOf(busy)) {
+    for (AdaptiveObjectMonitor object : List.copyOf(busy)) {
       see(object, object::look);
     }
-    busy.removeIf(ObjectMonitor::isIdle);
+    busy.removeIf(AdaptiveObjectMonitor::isIdle);
     if (settledBytes > SETTLED_PARTS * memoryBytes) {
       makeRoom();
     }
@@ -144,50 +136,34 @@ public final class LinearizabilityMonitor {
 
   /** Drops the objects unused for longest until half of the memory is free. */
   private void makeRoom() {
-    List<Map.Entry<Optional<Object>, ObjectMonitor>> oldest =
-        objects.entrySet().stream()
-            .filter(
-                entry -> entry.getValue() instanceof AdaptiveObjectMonitor one && one.isExplained())
-            .filter(entry -> settledBytes(entry.getValue()) > 0)
-            .sorted(
-                Comparator.comparingLong(
-                    entry -> ((AdaptiveObjectMonitor) entry.getValue()).lastIndex()))
+    List<AdaptiveObjectMonitor> oldest =
+        objects.values().stream()
+            .filter(object -> object.isExplained() && object.settledBytes() > 0)
+            .sorted(Comparator.comparingLong(AdaptiveObjectMonitor::lastIndex))
             .toList();
-    for (Map.Entry<Optional<Object>, ObjectMonitor> entry : oldest) {
+    for (AdaptiveObjectMonitor object : oldest) {
       if (settledBytes > SETTLED_PARTS * memoryBytes / 2) {
-        settledBytes -= settledBytes(entry.getValue());
-        entry.setValue(new EvictedObjectMonitor(entry.getValue()));
+        settledBytes -= object.settledBytes();
+        object.evict();
       }
     }
   }
 
-  private static long settledBytes(ObjectMonitor object) {
-    return object instanceof AdaptiveObjectMonitor tracked ? tracked.settledBytes() : 0;
-  }
-
-  private static long postponedBytes(ObjectMonitor object) {
-    return object instanceof AdaptiveObjectMonitor tracked ? tracked.postponedBytes() : 0;
-  }
-
-  private void see(ObjectMonitor object, Runnable step) {
+  private void see(AdaptiveObjectMonitor object, Runnable step) {
     long before = object.judged();
-    long settledBefore = settledBytes(object);
-    long postponedBefore = postponedBytes(object);
+    long settledBefore = object.settledBytes();
+    long postponedBefore = object.postponedBytes();
     step.run();
-    if (postponedBytes + postponedBytes(object) - postponedBefore > memoryBytes
-        && object instanceof AdaptiveObjectMonitor tracked) {
-      tracked.giveUp();
+    if (postponedBytes + object.postponedBytes() - postponedBefore > memoryBytes) {
+      object.giveUp();
     }
     judged += object.judged() - before;
-    settledBytes += settledBytes(object) - settledBefore;
-    postponedBytes += postponedBytes(object) - postponedBefore;
+    settledBytes += object.settledBytes() - settledBefore;
+    postponedBytes += object.postponedBytes() - postponedBefore;
     if (violation.isEmpty()
         && object.violation().isPresent()
         && ExternalModel.failureOf(model).isEmpty()) {
       violation = object.violation().map(found -> found.seenAt(now));
-    }
-    if (object.unjudged().isPresent()) {
-      givenUp.add(object);
     }
   }
 
@@ -200,11 +176,6 @@ public final class LinearizabilityMonitor {
     AtomicLong clock = new AtomicLong();
     LongSupplier nanoClock = () -> clock.addAndGet(stopped ? looks : 1);
     return new Budget(new Limits(Duration.ofNanos(looks), memoryBytes), nanoClock);
-  }
-
-  private SearchBudget searchBudget(long configurations) {
-    Budget budget = budget(configurations);
-    return new SearchBudget(budget.time().toNanos(), budget, memoryBytes);
   }
 
   /** Makes running checks end soon, without a result. Can be called from any thread. */
@@ -233,7 +204,7 @@ public final class LinearizabilityMonitor {
         : ModelTrust.confirm(model, Verdict.of(NAME, parts));
   }
 
-  private Verdict verdict(String name, ObjectMonitor object) {
+  private Verdict verdict(String name, AdaptiveObjectMonitor object) {
     Optional<Verdict> refuted =
         object.violation().map(found -> Verdict.invalid(name, found.sentence()));
     return refuted

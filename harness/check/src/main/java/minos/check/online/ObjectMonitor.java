@@ -4,31 +4,58 @@ import java.util.Optional;
 import minos.history.Op;
 
 /** Checks one object while operations on it arrive. */
-sealed interface ObjectMonitor
-    permits RecheckingObjectMonitor,
-        SegmentedObjectMonitor,
-        AdaptiveObjectMonitor,
-        EvictedObjectMonitor {
+abstract class ObjectMonitor {
+  /** Estimated memory for one event. */
+  static final long BYTES_AN_EVENT = 200;
 
-  void take(Op op);
+  final MonitorLimits limits;
+  Optional<LinearizabilityViolation> violation = Optional.empty();
+  Optional<String> unjudged = Optional.empty();
+  boolean observes;
+  long judged;
+
+  ObjectMonitor(MonitorLimits limits) {
+    this.limits = limits;
+  }
+
+  abstract void take(Op op);
 
   /** Checks all events that can be checked already. */
-  void look();
+  abstract void look();
 
   /** Checks all remaining events, because no more follow. */
-  void close();
+  abstract void close();
 
   /** Whether all events so far were checked. */
-  boolean isIdle();
+  abstract boolean isIdle();
 
-  Optional<LinearizabilityViolation> violation();
+  Optional<LinearizabilityViolation> violation() {
+    return violation;
+  }
 
   /** Why the object is no longer checked; empty if it still is. */
-  Optional<String> unjudged();
+  Optional<String> unjudged() {
+    return unjudged;
+  }
 
   /** Whether the result of some operation depends on the object's state. */
-  boolean observes();
+  boolean observes() {
+    return observes;
+  }
 
   /** The number of events that were checked and removed from memory. */
-  long judged();
+  long judged() {
+    return judged;
+  }
+
+  /** Whether further events cannot change the result. */
+  boolean isOver() {
+    return violation.isPresent() || unjudged.isPresent();
+  }
+
+  /** The sentence that says from which index on, and why, an object is no longer checked. */
+  static String notChecked(long index, String why) {
+    return "Not checked from index %d on: %s. Run minos check on the recorded history."
+        .formatted(index, why);
+  }
 }

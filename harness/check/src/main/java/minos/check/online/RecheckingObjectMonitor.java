@@ -7,12 +7,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongFunction;
-import minos.check.Budget;
 import minos.check.calls.Calls;
 import minos.check.calls.CallsByObject;
 import minos.check.linear.Linearizability;
-import minos.check.search.SearchBudget;
 import minos.check.special.SpecializedAlgorithm;
 import minos.history.Columns;
 import minos.history.ColumnsBuilder;
@@ -25,12 +22,9 @@ import minos.history.Operation;
  * a few times as long as checking them once. Then calls that no later call can depend on are
  * forgotten; of sets and lists that only grow, all that some read found.
  */
-final class RecheckingObjectMonitor implements ObjectMonitor {
+final class RecheckingObjectMonitor extends ObjectMonitor {
   /** A new check needs at least as many new events as the number of kept events divided by this. */
   private static final int GROWTH_PART = 8;
-
-  /** Estimated memory for one event. */
-  private static final long BYTES_AN_EVENT = 200;
 
   private static final long BYTES_AN_ELEMENT = 24;
 
@@ -45,10 +39,6 @@ final class RecheckingObjectMonitor implements ObjectMonitor {
   private static final long CONFIGURATIONS_TO_SAY_WHY = 1000;
 
   private DiscardedOperationEffects settled;
-  private final LongFunction<SearchBudget> efforts;
-  private final LongFunction<Budget> budgets;
-  private final long memoryBytes;
-  private final int eventsMin;
   private List<Op> kept = new ArrayList<>();
 
   /** Open operations by process. */
@@ -56,51 +46,31 @@ final class RecheckingObjectMonitor implements ObjectMonitor {
 
   private long bytes;
   private int known;
-  private long judged;
-  private boolean observes;
   private boolean doesNotApply;
 
   /** Whether {@link #settled} contains all effects of the forgotten operations. */
   private boolean isWhole = true;
 
-  private Optional<LinearizabilityViolation> violation = Optional.empty();
-  private Optional<String> unjudged = Optional.empty();
-
   /**
    * @param settled what earlier operations left in the object
-   * @param efforts limits for a number of configurations
-   * @param budgets likewise
-   * @param memoryBytes for kept events
-   * @param eventsMin fewer events are not checked until {@link #look}
    */
-  RecheckingObjectMonitor(
-      DiscardedOperationEffects settled,
-      LongFunction<SearchBudget> efforts,
-      LongFunction<Budget> budgets,
-      long memoryBytes,
-      int eventsMin) {
+  RecheckingObjectMonitor(DiscardedOperationEffects settled, MonitorLimits limits) {
+    super(limits);
     this.settled = settled;
-    this.efforts = efforts;
-    this.budgets = budgets;
-    this.memoryBytes = memoryBytes;
-    this.eventsMin = eventsMin;
   }
 
   @Override
-  public void take(Op op) {
+  void take(Op op) {
     if (isOver()) {
       return;
     }
     add(op);
-    if (kept.size() - known >= Math.max(eventsMin, kept.size() / GROWTH_PART)) {
+    if (kept.size() - known >= Math.max(limits.eventsMin(), kept.size() / GROWTH_PART)) {
       judge();
     }
-    if (bytes > memoryBytes) {
-      unjudged =
-          Optional.of(
-              ("Not checked from index %d on: the check would have to keep more than %,d "
-                      + "operations in memory. Run minos check on the recorded history.")
-                  .formatted(op.index(), kept.size() / 2));
+    if (bytes > limits.memoryBytes()) {
+      String why = "the check would have to keep more than %,d operations in memory";
+      unjudged = Optional.of(notChecked(op.index(), why.formatted(kept.size() / 2)));
       kept = List.of();
     }
   }
@@ -121,14 +91,14 @@ final class RecheckingObjectMonitor implements ObjectMonitor {
   }
 
   @Override
-  public void look() {
+  void look() {
     if (!isOver() && kept.size() - known > kept.size() / GROWTH_PART) {
       judge();
     }
   }
 
   @Override
-  public void close() {
+  void close() {
     if (!isOver()) {
       judge();
       judged += kept.size();
@@ -149,8 +119,9 @@ final class RecheckingObjectMonitor implements ObjectMonitor {
     return doesNotApply ? Optional.of(kept) : Optional.empty();
   }
 
-  private boolean isOver() {
-    return violation.isPresent() || unjudged.isPresent() || doesNotApply;
+  @Override
+  boolean isOver() {
+    return super.isOver() || doesNotApply;
   }
 
   private void judge() {
@@ -163,14 +134,8 @@ final class RecheckingObjectMonitor implements ObjectMonitor {
     Optional<SpecializedAlgorithmResult> opinion = opinion(layout);
     if (opinion.isEmpty()) {
       doesNotApply = isWhole;
-      unjudged =
-          isWhole
-              ? Optional.empty()
-              : Optional.of(
-                  ("Not checked from index %d on: a value was written again, which only a check "
-                          + "of the whole history supports. Run minos check on the recorded "
-                          + "history.")
-                      .formatted(kept.getLast().index()));
+      String why = "a value was written again, which only a check of the whole history supports";
+      unjudged = isWhole ? Optional.empty() : Optional.of(notChecked(kept.getLast().index(), why));
     } else if (opinion.get().contradicts()) {
       violation = Optional.of(violation(columns));
       kept = List.of();
@@ -184,7 +149,7 @@ final class RecheckingObjectMonitor implements ObjectMonitor {
   private Optional<SpecializedAlgorithmResult> opinion(CallsByObject layout) {
     try {
       return SpecializedAlgorithmResult.of(
-          layout, efforts.apply(CONFIGURATIONS + CONFIGURATIONS_AN_EVENT * kept.size()));
+          layout, limits.searchBudget(CONFIGURATIONS + CONFIGURATIONS_AN_EVENT * kept.size()));
     } catch (IllegalArgumentException | ArithmeticException e) {
       return Optional.empty();
     }
@@ -212,7 +177,7 @@ final class RecheckingObjectMonitor implements ObjectMonitor {
     Optional<DiscardedOperationEffects> after = past.left().flatMap(settled::and);
     boolean isLost = after.isEmpty();
     if (past.calls().isEmpty()
-        || (isLost && (past.left().isPresent() || kept.size() < FORGETTING * eventsMin))) {
+        || (isLost && (past.left().isPresent() || kept.size() < FORGETTING * limits.eventsMin()))) {
       return;
     }
     BitSet stays = new BitSet();
@@ -259,7 +224,7 @@ final class RecheckingObjectMonitor implements ObjectMonitor {
   private LinearizabilityViolation violation(Columns columns) {
     long configurations = CONFIGURATIONS + CONFIGURATIONS_TO_SAY_WHY * kept.size();
     return Linearizability.ofRecorded(settled.model())
-        .check(columns, budgets.apply(configurations))
+        .check(columns, limits.budgets().apply(configurations))
         .parts()
         .getFirst()
         .counterexample()
@@ -277,27 +242,7 @@ final class RecheckingObjectMonitor implements ObjectMonitor {
   }
 
   @Override
-  public boolean isIdle() {
+  boolean isIdle() {
     return isOver() || known == kept.size();
-  }
-
-  @Override
-  public Optional<LinearizabilityViolation> violation() {
-    return violation;
-  }
-
-  @Override
-  public Optional<String> unjudged() {
-    return unjudged;
-  }
-
-  @Override
-  public boolean observes() {
-    return observes;
-  }
-
-  @Override
-  public long judged() {
-    return judged;
   }
 }

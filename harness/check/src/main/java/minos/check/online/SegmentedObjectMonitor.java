@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.LongFunction;
 import minos.check.search.SearchBudget;
 import minos.history.Op;
 import minos.model.Call;
@@ -32,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * segment, the segment is kept and tried again when it has become much longer. Once no more events
  * follow, one order to the end is enough.
  */
-final class SegmentedObjectMonitor<S> implements ObjectMonitor {
+final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   /** Shorter segments are not worth the overhead. */
   private static final int EVENTS_MIN = 48;
 
@@ -53,14 +52,9 @@ final class SegmentedObjectMonitor<S> implements ObjectMonitor {
 
   private static final long ALLOWANCE_MAX = 800_000;
 
-  /** Estimated memory for one event. */
-  private static final long BYTES_AN_EVENT = 200;
-
   private final Model<S> model;
-  private final LongFunction<SearchBudget> efforts;
-  private final long memoryBytes;
-  private final UnresolvedOperations doubtful;
-  private final List<SegmentBoundaryState<S>> stands = new ArrayList<>();
+  private final UnresolvedOperations unresolved;
+  private final List<SegmentBoundaryState<S>> starts = new ArrayList<>();
 
   /** Invocations of operations that were open at the last cut and are ok later. */
   private final List<Op> open = new ArrayList<>();
@@ -83,31 +77,21 @@ final class SegmentedObjectMonitor<S> implements ObjectMonitor {
   /** Whether the last search for even one explanation was too hard. */
   private boolean wasTooHard;
 
-  private long judged;
-  private boolean observes;
-  private Optional<LinearizabilityViolation> violation = Optional.empty();
-  private Optional<String> unjudged = Optional.empty();
-
-  /**
-   * @param efforts limits for a number of configurations
-   * @param memoryBytes for kept events
-   */
-  SegmentedObjectMonitor(Model<S> model, LongFunction<SearchBudget> efforts, long memoryBytes) {
+  SegmentedObjectMonitor(Model<S> model, MonitorLimits limits) {
+    super(limits);
     this.model = model;
-    this.efforts = efforts;
-    this.memoryBytes = memoryBytes;
-    doubtful = new UnresolvedOperations(model);
-    stands.add(SegmentBoundaryState.idle(model.initial()));
+    unresolved = new UnresolvedOperations(model);
+    starts.add(SegmentBoundaryState.idle(model.initial()));
   }
 
   @Override
-  public void take(Op op) {
+  void take(Op op) {
     if (isOver()) {
       return;
     }
     events.add(op);
     undecided += op.type() == Op.Type.INVOKE ? 1 : -1;
-    if (postponedBytes() > memoryBytes) {
+    if (postponedBytes() > limits.memoryBytes()) {
       giveUp();
     } else if (!isWorthTrying()) {
       return;
@@ -119,7 +103,7 @@ final class SegmentedObjectMonitor<S> implements ObjectMonitor {
   }
 
   @Override
-  public void look() {
+  void look() {
     if (isOver() || events.isEmpty() || !isWorthTrying()) {
       return;
     }
@@ -135,7 +119,7 @@ final class SegmentedObjectMonitor<S> implements ObjectMonitor {
   }
 
   @Override
-  public void close() {
+  void close() {
     if (!isOver() && !events.isEmpty()) {
       allowance = wasTooHard ? allowance : Math.max(allowance, ALLOWANCE_MAX / 4);
       SegmentResult<S> outcome = explained();
@@ -155,33 +139,9 @@ final class SegmentedObjectMonitor<S> implements ObjectMonitor {
     return judged == 0 && !isOver() ? Optional.of(events) : Optional.empty();
   }
 
-  private boolean isOver() {
-    return violation.isPresent() || unjudged.isPresent();
-  }
-
   @Override
-  public boolean isIdle() {
+  boolean isIdle() {
     return isOver() || events.isEmpty();
-  }
-
-  @Override
-  public Optional<LinearizabilityViolation> violation() {
-    return violation;
-  }
-
-  @Override
-  public Optional<String> unjudged() {
-    return unjudged;
-  }
-
-  @Override
-  public boolean observes() {
-    return observes;
-  }
-
-  @Override
-  public long judged() {
-    return judged;
   }
 
   /**
@@ -220,8 +180,8 @@ final class SegmentedObjectMonitor<S> implements ObjectMonitor {
     switch (outcome) {
       case SegmentResult.Passed<S> passed -> {
         observes |= passed.observes();
-        stands.clear();
-        stands.addAll(passed.ends());
+        starts.clear();
+        starts.addAll(passed.ends());
         cut(length, passed.spent());
         postponed = 0;
       }
@@ -233,7 +193,7 @@ final class SegmentedObjectMonitor<S> implements ObjectMonitor {
 
   /** Finds the states that are possible after some events. */
   private SegmentResult<S> judged(int length) {
-    return judged(length, (part, budget) -> part.check(stands, budget));
+    return judged(length, (part, budget) -> part.check(starts, budget));
   }
 
   /**
@@ -241,12 +201,12 @@ final class SegmentedObjectMonitor<S> implements ObjectMonitor {
    * follows.
    */
   private SegmentResult<S> explained() {
-    return judged(events.size(), (part, budget) -> part.checkLast(stands, budget));
+    return judged(events.size(), (part, budget) -> part.checkLast(starts, budget));
   }
 
   private SegmentResult<S> judged(
       int length, BiFunction<HistorySegment<S>, SearchBudget, SegmentResult<S>> judging) {
-    SearchBudget budget = efforts.apply(allowance);
+    SearchBudget budget = limits.searchBudget(allowance);
     try {
       return judging.apply(part(length), budget);
     } catch (IllegalArgumentException | ArithmeticException e) {
@@ -280,20 +240,17 @@ final class SegmentedObjectMonitor<S> implements ObjectMonitor {
 
   /** Stops checking the object, and frees the memory of the part that was too hard. */
   void giveUp() {
-    unjudged =
-        Optional.of(
-            ("Not checked from index %d on: more than %,d operations in a row are hard to check. "
-                    + "Run minos check on the recorded history.")
-                .formatted(events.getLast().index(), events.size() / 2));
+    String why = "more than %,d operations in a row are hard to check".formatted(events.size() / 2);
+    unjudged = Optional.of(notChecked(events.getLast().index(), why));
     events = List.of();
   }
 
   private HistorySegment<S> part(int length) {
     Set<Long> ambiguous = new HashSet<>();
-    stands.forEach(stand -> ambiguous.addAll(stand.used()));
-    ambiguous.retainAll(doubtful.indices());
+    starts.forEach(start -> ambiguous.addAll(start.used()));
+    ambiguous.retainAll(unresolved.indices());
     Collection<Op> needed =
-        doubtful.indices().isEmpty() ? List.of() : doubtful.needed(calls(), ambiguous);
+        unresolved.indices().isEmpty() ? List.of() : unresolved.needed(calls(), ambiguous);
     List<Op> before = new ArrayList<>(needed);
     before.addAll(open);
     before.sort(Comparator.comparingLong(Op::index));
@@ -350,12 +307,12 @@ final class SegmentedObjectMonitor<S> implements ObjectMonitor {
     }
     judged += events.size() - rest.size();
     events = rest;
-    spent.forEach(doubtful::remove);
+    spent.forEach(unresolved::remove);
   }
 
   private void end(Op op, @Nullable Op invocation) {
     if (invocation != null && op.type() == Op.Type.INFO) {
-      doubtful.add(invocation);
+      unresolved.add(invocation);
     }
   }
 }

@@ -85,7 +85,7 @@ class MonitorAgainstHistoryTest {
     LinearizabilityMonitor monitor =
         isRecorded
             ? LinearizabilityMonitor.ofRecorded(subject.model(), Limits.DEFAULT.memoryBytes())
-            : LinearizabilityMonitor.ofRun(subject.model());
+            : LinearizabilityMonitor.ofRun(new Linearizability(subject.model()));
     ops.forEach(monitor::take);
     Verdict online = monitor.close();
 

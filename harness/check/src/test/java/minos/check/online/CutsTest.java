@@ -27,7 +27,8 @@ class CutsTest {
   private static final long LOOK = 250_000_000;
   private static final Budget AMPLE = new Budget(Duration.ofHours(1), () -> 0L);
 
-  private final LinearizabilityMonitor monitor = LinearizabilityMonitor.ofRun(new CasRegister());
+  private final LinearizabilityMonitor monitor =
+      LinearizabilityMonitor.ofRun(new Linearizability(new CasRegister()));
   private final List<Op> ops = new ArrayList<>();
   private long now;
 

@@ -11,6 +11,7 @@ import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.hard.HardHistoryGenerator;
 import minos.check.hard.HistoryShape;
+import minos.check.linear.Linearizability;
 import minos.history.Op;
 import minos.model.CasRegister;
 import minos.model.GrowOnlySet;
@@ -28,7 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LinearizabilityMonitorTest {
   private static final long SECOND = 1_000_000_000;
 
-  private final LinearizabilityMonitor monitor = LinearizabilityMonitor.ofRun(new CasRegister());
+  private final LinearizabilityMonitor monitor =
+      LinearizabilityMonitor.ofRun(new Linearizability(new CasRegister()));
   private long index;
   private long now;
 
@@ -38,7 +40,8 @@ class LinearizabilityMonitorTest {
   void lets_go_of_what_was_judged(HistoryShape.Kind kind, int values) {
     HistoryShape shape = HistoryShape.of(kind, 20_000, 5).keys(10).crashing(0.01).reusing(values);
     List<Long> waiting = new ArrayList<>();
-    LinearizabilityMonitor ofShape = LinearizabilityMonitor.ofRun(shape.kind().model());
+    LinearizabilityMonitor ofShape =
+        LinearizabilityMonitor.ofRun(new Linearizability(shape.kind().model()));
 
     HardHistoryGenerator.record(
         shape,
@@ -57,7 +60,8 @@ class LinearizabilityMonitorTest {
   @CsvSource({"GROWING_TEXT, false", "TEXT, false", "GROWING_TEXT, true", "TEXT, true"})
   void decides_texts_that_grow_by_appends_at_the_end(HistoryShape.Kind kind, boolean isWrong) {
     HistoryShape shape = HistoryShape.of(kind, 1_000, 10).crashing(0.01);
-    LinearizabilityMonitor ofShape = LinearizabilityMonitor.ofRun(shape.kind().model());
+    LinearizabilityMonitor ofShape =
+        LinearizabilityMonitor.ofRun(new Linearizability(shape.kind().model()));
 
     HardHistoryGenerator.record(isWrong ? shape.falsified() : shape, ofShape::take);
 
@@ -66,7 +70,8 @@ class LinearizabilityMonitorTest {
 
   @Test
   void lets_go_of_reads_of_what_does_not_grow_any_more() {
-    LinearizabilityMonitor sets = LinearizabilityMonitor.ofRun(new GrowOnlySet());
+    LinearizabilityMonitor sets =
+        LinearizabilityMonitor.ofRun(new Linearizability(new GrowOnlySet()));
     add(sets, 1L, List.of(7L));
     for (int reads = 0; reads < 2_000; reads++) {
       for (Op.Type type : new Op.Type[] {Op.Type.INVOKE, Op.Type.OK}) {
@@ -81,7 +86,8 @@ class LinearizabilityMonitorTest {
   @Test
   void finds_the_lie_in_a_long_history_when_it_is_told() {
     HistoryShape shape = HistoryShape.of(HistoryShape.Kind.REGISTER, 20_000, 5).keys(2).falsified();
-    LinearizabilityMonitor ofShape = LinearizabilityMonitor.ofRun(shape.kind().model());
+    LinearizabilityMonitor ofShape =
+        LinearizabilityMonitor.ofRun(new Linearizability(shape.kind().model()));
     List<LinearizabilityViolation> seen = new ArrayList<>();
     long[] taken = {0};
 

@@ -18,7 +18,6 @@ import minos.check.Verdict;
 import minos.check.hard.HardHistoryGenerator;
 import minos.check.hard.HistoryShape;
 import minos.check.linear.Linearizability;
-import minos.check.search.SearchBudget;
 import minos.history.History;
 import minos.history.Op;
 import minos.history.Operation;
@@ -146,20 +145,13 @@ class RecheckingObjectMonitorTest {
     return model instanceof OneValue
         ? gathered(model, eventsMin)
         : new AdaptiveObjectMonitor(
-            model,
-            configurations -> new SearchBudget(Long.MAX_VALUE / 2, AMPLE, MEMORY),
-            configurations -> AMPLE,
-            MEMORY,
-            eventsMin);
+            model, new MonitorLimits(configurations -> AMPLE, MEMORY, eventsMin));
   }
 
   private static RecheckingObjectMonitor gathered(Model<?> model, int eventsMin) {
     return new RecheckingObjectMonitor(
         DiscardedOperationEffects.nothing(model),
-        configurations -> new SearchBudget(Long.MAX_VALUE / 2, AMPLE, MEMORY),
-        configurations -> AMPLE,
-        MEMORY,
-        eventsMin);
+        new MonitorLimits(configurations -> AMPLE, MEMORY, eventsMin));
   }
 
   @Test

@@ -5,6 +5,7 @@ import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.hard.HardHistoryGenerator;
 import minos.check.hard.HistoryShape;
+import minos.check.linear.Linearizability;
 
 /** Checks a long run on few objects while it happens, in a JVM of its own with a small heap. */
 final class Soak {
@@ -22,7 +23,8 @@ final class Soak {
             .keys(Integer.parseInt(arguments[3]))
             .crashing(Double.parseDouble(arguments[4]) / 100)
             .reusing(Integer.parseInt(arguments[5]));
-    LinearizabilityMonitor monitor = LinearizabilityMonitor.ofRun(shape.kind().model());
+    LinearizabilityMonitor monitor =
+        LinearizabilityMonitor.ofRun(new Linearizability(shape.kind().model()));
     long[] waiting = {0};
     long begin = System.nanoTime();
     HardHistoryGenerator.record(

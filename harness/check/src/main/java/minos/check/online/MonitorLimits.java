@@ -1,0 +1,20 @@
+package minos.check.online;
+
+import java.util.function.LongFunction;
+import minos.check.Budget;
+import minos.check.search.SearchBudget;
+
+/**
+ * The limits of the online check of one object.
+ *
+ * @param budgets the budget for a number of configurations
+ * @param memoryBytes for kept events, and for a search
+ * @param eventsMin fewer events are not checked with a specialized algorithm until {@link
+ *     ObjectMonitor#look}
+ */
+record MonitorLimits(LongFunction<Budget> budgets, long memoryBytes, int eventsMin) {
+  SearchBudget searchBudget(long configurations) {
+    Budget budget = budgets.apply(configurations);
+    return new SearchBudget(budget.time().toNanos(), budget, memoryBytes);
+  }
+}
