@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import minos.history.Columns;
 import minos.history.ColumnsBuilder;
 import minos.history.Op;
@@ -28,7 +26,6 @@ public final class HardHistoryGenerator {
   private static final int[] LATE = {1, 1, 3, 10, 30};
   private static final int PARTS = 10;
   private static final double NANOS = 1e6;
-  private static final int ELEMENT_OPERATIONS = 50;
 
   private final HistoryShape shape;
   private final Consumer<Op> sink;
@@ -104,40 +101,16 @@ public final class HardHistoryGenerator {
   }
 
   private SimulatedObject object() {
-    AtomicLong unique = new AtomicLong();
-    LongSupplier values =
-        shape.values() == 0 ? unique::incrementAndGet : () -> random.nextInt(shape.values());
     return switch (shape.kind()) {
-      case REGISTER -> new SimulatedRegister(random, values);
-      case QUEUE -> queue(values, false);
-      case LONG_QUEUE -> queue(values, true);
-      case SET ->
-          new SimulatedSet(
-              random, Math.max(4, shape.operations() / shape.keys() / ELEMENT_OPERATIONS));
-      case GROWING_SET, LIST ->
-          new SimulatedCollection(
-              random,
-              values,
-              shape.operations() / shape.keys(),
-              shape.kind() == HistoryShape.Kind.LIST);
-      case COUNTER -> new SimulatedCounter(random);
-      case GROWING_TEXT -> new SimulatedAppendableText(random, values, false);
-      case TEXT -> new SimulatedAppendableText(random, values, true);
-      case STACK -> sorted(values, true);
-      case PRIORITY_QUEUE -> sorted(values, false);
-      case LOCK, NAMED_LOCK ->
-          new SimulatedLock(random, shape.kind() == HistoryShape.Kind.NAMED_LOCK);
-      case MAP -> new SimulatedMapEntry(random, values);
+      case REGISTER -> new SimulatedRegister(shape, random);
+      case QUEUE, LONG_QUEUE, STACK, PRIORITY_QUEUE -> new SimulatedQueue(shape, random);
+      case SET -> new SimulatedSet(shape, random);
+      case GROWING_SET, LIST -> new SimulatedCollection(shape, random);
+      case COUNTER -> new SimulatedCounter(shape, random);
+      case GROWING_TEXT, TEXT -> new SimulatedAppendableText(shape, random);
+      case LOCK, NAMED_LOCK -> new SimulatedLock(shape, random);
+      case MAP -> new SimulatedMapEntry(shape, random);
     };
-  }
-
-  private SimulatedObject queue(LongSupplier values, boolean keptLong) {
-    return new SimulatedQueue(random, values, keptLong, shape.values() == 0, shape.processes());
-  }
-
-  private SimulatedObject sorted(LongSupplier values, boolean isStack) {
-    return new SimulatedStackOrPriorityQueue(
-        random, values, isStack, shape.values() == 0, shape.processes());
   }
 
   private void run() {

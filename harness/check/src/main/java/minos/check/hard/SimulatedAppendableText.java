@@ -3,37 +3,32 @@ package minos.check.hard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.function.LongSupplier;
 
 /**
  * Simulates a text that grows: half of the operations return it, the others append to it; if asked
  * for, one of ten replaces it.
  */
-final class SimulatedAppendableText implements SimulatedObject {
-  private final SplittableRandom random;
-  private final LongSupplier values;
-  private final boolean isReplaced;
+final class SimulatedAppendableText extends SimulatedObject {
+  private final boolean isReplaced = shape.kind() == HistoryShape.Kind.TEXT;
   private final List<String> certain = new ArrayList<>();
   private String content = "";
 
-  SimulatedAppendableText(SplittableRandom random, LongSupplier values, boolean isReplaced) {
-    this.random = random;
-    this.values = values;
-    this.isReplaced = isReplaced;
+  SimulatedAppendableText(HistoryShape shape, SplittableRandom random) {
+    super(shape, random);
   }
 
   @Override
-  public void begin(OpenOperation attempt) {
+  void begin(OpenOperation attempt) {
     int choice = random.nextInt(10);
     attempt.certain = certain.size();
     attempt.f = choice < 5 ? "get" : isReplaced && choice == 9 ? "put" : "append";
     if (!attempt.f.equals("get")) {
-      attempt.argument = "x " + attempt.process + " " + values.getAsLong() + " y";
+      attempt.argument = "x " + attempt.process + " " + nextValue() + " y";
     }
   }
 
   @Override
-  public void apply(OpenOperation attempt) {
+  void apply(OpenOperation attempt) {
     if (attempt.argument != null) {
       content = (attempt.f.equals("put") ? "" : content) + attempt.argument;
       attempt.result = attempt.argument;
@@ -43,7 +38,7 @@ final class SimulatedAppendableText implements SimulatedObject {
   }
 
   @Override
-  public void end(OpenOperation attempt, long event) {
+  void end(OpenOperation attempt, long event) {
     if (attempt.f.equals("append")) {
       certain.add(String.valueOf(attempt.argument));
     }
@@ -54,7 +49,7 @@ final class SimulatedAppendableText implements SimulatedObject {
    * texts are replaced, adds a part that nobody has appended.
    */
   @Override
-  public boolean falsify(OpenOperation attempt) {
+  boolean falsify(OpenOperation attempt) {
     if (!attempt.f.equals("get") || !(attempt.result instanceof String text)) {
       return false;
     }

@@ -5,43 +5,31 @@ import java.util.Collection;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
-import java.util.function.LongSupplier;
 
 /** Simulates a grow-only set or list; about thirty operations read all its elements. */
-final class SimulatedCollection implements SimulatedObject {
+final class SimulatedCollection extends SimulatedObject {
   private static final int READS = 30;
 
-  private final SplittableRandom random;
-  private final LongSupplier values;
-  private final int operations;
-  private final String add;
-  private final Collection<Object> content;
+  private final boolean isList = shape.kind() == HistoryShape.Kind.LIST;
+  private final Collection<Object> content = isList ? new ArrayList<>() : new TreeSet<>();
   private final List<Object> certain = new ArrayList<>();
 
-  /**
-   * @param isList whether reads return the elements in the order of their additions
-   */
-  SimulatedCollection(
-      SplittableRandom random, LongSupplier values, int operations, boolean isList) {
-    add = isList ? "append" : "add";
-    content = isList ? new ArrayList<>() : new TreeSet<>();
-    this.random = random;
-    this.values = values;
-    this.operations = operations;
+  SimulatedCollection(HistoryShape shape, SplittableRandom random) {
+    super(shape, random);
   }
 
   @Override
-  public void begin(OpenOperation attempt) {
+  void begin(OpenOperation attempt) {
     attempt.certain = certain.size();
-    boolean reads = random.nextInt(Math.max(READS, operations)) < READS;
-    attempt.f = reads ? "read" : add;
+    boolean reads = random.nextInt(Math.max(READS, shape.operations() / shape.keys())) < READS;
+    attempt.f = reads ? "read" : isList ? "append" : "add";
     if (!reads) {
-      attempt.argument = values.getAsLong();
+      attempt.argument = nextValue();
     }
   }
 
   @Override
-  public void apply(OpenOperation attempt) {
+  void apply(OpenOperation attempt) {
     if (attempt.argument != null) {
       content.add(attempt.argument);
       attempt.result = attempt.argument;
@@ -51,7 +39,7 @@ final class SimulatedCollection implements SimulatedObject {
   }
 
   @Override
-  public void end(OpenOperation attempt, long event) {
+  void end(OpenOperation attempt, long event) {
     if (attempt.argument != null) {
       certain.add(attempt.argument);
     }
@@ -59,7 +47,7 @@ final class SimulatedCollection implements SimulatedObject {
 
   /** Removes an element from the result of a read, although it was added before the read began. */
   @Override
-  public boolean falsify(OpenOperation attempt) {
+  boolean falsify(OpenOperation attempt) {
     if (attempt.argument != null
         || attempt.certain == 0
         || !(attempt.result instanceof List<?> all)) {

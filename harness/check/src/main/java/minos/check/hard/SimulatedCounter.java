@@ -3,17 +3,16 @@ package minos.check.hard;
 import java.util.SplittableRandom;
 
 /** Simulates a counter with equal numbers of reads and additions of 1. */
-final class SimulatedCounter implements SimulatedObject {
-  private final SplittableRandom random;
+final class SimulatedCounter extends SimulatedObject {
   private long count;
   private long certain;
 
-  SimulatedCounter(SplittableRandom random) {
-    this.random = random;
+  SimulatedCounter(HistoryShape shape, SplittableRandom random) {
+    super(shape, random);
   }
 
   @Override
-  public void begin(OpenOperation attempt) {
+  void begin(OpenOperation attempt) {
     attempt.certain = certain;
     boolean reads = random.nextBoolean();
     attempt.f = reads ? "read" : "add";
@@ -21,7 +20,7 @@ final class SimulatedCounter implements SimulatedObject {
   }
 
   @Override
-  public void apply(OpenOperation attempt) {
+  void apply(OpenOperation attempt) {
     if (attempt.argument != null) {
       count++;
       attempt.result = attempt.argument;
@@ -31,7 +30,7 @@ final class SimulatedCounter implements SimulatedObject {
   }
 
   @Override
-  public void end(OpenOperation attempt, long event) {
+  void end(OpenOperation attempt, long event) {
     if (attempt.argument != null) {
       certain++;
     }
@@ -39,7 +38,7 @@ final class SimulatedCounter implements SimulatedObject {
 
   /** Reduces the result of a read by one addition that ended before the read began. */
   @Override
-  public boolean falsify(OpenOperation attempt) {
+  boolean falsify(OpenOperation attempt) {
     if (attempt.argument != null || attempt.certain == 0) {
       return false;
     }

@@ -8,11 +8,10 @@ import java.util.SplittableRandom;
  * lock since. If asked for, releases name the token; if the acquire crashed, only once its token
  * was read.
  */
-final class SimulatedLock implements SimulatedObject {
+final class SimulatedLock extends SimulatedObject {
   private static final int FREE = -1;
 
-  private final SplittableRandom random;
-  private final boolean isNamed;
+  private final boolean isNamed = shape.kind() == HistoryShape.Kind.NAMED_LOCK;
   private int holder = FREE;
   private long token;
 
@@ -25,16 +24,12 @@ final class SimulatedLock implements SimulatedObject {
   /** The greatest token that some process knows. */
   private long known;
 
-  /**
-   * @param isNamed whether releases name the token
-   */
-  SimulatedLock(SplittableRandom random, boolean isNamed) {
-    this.random = random;
-    this.isNamed = isNamed;
+  SimulatedLock(HistoryShape shape, SplittableRandom random) {
+    super(shape, random);
   }
 
   @Override
-  public void begin(OpenOperation attempt) {
+  void begin(OpenOperation attempt) {
     boolean isHolder = holder == attempt.process;
     isAbandoned |= isHolder && attempt.crashes;
     if ((isHolder || isAbandoned) && random.nextBoolean()) {
@@ -48,7 +43,7 @@ final class SimulatedLock implements SimulatedObject {
   }
 
   @Override
-  public void apply(OpenOperation attempt) {
+  void apply(OpenOperation attempt) {
     switch (attempt.f) {
       case "read" -> attempt.result = holder == FREE ? null : token;
       case "acquire" -> {
@@ -68,7 +63,7 @@ final class SimulatedLock implements SimulatedObject {
   }
 
   @Override
-  public void end(OpenOperation attempt, long event) {
+  void end(OpenOperation attempt, long event) {
     if (attempt.result instanceof Long own) {
       returned = attempt.f.equals("acquire") ? Math.max(returned, own) : returned;
       known = Math.max(known, own);
@@ -77,7 +72,7 @@ final class SimulatedLock implements SimulatedObject {
 
   /** Lets an acquire return a token that another acquire had returned before it began. */
   @Override
-  public boolean falsify(OpenOperation attempt) {
+  boolean falsify(OpenOperation attempt) {
     if (!attempt.f.equals("acquire") || attempt.failed || attempt.certain == 0) {
       return false;
     }

@@ -3,15 +3,12 @@ package minos.check.hard;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Simulates one key of a map: half of the operations are gets, a third puts, the rest deletes. */
-final class SimulatedMapEntry implements SimulatedObject {
+final class SimulatedMapEntry extends SimulatedObject {
   private static final int REMEMBERED_MAX = 1_000;
 
-  private final SplittableRandom random;
-  private final LongSupplier values;
   private @Nullable Object content;
 
   /** Values of puts that have returned, with the event at which they did; the latest last. */
@@ -20,21 +17,20 @@ final class SimulatedMapEntry implements SimulatedObject {
   /** The latest invocation among all puts and deletes that have returned. */
   private long overwritten = -1;
 
-  SimulatedMapEntry(SplittableRandom random, LongSupplier values) {
-    this.random = random;
-    this.values = values;
+  SimulatedMapEntry(HistoryShape shape, SplittableRandom random) {
+    super(shape, random);
   }
 
   @Override
-  public void begin(OpenOperation attempt) {
+  void begin(OpenOperation attempt) {
     int choice = random.nextInt(6);
     attempt.certain = overwritten;
     attempt.f = choice < 3 ? "get" : choice < 5 ? "put" : "delete";
-    attempt.argument = attempt.f.equals("put") ? values.getAsLong() : null;
+    attempt.argument = attempt.f.equals("put") ? nextValue() : null;
   }
 
   @Override
-  public void apply(OpenOperation attempt) {
+  void apply(OpenOperation attempt) {
     if (attempt.f.equals("get")) {
       attempt.result = content;
     } else {
@@ -44,7 +40,7 @@ final class SimulatedMapEntry implements SimulatedObject {
   }
 
   @Override
-  public void end(OpenOperation attempt, long event) {
+  void end(OpenOperation attempt, long event) {
     if (attempt.f.equals("get")) {
       return;
     }
@@ -59,7 +55,7 @@ final class SimulatedMapEntry implements SimulatedObject {
 
   /** Lets a get return a value that was certainly overwritten before the get began. */
   @Override
-  public boolean falsify(OpenOperation attempt) {
+  boolean falsify(OpenOperation attempt) {
     Map.Entry<Object, Long> oldest = put.peekFirst();
     if (!attempt.f.equals("get") || oldest == null || oldest.getValue() >= attempt.certain) {
       return false;

@@ -1,104 +1,129 @@
 package minos.check.hard;
 
-import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.function.LongSupplier;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Simulates a queue with equal numbers of enqueues and dequeues. */
-final class SimulatedQueue implements SimulatedObject {
+/**
+ * Simulates a FIFO queue, a stack or a priority queue, with equal numbers of additions and
+ * removals.
+ */
+final class SimulatedQueue extends SimulatedObject {
+  /** An odd factor, so that different numbers give different priorities. */
+  private static final long SCATTER = 2_654_435_761L;
 
-  private final SplittableRandom random;
-  private final LongSupplier values;
-  private final boolean keptLong;
-  private final boolean unique;
-  private final int processes;
-  private final ArrayDeque<StoredValue> content = new ArrayDeque<>();
+  private static final long PRIORITIES = 1L << 32;
+  private static final long NEVER = Long.MAX_VALUE;
 
-  /** The value that each open operation enqueued or dequeued. */
-  private final Map<OpenOperation, StoredValue> items = new HashMap<>();
+  private final boolean isStack = shape.kind() == HistoryShape.Kind.STACK;
+  private final boolean hasPriorities = shape.kind() == HistoryShape.Kind.PRIORITY_QUEUE;
 
-  private int dequeues;
-  private @Nullable Object cameOut;
+  /** The values, in the order in which they are removed. */
+  private final TreeMap<Long, Item> content = new TreeMap<>();
 
-  /**
-   * @param keptLong whether dequeues are only chosen if there is a value for each
-   * @param unique whether no value is enqueued twice
-   */
-  SimulatedQueue(
-      SplittableRandom random,
-      LongSupplier values,
-      boolean keptLong,
-      boolean unique,
-      int processes) {
-    this.unique = unique;
-    this.random = random;
-    this.values = values;
-    this.keptLong = keptLong;
-    this.processes = processes;
+  /** The value that each open operation added or removed. */
+  private final Map<OpenOperation, Item> open = new HashMap<>();
+
+  private long added;
+  private int pendingTakes;
+  private boolean anyCrashed;
+  private @Nullable Object takenLast;
+
+  /** A value, and when its addition began and ended. */
+  private static final class Item {
+    final long invoked;
+    Object value;
+    long returned = NEVER;
+
+    Item(long invoked, Object value) {
+      this.invoked = invoked;
+      this.value = value;
+    }
+  }
+
+  SimulatedQueue(HistoryShape shape, SplittableRandom random) {
+    super(shape, random);
   }
 
   @Override
-  public void begin(OpenOperation attempt) {
-    boolean takes = random.nextBoolean() && (!keptLong || content.size() > dequeues);
-    attempt.f = takes ? "dequeue" : "enqueue";
-    if (takes) {
-      dequeues++;
+  void begin(OpenOperation attempt) {
+    boolean mayTake = shape.kind() != HistoryShape.Kind.LONG_QUEUE || content.size() > pendingTakes;
+    anyCrashed |= attempt.crashes;
+    if (random.nextBoolean() && mayTake) {
+      attempt.f = isStack ? "pop" : "dequeue";
+      pendingTakes++;
     } else {
-      attempt.argument = values.getAsLong();
+      attempt.f = isStack ? "push" : "enqueue";
+      attempt.argument = hasPriorities ? nextValue() * SCATTER % PRIORITIES : nextValue();
     }
   }
 
   @Override
-  public void apply(OpenOperation attempt) {
-    if (attempt.argument != null) {
-      attempt.result = attempt.argument;
-      StoredValue item = new StoredValue(attempt.invoked, attempt.argument);
-      content.add(item);
-      items.put(attempt, item);
+  void apply(OpenOperation attempt) {
+    if (attempt.argument instanceof Long value) {
+      attempt.result = value;
+      Item item = new Item(attempt.invoked, value);
+      open.put(attempt, item);
+      content.put(hasPriorities ? value : isStack ? -added++ : added++, item);
       return;
     }
-    dequeues--;
-    StoredValue item = content.poll();
-    if (item != null) {
-      attempt.result = item.value;
-      items.put(attempt, item);
+    pendingTakes--;
+    Map.Entry<Long, Item> first = content.pollFirstEntry();
+    if (first != null) {
+      attempt.result = first.getValue().value;
+      open.put(attempt, first.getValue());
     }
   }
 
   @Override
-  public void end(OpenOperation attempt, long event) {
-    StoredValue item = items.remove(attempt);
-    if (attempt.argument == null) {
-      cameOut = attempt.result == null ? cameOut : attempt.result;
-    } else if (item != null) {
+  void end(OpenOperation attempt, long event) {
+    Item item = open.remove(attempt);
+    if (item != null && attempt.argument != null) {
       item.returned = event;
+    } else if (item != null) {
+      takenLast = attempt.result;
     }
   }
 
   /**
-   * Makes a dequeue return a wrong value: one that another dequeue must return later, or, if the
-   * queue is short, one that was dequeued before.
+   * Makes a removal return a value that certainly has to be removed later. If that is uncertain,
+   * since there are few values or, unless the queue is FIFO, some operation has an unknown outcome,
+   * it returns a value that was removed before.
    */
   @Override
-  public boolean falsify(OpenOperation attempt) {
-    StoredValue own = items.get(attempt);
+  boolean falsify(OpenOperation attempt) {
+    Item own = open.get(attempt);
     if (attempt.argument != null || own == null) {
       return false;
     }
-    if (content.size() <= 2 * processes) {
-      boolean twice = unique && cameOut != null;
-      attempt.result = twice ? cameOut : attempt.result;
-      return twice;
+    boolean isFifo = !isStack && !hasPriorities;
+    if ((anyCrashed && !isFifo) || content.size() <= 2 * shape.processes()) {
+      boolean isTwice = shape.values() == 0 && takenLast != null;
+      attempt.result = isTwice ? takenLast : attempt.result;
+      return isTwice;
     }
-    StoredValue other = content.stream().skip(2L * processes).findFirst().orElseThrow();
-    if (own.returned >= other.invoked || other.returned == StoredValue.NEVER) {
-      return false;
+    Item later = isFifo ? farBehind(own) : last(attempt);
+    if (later != null) {
+      attempt.result = later.value;
+      later.value = own.value;
     }
-    attempt.result = other.value;
-    other.value = own.value;
-    return true;
+    return later != null;
+  }
+
+  /** A value that was certainly enqueued after this one; null if the one far behind it was not. */
+  private @Nullable Item farBehind(Item own) {
+    Item other = content.values().stream().skip(2L * shape.processes()).findFirst().orElseThrow();
+    return own.returned < other.invoked && other.returned != NEVER ? other : null;
+  }
+
+  /** The value that is removed last; null unless another one certainly has to come before it. */
+  private @Nullable Item last(OpenOperation removal) {
+    Map.Entry<Long, Item> last = content.lastEntry();
+    Item other = content.lowerEntry(last.getKey()).getValue();
+    return last.getValue().returned < other.invoked && other.returned < removal.invoked
+        ? last.getValue()
+        : null;
   }
 }

@@ -6,21 +6,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Simulates a register: half of the operations are reads, a third writes, the rest compare-and-sets
  * of the current or last read value.
  */
-final class SimulatedRegister implements SimulatedObject {
+final class SimulatedRegister extends SimulatedObject {
   private static final long NEVER = Long.MAX_VALUE;
 
   /** Values to remember for false results; a long history has millions. */
   private static final int REMEMBERED_MAX = 1_000;
 
-  private final SplittableRandom random;
-  private final LongSupplier values;
   private final Map<Object, Long> lastLeft =
       new LinkedHashMap<>() {
         @Override
@@ -36,13 +33,12 @@ final class SimulatedRegister implements SimulatedObject {
   /** The latest invocation among all writes that have returned. */
   private long overwritten = -1;
 
-  SimulatedRegister(SplittableRandom random, LongSupplier values) {
-    this.random = random;
-    this.values = values;
+  SimulatedRegister(HistoryShape shape, SplittableRandom random) {
+    super(shape, random);
   }
 
   @Override
-  public void begin(OpenOperation attempt) {
+  void begin(OpenOperation attempt) {
     int choice = random.nextInt(10);
     Object old = random.nextInt(10) < 6 ? content : seen;
     attempt.certain = overwritten;
@@ -50,7 +46,7 @@ final class SimulatedRegister implements SimulatedObject {
       attempt.f = "read";
       return;
     }
-    Object value = values.getAsLong();
+    Object value = nextValue();
     boolean swaps = choice >= 8 && old != null;
     attempt.f = swaps ? "cas" : "write";
     attempt.argument = swaps ? List.of(Objects.requireNonNull(old), value) : value;
@@ -63,7 +59,7 @@ final class SimulatedRegister implements SimulatedObject {
   }
 
   @Override
-  public void apply(OpenOperation attempt) {
+  void apply(OpenOperation attempt) {
     if (attempt.f.equals("read")) {
       attempt.result = content;
       return;
@@ -77,7 +73,7 @@ final class SimulatedRegister implements SimulatedObject {
   }
 
   @Override
-  public void end(OpenOperation attempt, long event) {
+  void end(OpenOperation attempt, long event) {
     if (attempt.f.equals("read")) {
       seen = attempt.result;
       return;
@@ -91,7 +87,7 @@ final class SimulatedRegister implements SimulatedObject {
 
   /** Lets a read return a value that was certainly overwritten before it began. */
   @Override
-  public boolean falsify(OpenOperation attempt) {
+  boolean falsify(OpenOperation attempt) {
     if (!attempt.f.equals("read")) {
       return false;
     }

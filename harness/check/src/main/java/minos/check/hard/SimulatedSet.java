@@ -10,11 +10,11 @@ import java.util.SplittableRandom;
  * Simulates a set with equal numbers of {@code add}, {@code remove} and {@code contains}, each with
  * one element.
  */
-final class SimulatedSet implements SimulatedObject {
+final class SimulatedSet extends SimulatedObject {
   private static final long UNSURE = -1;
+  private static final int ELEMENT_OPERATIONS = 50;
 
-  private final SplittableRandom random;
-  private final int elements;
+  private final int elements = Math.max(4, shape.operations() / shape.keys() / ELEMENT_OPERATIONS);
   private final Map<Object, Element> known = new HashMap<>();
 
   /** What is known of one element. */
@@ -26,9 +26,8 @@ final class SimulatedSet implements SimulatedObject {
     long updates;
   }
 
-  SimulatedSet(SplittableRandom random, int elements) {
-    this.random = random;
-    this.elements = elements;
+  SimulatedSet(HistoryShape shape, SplittableRandom random) {
+    super(shape, random);
   }
 
   private Element element(OpenOperation attempt) {
@@ -36,7 +35,7 @@ final class SimulatedSet implements SimulatedObject {
   }
 
   @Override
-  public void begin(OpenOperation attempt) {
+  void begin(OpenOperation attempt) {
     attempt.argument = (long) random.nextInt(elements);
     attempt.f =
         switch (random.nextInt(3)) {
@@ -57,25 +56,17 @@ final class SimulatedSet implements SimulatedObject {
   }
 
   @Override
-  public void apply(OpenOperation attempt) {
+  void apply(OpenOperation attempt) {
     Element element = element(attempt);
     boolean inside = element.inside;
-    boolean said =
-        switch (attempt.f) {
-          case "add" -> !inside;
-          default -> inside;
-        };
-    element.inside =
-        switch (attempt.f) {
-          case "add" -> true;
-          case "remove" -> false;
-          default -> inside;
-        };
+    boolean adds = attempt.f.equals("add");
+    boolean said = adds != inside;
+    element.inside = adds || (inside && !attempt.f.equals("remove"));
     attempt.result = List.of(Objects.requireNonNull(attempt.argument), said);
   }
 
   @Override
-  public void end(OpenOperation attempt, long event) {
+  void end(OpenOperation attempt, long event) {
     if (!attempt.f.equals("contains")) {
       element(attempt).open--;
     }
@@ -83,7 +74,7 @@ final class SimulatedSet implements SimulatedObject {
 
   /** Changes the result of a {@code contains}, if nobody changed the element meanwhile. */
   @Override
-  public boolean falsify(OpenOperation attempt) {
+  boolean falsify(OpenOperation attempt) {
     Element element = element(attempt);
     if (!attempt.f.equals("contains")
         || attempt.certain <= 0
