@@ -3,6 +3,7 @@ package minos.check.calls;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.IntPredicate;
 import minos.history.Columns;
 import minos.history.Operation;
 
@@ -23,6 +24,18 @@ public record Calls(
     Columns columns, int[] op, int[] kind, int kinds, int[] invoked, int[] returned, int[] events) {
 
   public static final int NEVER = Integer.MAX_VALUE;
+
+  /** Creates calls whose ranks are the positions of their events. */
+  public static Calls ranked(Columns columns, int[] op, int[] kind, int kinds, int[] events) {
+    int[] invoked = new int[op.length];
+    int[] returned = new int[op.length];
+    Arrays.fill(returned, NEVER);
+    for (int rank = 0; rank < events.length; rank++) {
+      int[] ranks = (events[rank] & 1) == 1 ? returned : invoked;
+      ranks[events[rank] >> 1] = rank;
+    }
+    return new Calls(columns, op, kind, kinds, invoked, returned, events);
+  }
 
   public int size() {
     return op.length;
@@ -78,32 +91,26 @@ public record Calls(
 
   /** A copy whose ranks begin at 0 and have no gaps. */
   public Calls packed() {
-    int[] packedInvoked = new int[size()];
-    int[] packedReturned = new int[size()];
-    Arrays.fill(packedReturned, NEVER);
-    for (int rank = 0; rank < events.length; rank++) {
-      int[] ranks = (events[rank] & 1) == 1 ? packedReturned : packedInvoked;
-      ranks[events[rank] >> 1] = rank;
-    }
-    return new Calls(columns, op, kind, kinds, packedInvoked, packedReturned, events);
+    return ranked(columns, op, kind, kinds, events);
   }
 
   /** A copy that ends when one of the calls returns: later events are left out. */
   public Calls upToReturnOf(int call) {
-    int[] seen = Arrays.stream(events).filter(event -> rank(event) <= returned[call]).toArray();
-    return new Calls(columns, op, kind, kinds, invoked, returned, seen);
+    return withEvents(event -> rank(event) <= returned[call]);
   }
 
   /** A copy that ends before an event of the columns: later events are left out. */
-  public Calls upToEvent(int event) {
-    int[] seen =
-        Arrays.stream(events)
-            .filter(one ->
-                event
-                    > ((one & 1) == 1
-                        ? columns.completed(op[one >> 1])
-                        : columns.invoked(op[one >> 1])))
-            .toArray();
+  public Calls upToEvent(int end) {
+    return withEvents(event -> inColumns(event) < end);
+  }
+
+  /** The position of one of the {@link #events} among all events of the columns. */
+  public int inColumns(int event) {
+    return (event & 1) == 1 ? columns.completed(op[event >> 1]) : columns.invoked(op[event >> 1]);
+  }
+
+  private Calls withEvents(IntPredicate kept) {
+    int[] seen = Arrays.stream(events).filter(kept).toArray();
     return new Calls(columns, op, kind, kinds, invoked, returned, seen);
   }
 

@@ -1,6 +1,7 @@
 package minos.check.calls;
 
 import java.util.List;
+import java.util.function.IntFunction;
 
 /**
  * The later calls on an object, beginning in the state that the earlier ones have left.
@@ -10,10 +11,4 @@ import java.util.List;
  * @param <S> the model's state
  */
 public record CallsAfterPrefix<S>(
-    Calls calls, StateTransitions steps, List<Integer> starts, States<S> states) {
-
-  /** Returns the state with a given number. */
-  public interface States<S> {
-    S state(int number);
-  }
-}
+    Calls calls, StateTransitions steps, List<Integer> starts, IntFunction<S> states) {}

@@ -141,26 +141,18 @@ public final class CallsByObject {
         events[ranks++] = 2 * callOf[operation] + 1;
       }
     }
-    return ranked(Arrays.copyOf(op, size), Arrays.copyOf(events, ranks));
-  }
-
-  private Calls ranked(int[] op, int[] events) {
-    int[] invoked = new int[op.length];
-    int[] returned = new int[op.length];
-    Arrays.fill(returned, Calls.NEVER);
-    for (int rank = 0; rank < events.length; rank++) {
-      int call = events[rank] >> 1;
-      if ((events[rank] & 1) == 0) {
-        invoked[call] = rank;
-      } else {
-        returned[call] = rank;
-      }
-    }
-    return new Calls(columns, op, new int[0], 0, invoked, returned, events);
+    return Calls.ranked(
+        columns, Arrays.copyOf(op, size), new int[0], 0, Arrays.copyOf(events, ranks));
   }
 
   /** Calls with kinds, and the state transitions of the model for these kinds. */
-  public record SearchInput(Calls calls, StateTransitions steps) {}
+  public record SearchInput(Calls calls, StateTransitions steps) {
+    /** Whether the result of some completed call depends on the state. */
+    public boolean observes() {
+      return IntStream.range(0, calls.size())
+          .anyMatch(call -> !calls.isCrashed(call) && steps.observes(calls.kind()[call]));
+    }
+  }
 
   /** Assigns kinds to calls, and asks the model about each kind once. */
   private final class Kinds {

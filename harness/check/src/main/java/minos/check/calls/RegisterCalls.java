@@ -87,19 +87,6 @@ public record RegisterCalls(
 
   /** The same calls in the form that searches need. */
   public CallsByObject.SearchInput searchInput() {
-    DenseNumbering kinds = new DenseNumbering();
-    int[] kind = new int[calls.size()];
-    for (int call = 0; call < kind.length; call++) {
-      kind[call] = kinds.of((found[call] + 1L) << 32 | (left[call] + 1));
-    }
-    int[] foundOf = new int[kinds.size()];
-    int[] leftOf = new int[kinds.size()];
-    for (int number = 0; number < foundOf.length; number++) {
-      foundOf[number] = (int) (kinds.key(number) >>> 32) - 1;
-      leftOf[number] = (int) kinds.key(number) - 1;
-    }
-    RegisterTransitions steps =
-        new RegisterTransitions(foundOf, leftOf, values(), this::name, initial);
-    return new CallsByObject.SearchInput(calls.withKinds(kind, kinds.size()), steps);
+    return new RegisterTransitions(found, left, values(), this::name, initial).searchInput(calls);
   }
 }

@@ -4,49 +4,42 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
-import minos.model.Call;
-import minos.model.Model;
+import minos.history.DenseNumbering;
+import minos.history.Indices;
 
 /**
  * The state transitions of a register: each call finds a value, leaves one, or both. The states are
  * the values.
+ *
+ * @param found for each kind of call, the value or {@link #ANY}
+ * @param left likewise
+ * @param values how many there are
+ * @param names names of values
  */
-public final class RegisterTransitions implements StateTransitions {
+@SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
+public record RegisterTransitions(
+    int[] found, int[] left, int values, IntFunction<String> names, int initial)
+    implements StateTransitions {
   /** The number for a call that finds, or leaves, no particular value. */
   public static final int ANY = -1;
 
-  private final int[] found;
-  private final int[] left;
-  private final int values;
-  private final IntFunction<String> names;
-  private final int initial;
-
   /**
-   * @param found for each kind of call, the value or {@link #ANY}
-   * @param left likewise
-   * @param values how many there are
-   * @param names names of values
+   * Takes these transitions, which have a kind for each call, and gives calls that find and leave
+   * the same values one kind.
    */
-  public RegisterTransitions(
-      int[] found, int[] left, int values, IntFunction<String> names, int initial) {
-    this.found = found;
-    this.left = left;
-    this.values = values;
-    this.names = names;
-    this.initial = initial;
-  }
-
-  /**
-   * Creates the state transitions from a model, which must describe what each kind of call finds
-   * and leaves.
-   */
-  static <S> RegisterTransitions of(Model<S> model, List<Call> kinds) {
-    return new ValueNumbering<>(model, kinds, List.of(model.initial())).steps();
-  }
-
-  /** The number of values; each value is a state. */
-  public int values() {
-    return values;
+  public CallsByObject.SearchInput searchInput(Calls calls) {
+    DenseNumbering kinds = new DenseNumbering();
+    int[] kind = new int[calls.size()];
+    Arrays.setAll(kind, call -> kinds.of((found[call] + 1L) << 32 | (left[call] + 1)));
+    int[] foundOf = new int[kinds.size()];
+    int[] leftOf = new int[kinds.size()];
+    for (int call = 0; call < kind.length; call++) {
+      foundOf[kind[call]] = found[call];
+      leftOf[kind[call]] = left[call];
+    }
+    return new CallsByObject.SearchInput(
+        calls.withKinds(kind, kinds.size()),
+        new RegisterTransitions(foundOf, leftOf, values, names, initial));
   }
 
   /** The value that a call of this kind must find, or {@link #ANY}. */
@@ -57,11 +50,6 @@ public final class RegisterTransitions implements StateTransitions {
   /** The value that a call of this kind leaves; {@link #ANY} if it changes nothing. */
   public int left(int kind) {
     return left[kind];
-  }
-
-  @Override
-  public int initial() {
-    return initial;
   }
 
   @Override
@@ -104,24 +92,8 @@ public final class RegisterTransitions implements StateTransitions {
   }
 
   /** For each value, the calls that set the register to it. */
-  public int[][] leavers(Calls calls) {
-    int[] count = new int[values()];
-    for (int kind : calls.kind()) {
-      if (left[kind] != ANY) {
-        count[left[kind]]++;
-      }
-    }
-    int[][] leavers = new int[count.length][];
-    for (int value = 0; value < count.length; value++) {
-      leavers[value] = new int[count[value]];
-    }
-    for (int call = calls.size() - 1; call >= 0; call--) {
-      int value = left[calls.kind()[call]];
-      if (value != ANY) {
-        leavers[value][--count[value]] = call;
-      }
-    }
-    return leavers;
+  public Indices.Groups leavers(Calls calls) {
+    return Indices.grouped(calls.size(), values, call -> left[calls.kind()[call]]);
   }
 
   /**

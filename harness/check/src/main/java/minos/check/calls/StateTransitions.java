@@ -40,7 +40,7 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
 
   static <S> StateTransitions of(Model<S> model, List<Call> kinds) {
     return areAccesses(model, kinds)
-        ? RegisterTransitions.of(model, kinds)
+        ? new ValueNumbering<>(model, kinds, List.of(model.initial())).steps()
         : new MemoizedTransitions<>(model, kinds, new TextsFoundByCalls(model, kinds));
   }
 

@@ -3,11 +3,10 @@ package minos.check.calls;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import minos.model.Access;
 import minos.model.Call;
 import minos.model.Model;
 import minos.model.OneValue;
-import minos.model.OneValue.Deed;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The texts that the calls on an object find, if some of them append to a text.
@@ -26,23 +25,14 @@ final class TextsFoundByCalls {
    */
   TextsFoundByCalls(Model<?> model, List<Call> kinds) {
     boolean appends = false;
-    for (Call call : kinds) {
-      Optional<Deed> deed =
-          model instanceof OneValue value ? value.deed(call.f()) : Optional.empty();
-      appends |= deed.equals(Optional.of(Deed.APPEND));
-      found(deed, call).ifPresent(texts::add);
+    for (Call call : model instanceof OneValue ? kinds : List.<Call>of()) {
+      Optional<Access> access = model.access(call);
+      appends |= access.isEmpty();
+      if (access.orElse(Access.NONE).found() instanceof String text) {
+        texts.add(text);
+      }
     }
     isGrowing = appends;
-  }
-
-  private static Optional<String> found(Optional<Deed> deed, Call call) {
-    @Nullable Object value =
-        switch (deed.orElse(Deed.WRITE)) {
-          case READ -> call.known() ? call.result() : null;
-          case SWAP -> call.argument() instanceof List<?> pair ? pair.getFirst() : null;
-          case WRITE, DELETE, APPEND -> null;
-        };
-    return value instanceof String text ? Optional.of(text) : Optional.empty();
   }
 
   /** Whether a state is a text that no call finds, now or after any appends. */

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import minos.check.Counterexample;
 import minos.check.Validity;
 import minos.check.Verdict;
@@ -120,7 +119,7 @@ record ObjectCheck(
 
   private Verdict byLock(String name, OrderFinder finder) {
     CallsByObject.SearchInput judged = layout.searchInput(key);
-    return mustObserve() && !observes(judged) ? nothing(name) : byOrders(name, finder, judged);
+    return mustObserve() && !judged.observes() ? nothing(name) : byOrders(name, finder, judged);
   }
 
   /**
@@ -193,7 +192,7 @@ record ObjectCheck(
     CallsByObject.SearchInput judged = new CallsByObject(guided, layout.columns()).searchInput(key);
     return switch (LinearizationSearch.search(judged.calls(), judged.steps(), budget)) {
       case SearchResult.Explained() ->
-          mustObserve() && !observes(judged) ? nothing(name) : Verdict.valid(name);
+          mustObserve() && !judged.observes() ? nothing(name) : Verdict.valid(name);
       case SearchResult.Exhausted exhausted ->
           Verdict.unknown(name, exhausted.reason(judged.calls(), budget));
       case SearchResult.Refused refused ->
@@ -288,18 +287,12 @@ record ObjectCheck(
   private Verdict bySearch(String name) {
     CallsByObject.SearchInput judged = layout.searchInput(key);
     Verdict verdict = searched(name, judged);
-    boolean isEmpty = mustObserve() && verdict.validity() == Validity.VALID && !observes(judged);
+    boolean isEmpty = mustObserve() && verdict.validity() == Validity.VALID && !judged.observes();
     return isEmpty ? nothing(name) : verdict;
   }
 
   private static Verdict nothing(String name) {
     return Verdict.unknown(name, "Not checked: no completed operation observed the state.");
-  }
-
-  private static boolean observes(CallsByObject.SearchInput judged) {
-    Calls calls = judged.calls();
-    return IntStream.range(0, calls.size())
-        .anyMatch(call -> !calls.isCrashed(call) && judged.steps().observes(calls.kind()[call]));
   }
 
   private Verdict byZones(String name, RegisterCalls values, ZoneCheck zones) {

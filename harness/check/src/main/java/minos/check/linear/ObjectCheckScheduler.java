@@ -2,6 +2,7 @@ package minos.check.linear;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import minos.check.Budget;
 import minos.check.Validity;
 import minos.check.Verdict;
@@ -9,6 +10,7 @@ import minos.check.calls.CallsByObject;
 import minos.check.search.ParallelLoop;
 import minos.check.search.SearchBudget;
 import minos.history.Columns;
+import minos.history.Indices;
 
 /**
  * Checks all objects of a history, several at the same time, within one time limit. The number of
@@ -54,7 +56,7 @@ final class ObjectCheckScheduler {
    * time that is left.
    */
   List<Verdict> check() {
-    int[] all = shortFirst();
+    int[] all = Indices.sorted(IntStream.range(0, columns.keys()), layout::events);
 
     ParallelLoop.each(
         all.length,
@@ -73,19 +75,6 @@ final class ObjectCheckScheduler {
       check(all[at], left() / (late - at), memoryBytes);
     }
     return Arrays.asList(verdicts);
-  }
-
-  private int[] shortFirst() {
-    long[] keys = new long[columns.keys()];
-    for (int object = 0; object < keys.length; object++) {
-      keys[object] = (long) layout.events(object) << 32 | object;
-    }
-    Arrays.sort(keys);
-    int[] objects = new int[keys.length];
-    for (int at = 0; at < objects.length; at++) {
-      objects[at] = (int) keys[at];
-    }
-    return objects;
   }
 
   private long left() {

@@ -242,10 +242,12 @@ final class HistorySegment<S> {
 
     SegmentResult<S> outcome(SegmentSearchResult passage, SearchBudget budget) {
       return switch (passage.result()) {
-        case SearchResult.Explained() ->
-            passage.ends().isEmpty()
-                ? new SegmentResult.Passed<>(List.of(), Set.of(), observes())
-                : passed(ends(passage), observes());
+        case SearchResult.Explained() -> {
+          boolean observes = new CallsByObject.SearchInput(calls, resumed.steps()).observes();
+          yield passage.ends().isEmpty()
+              ? new SegmentResult.Passed<>(List.of(), Set.of(), observes)
+              : passed(ends(passage), observes);
+        }
         case SearchResult.Refused refused ->
             new SegmentResult.Refused<>(
                 new LinearizabilityViolation(
@@ -262,21 +264,12 @@ final class HistorySegment<S> {
     private Set<SegmentBoundaryState<S>> ends(SegmentSearchResult passage) {
       Set<SegmentBoundaryState<S>> ends = new LinkedHashSet<>();
       for (ResumeState at : passage.ends()) {
-        S state = resumed.states().state(at.state());
+        S state = resumed.states().apply(at.state());
         ends.add(
             new SegmentBoundaryState<>(
                 state, indices(calls, at.settled()), indices(calls, at.used())));
       }
       return ends;
-    }
-
-    private boolean observes() {
-      for (int call = 0; call < calls.size(); call++) {
-        if (!calls.isCrashed(call) && resumed.steps().observes(calls.kind()[call])) {
-          return true;
-        }
-      }
-      return false;
     }
   }
 }

@@ -170,7 +170,7 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
       undecided++;
     }
     int rank = 0;
-    while (rank < calls.events().length && event(columns, calls, rank) < undecided) {
+    while (rank < calls.events().length && calls.inColumns(calls.events()[rank]) < undecided) {
       rank++;
     }
     SpecializedAlgorithm.Forgettable past = opinion.forgettable().apply(rank);
@@ -209,12 +209,6 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
     bytes = rest.stream().mapToLong(RecheckingObjectMonitor::bytes).sum();
     kept = rest;
     settled = after;
-  }
-
-  private static int event(Columns columns, Calls calls, int rank) {
-    int event = calls.events()[rank];
-    int operation = calls.op()[event >> 1];
-    return (event & 1) == 1 ? columns.completed(operation) : columns.invoked(operation);
   }
 
   /**

@@ -38,7 +38,7 @@ public final class ContradictionShrinker {
     this.refused = refused;
     this.budget = budget;
     this.leavers =
-        steps instanceof RegisterTransitions values ? values.leavers(calls) : new int[0][];
+        steps instanceof RegisterTransitions values ? values.leavers(calls).split() : new int[0][];
     this.core = new BitSet();
     core.set(0, calls.size());
   }

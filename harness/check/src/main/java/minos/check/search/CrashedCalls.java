@@ -1,9 +1,12 @@
 package minos.check.search;
 
 import java.util.Arrays;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import minos.check.calls.Calls;
 import minos.check.calls.RegisterTransitions;
 import minos.check.calls.StateTransitions;
+import minos.history.Indices;
 
 /**
  * The calls of unknown outcome that may still explain the results of other calls, each with its own
@@ -17,8 +20,11 @@ final class CrashedCalls {
   private final int[] callOf;
   private final int[] firstBit;
   private final int[] invoked;
+
+  /** Kinds that have bits, in order of their last use. */
   private final int[] retiring;
-  private final long[] retiresAt;
+
+  private final int[] retiresAt;
   private final long[] retired;
   private final int[] active;
   private final int[] worthTrying;
@@ -38,24 +44,20 @@ final class CrashedCalls {
   CrashedCalls(Calls calls, StateTransitions steps, boolean leavesOut, boolean goesOn) {
     int kinds = calls.kinds();
     this.leavesOut = leavesOut;
-    long[] lastUse = lastUse(calls, steps, leavesOut && !goesOn);
+    int[] lastUse = lastUse(calls, steps, leavesOut && !goesOn);
     bitOf = new int[calls.size()];
-    firstBit = new int[kinds + 1];
-    for (int call = 0; call < bitOf.length; call++) {
-      int kind = calls.kind()[call];
-      boolean mayHelp =
-          calls.isCrashed(call) && !steps.onlyReads(kind) && calls.invoked()[call] < lastUse[kind];
-      bitOf[call] = mayHelp ? firstBit[kind + 1]++ : -1;
-    }
-    for (int kind = 0; kind < kinds; kind++) {
-      firstBit[kind + 1] += firstBit[kind];
-    }
-    callOf = new int[firstBit[kinds]];
-    for (int call = 0; call < bitOf.length; call++) {
-      if (bitOf[call] >= 0) {
-        bitOf[call] += firstBit[calls.kind()[call]];
-        callOf[bitOf[call]] = call;
-      }
+    IntPredicate mayHelp =
+        call ->
+            calls.isCrashed(call)
+                && !steps.onlyReads(calls.kind()[call])
+                && calls.invoked()[call] < lastUse[calls.kind()[call]];
+    Indices.Groups byKind =
+        Indices.grouped(calls.size(), kinds, call -> mayHelp.test(call) ? calls.kind()[call] : -1);
+    firstBit = byKind.starts();
+    callOf = byKind.members();
+    Arrays.fill(bitOf, -1);
+    for (int bit = 0; bit < callOf.length; bit++) {
+      bitOf[callOf[bit]] = bit;
     }
     invoked = new int[kinds];
     active = new int[kinds];
@@ -63,30 +65,16 @@ final class CrashedCalls {
     chosenIn = new int[kinds];
     wantedIn = new int[steps instanceof RegisterTransitions values ? values.values() : 0];
     retiresAt = lastUse;
-    retiring = inOrderOfLastUse();
+    retiring =
+        Indices.sorted(
+            IntStream.range(0, kinds).filter(kind -> firstBit[kind] < firstBit[kind + 1]),
+            kind -> lastUse[kind]);
     retired = new long[(callOf.length + 63) >> 6];
   }
 
-  /** Kinds that have bits, in order of their last use. */
-  private int[] inOrderOfLastUse() {
-    long[] keys = new long[firstBit.length - 1];
-    int count = 0;
-    for (int kind = 0; kind < keys.length; kind++) {
-      if (firstBit[kind] < firstBit[kind + 1]) {
-        keys[count++] = Math.min(retiresAt[kind], Integer.MAX_VALUE) << 32 | kind;
-      }
-    }
-    Arrays.sort(keys, 0, count);
-    int[] kinds = new int[count];
-    for (int i = 0; i < count; i++) {
-      kinds[i] = (int) keys[i];
-    }
-    return kinds;
-  }
-
-  private static long[] lastUse(Calls calls, StateTransitions steps, boolean ends) {
-    long[] lastUse = new long[calls.kinds()];
-    Arrays.fill(lastUse, Long.MAX_VALUE);
+  private static int[] lastUse(Calls calls, StateTransitions steps, boolean ends) {
+    int[] lastUse = new int[calls.kinds()];
+    Arrays.fill(lastUse, Calls.NEVER);
     if (ends && steps instanceof RegisterTransitions values) {
       int[] needed = values.lastNeeded(calls);
       for (int kind = 0; kind < lastUse.length; kind++) {

@@ -41,23 +41,22 @@ final class FrontierSearch {
     next = moves.configurations();
   }
 
+  /**
+   * Searches from these states to the end of the history.
+   *
+   * @param most configurations to look at
+   */
   static SearchResult search(
-      Calls calls, StateTransitions steps, SearchBudget budget, SearchOptimizations reductions) {
-    return new FrontierSearch(budget, new SearchMoves(calls, steps, null, reductions)).run();
-  }
-
-  /** Tries a few configurations only; empty if they are not enough for a result. */
-  static Optional<SearchResult> quickSearch(
       Calls calls,
       StateTransitions steps,
       SearchBudget budget,
       SearchOptimizations reductions,
+      List<ResumeState> starts,
       long most) {
     FrontierSearch search =
         new FrontierSearch(budget, new SearchMoves(calls, steps, null, reductions));
     search.left = most;
-    SearchResult found = search.run();
-    return found instanceof SearchResult.Exhausted ? Optional.empty() : Optional.of(found);
+    return search.follow(starts);
   }
 
   /**
@@ -67,7 +66,8 @@ final class FrontierSearch {
     FrontierSearch search =
         new FrontierSearch(
             budget, new SearchMoves(calls, steps, new SearchPaths(), SearchOptimizations.ALL));
-    if (!(search.run() instanceof SearchResult.Explained)) {
+    if (!(search.follow(List.of(ResumeState.idle(steps.initial())))
+        instanceof SearchResult.Explained)) {
       return Optional.empty();
     }
     int entry = 0;
@@ -94,23 +94,6 @@ final class FrontierSearch {
       }
     }
     return new SegmentSearchResult(finding, ends);
-  }
-
-  /**
-   * Searches from these configurations to the end of the history.
-   *
-   * @param most configurations to look at
-   */
-  static SearchResult last(
-      Calls calls,
-      StateTransitions steps,
-      SearchBudget budget,
-      List<ResumeState> starts,
-      long most) {
-    FrontierSearch search =
-        new FrontierSearch(budget, new SearchMoves(calls, steps, null, SearchOptimizations.ALL));
-    search.left = most;
-    return search.follow(starts);
   }
 
   /**
@@ -165,19 +148,11 @@ final class FrontierSearch {
     return best;
   }
 
-  private SearchResult run() {
-    frontier.add(current);
-    return follow();
-  }
-
   private SearchResult follow(List<ResumeState> starts) {
     for (ResumeState start : starts) {
       moves.at(start).forEach(frontier::add);
     }
-    return follow();
-  }
 
-  private SearchResult follow() {
     int returned = 0;
     for (int event : calls.events()) {
       int call = event >> 1;

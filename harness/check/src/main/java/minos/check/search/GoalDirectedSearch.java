@@ -1,6 +1,8 @@
 package minos.check.search;
 
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -110,7 +112,7 @@ final class GoalDirectedSearch {
       SearchBudget budget,
       Style style,
       List<ResumeState> starts) {
-    Optional<SearchResult.Refused> refused = Optional.empty();
+    List<SearchResult.Refused> refused = new ArrayList<>();
     boolean gaveUp = false;
     for (ResumeState start : starts) {
       int ways = new SearchMoves(calls, steps, null, SearchOptimizations.ALL).at(start).size();
@@ -121,25 +123,17 @@ final class GoalDirectedSearch {
             new GoalDirectedSearch(budget, style, moves, first, Patience.USUAL);
         search.isWhole = false;
         Optional<SearchResult> found = search.run();
-        if (found.isPresent() && found.get() instanceof SearchResult.Explained) {
+        if (found.orElse(null) instanceof SearchResult.Refused one) {
+          refused.add(one);
+        } else if (found.isPresent()) {
           return found;
         }
         gaveUp |= found.isEmpty();
-        refused = later(calls, refused, found);
       }
     }
-    return gaveUp ? Optional.empty() : refused.map(found -> found);
-  }
-
-  /** Returns the result whose refused call returned later. */
-  private static Optional<SearchResult.Refused> later(
-      Calls calls, Optional<SearchResult.Refused> one, Optional<SearchResult> other) {
-    if (other.isPresent()
-        && other.get() instanceof SearchResult.Refused found
-        && (one.isEmpty() || calls.returned()[found.call()] > calls.returned()[one.get().call()])) {
-      return Optional.of(found);
-    }
-    return one;
+    Comparator<SearchResult.Refused> byReturn =
+        Comparator.comparingInt(one -> calls.returned()[one.call()]);
+    return gaveUp ? Optional.empty() : refused.stream().max(byReturn).map(last -> last);
   }
 
   /** Returns the order that was found; empty if there is none, or if the search gave up. */

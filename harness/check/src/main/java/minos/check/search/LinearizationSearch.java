@@ -2,9 +2,12 @@ package minos.check.search;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongFunction;
 import minos.check.calls.Calls;
 import minos.check.calls.StateTransitions;
 import minos.check.search.ChoiceOrder.Style;
+import minos.check.search.GoalDirectedSearch.Patience;
 
 /**
  * Searches for an order of the calls on one object that both its model and real time allow.
@@ -44,22 +47,13 @@ public final class LinearizationSearch {
   /** Searches with these reductions only. */
   public static SearchResult search(
       Calls calls, StateTransitions steps, SearchBudget budget, SearchOptimizations reductions) {
-    if (reductions.quickSearch() && calls.size() <= SHORT) {
-      Optional<SearchResult> found =
-          FrontierSearch.quickSearch(calls, steps, budget, reductions, GLANCE);
-      if (found.isPresent()) {
-        return found.get();
-      }
-    }
-    for (Style style : reductions.depthFirst() ? Style.values() : new Style[0]) {
-      Optional<SearchResult> found =
-          GoalDirectedSearch.search(
-              calls, steps, budget, style, reductions, GoalDirectedSearch.Patience.USUAL);
-      if (found.isPresent()) {
-        return found.get();
-      }
-    }
-    return FrontierSearch.search(calls, steps, budget, reductions);
+    List<ResumeState> starts = List.of(ResumeState.idle(steps.initial()));
+    return inTurn(
+        calls,
+        reductions,
+        most -> FrontierSearch.search(calls, steps, budget, reductions, starts, most),
+        style ->
+            GoalDirectedSearch.search(calls, steps, budget, style, reductions, Patience.USUAL));
   }
 
   /**
@@ -80,19 +74,35 @@ public final class LinearizationSearch {
    */
   public static SearchResult last(
       Calls calls, StateTransitions steps, SearchBudget budget, List<ResumeState> starts) {
-    if (calls.size() <= SHORT) {
-      SearchResult found = FrontierSearch.last(calls, steps, budget, starts, GLANCE);
+    SearchOptimizations all = SearchOptimizations.ALL;
+    return inTurn(
+        calls,
+        all,
+        most -> FrontierSearch.search(calls, steps, budget, all, starts, most),
+        style -> GoalDirectedSearch.onward(calls, steps, budget, style, starts));
+  }
+
+  /**
+   * @param breadthFirst takes the number of configurations to look at
+   */
+  private static SearchResult inTurn(
+      Calls calls,
+      SearchOptimizations reductions,
+      LongFunction<SearchResult> breadthFirst,
+      Function<Style, Optional<SearchResult>> depthFirst) {
+    if (reductions.quickSearch() && calls.size() <= SHORT) {
+      SearchResult found = breadthFirst.apply(GLANCE);
       if (!(found instanceof SearchResult.Exhausted)) {
         return found;
       }
     }
-    for (Style style : Style.values()) {
-      Optional<SearchResult> found = GoalDirectedSearch.onward(calls, steps, budget, style, starts);
+    for (Style style : reductions.depthFirst() ? Style.values() : new Style[0]) {
+      Optional<SearchResult> found = depthFirst.apply(style);
       if (found.isPresent()) {
         return found.get();
       }
     }
-    return FrontierSearch.last(calls, steps, budget, starts, Long.MAX_VALUE);
+    return breadthFirst.apply(Long.MAX_VALUE);
   }
 
   /**

@@ -4,8 +4,9 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import minos.check.calls.Calls;
+import minos.check.calls.CallsByObject;
 import minos.check.calls.RegisterTransitions;
-import minos.history.DenseNumbering;
+import minos.check.calls.StateTransitions;
 
 /**
  * Refutes the last calls on a register by looking at one value at a time.
@@ -58,27 +59,28 @@ record SingleValueRefutation(
    * Whether no order explains the calls even if all other values are taken for one and the same.
    */
   private boolean isRefutedBy(int value, SearchBudget budget) {
-    DenseNumbering kinds = new DenseNumbering();
-    int[] kindOf = new int[calls.kinds()];
-    for (int kind = 0; kind < kindOf.length; kind++) {
-      int found = merged(steps.found(kind), value);
-      int left = merged(steps.left(kind), value);
-      kindOf[kind] = kinds.of((found + 1L) << 32 | (found == left ? 0 : left + 1));
+    int[] found = new int[calls.size()];
+    int[] left = new int[calls.size()];
+    for (int call = 0; call < found.length; call++) {
+      found[call] = merged(steps.found(calls.kind()[call]), value);
+      int leaves = merged(steps.left(calls.kind()[call]), value);
+      left[call] = leaves == found[call] ? RegisterTransitions.ANY : leaves;
     }
-    int[] found = new int[kinds.size()];
-    int[] left = new int[kinds.size()];
-    for (int kind = 0; kind < found.length; kind++) {
-      found[kind] = (int) (kinds.key(kind) >>> 32) - 1;
-      left[kind] = (int) kinds.key(kind) - 1;
-    }
-    int[] kind = IntStream.of(calls.kind()).map(each -> kindOf[each]).toArray();
-    RegisterTransitions merged =
-        new RegisterTransitions(found, left, 2, String::valueOf, merged(steps.initial(), value));
+    int initial = merged(steps.initial(), value);
+    CallsByObject.SearchInput merged =
+        new RegisterTransitions(found, left, 2, String::valueOf, initial).searchInput(calls);
     List<ResumeState> starts =
-        isWhole ? List.of(ResumeState.idle(merged.initial())) : starts(kind, merged);
+        isWhole
+            ? List.of(ResumeState.idle(initial))
+            : starts(merged.calls().kind(), merged.steps());
     return !starts.isEmpty()
-        && FrontierSearch.last(
-                calls.withKinds(kind, kinds.size()), merged, budget, starts, Long.MAX_VALUE)
+        && FrontierSearch.search(
+                merged.calls(),
+                merged.steps(),
+                budget,
+                SearchOptimizations.ALL,
+                starts,
+                Long.MAX_VALUE)
             instanceof SearchResult.Refused;
   }
 
@@ -94,7 +96,7 @@ record SingleValueRefutation(
    * reads are done, and all open writes may return and may still take effect. Empty if there are
    * too many possibilities.
    */
-  private List<ResumeState> starts(int[] kind, RegisterTransitions merged) {
+  private List<ResumeState> starts(int[] kind, StateTransitions merged) {
     BitSet settled = new BitSet();
     BitSet used = new BitSet();
     int maybeDone = 0;

@@ -2,9 +2,11 @@ package minos.check.search;
 
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import minos.check.calls.Calls;
 import minos.check.calls.RegisterTransitions;
 import minos.check.calls.StateTransitions;
+import minos.history.Indices;
 
 /**
  * Checks whether each open register call can still find the value that its result requires. The
@@ -29,17 +31,10 @@ final class ValueReachabilityCheck {
   ValueReachabilityCheck(Calls calls, RegisterTransitions values, SearchMoves moves) {
     this.values = values;
     this.moves = moves;
-    int[][] leavers = values.leavers(calls);
-    begins = new int[calls.size()];
-    starts = new int[leavers.length + 1];
-    for (int value = 0; value < leavers.length; value++) {
-      int end = starts[value];
-      for (int call : leavers[value]) {
-        begins[end++] = calls.invoked()[call];
-      }
-      starts[value + 1] = end;
-    }
-    atHand = new int[leavers.length];
+    Indices.Groups leavers = values.leavers(calls);
+    begins = IntStream.of(leavers.members()).map(call -> calls.invoked()[call]).toArray();
+    starts = leavers.starts();
+    atHand = new int[values.values()];
   }
 
   /** Creates the check; empty unless the object holds one value. */

@@ -1,20 +1,11 @@
 package minos.check.special;
 
 import java.util.Arrays;
-import java.util.function.IntToLongFunction;
-import java.util.stream.IntStream;
 import minos.check.calls.Calls;
 
-/** Sorts calls and merges them into orders that agree with real time. */
+/** Merges calls into orders that agree with real time. */
 public final class CallSorting {
   private CallSorting() {}
-
-  /** Sorts calls by a key, and by invocation if keys are equal. */
-  public static int[] sorted(int[] some, IntToLongFunction by) {
-    long[] keys =
-        IntStream.of(some).mapToLong(call -> by.applyAsLong(call) << 32 | call).sorted().toArray();
-    return Arrays.stream(keys).mapToInt(key -> (int) key).toArray();
-  }
 
   /**
    * Inserts calls into an order of others, as early as real time allows. In the order each call

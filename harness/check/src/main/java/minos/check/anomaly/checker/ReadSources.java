@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.stream.IntStream;
 import minos.check.anomaly.transaction.StepColumns;
-import minos.check.anomaly.transaction.StepsByKey;
 import minos.check.anomaly.transaction.Transactions;
+import minos.history.Indices;
 import minos.history.Values;
 
 /**
@@ -64,12 +64,12 @@ final class ReadSources {
   }
 
   private void findWrites(int key, int[] lengths) {
-    StepsByKey byKey = transactions.byKey();
+    Indices.Groups byKey = transactions.byKey();
     int longest = Values.NIL;
     for (int at = byKey.start(key); at < byKey.start(key + 1); at++) {
-      int value = steps.value(byKey.step(at));
-      if (!steps.reads(byKey.step(at))) {
-        writes[value] = byKey.step(at);
+      int value = steps.value(byKey.member(at));
+      if (!steps.reads(byKey.member(at))) {
+        writes[value] = byKey.member(at);
       } else if (transactions.areLists() && lengths[value] > lengths[longest]) {
         longest = value;
       }
@@ -100,14 +100,14 @@ final class ReadSources {
   }
 
   private void findSources(int key, int[] lengths) {
-    StepsByKey byKey = transactions.byKey();
+    Indices.Groups byKey = transactions.byKey();
     int initial = transactions.areLists() ? Values.NONE : transactions.initial(key);
     int transaction = NONE;
     int own = 0;
     int lastWrite = NONE;
     int firstRead = NONE;
     for (int at = byKey.start(key); at < byKey.start(key + 1) && isRegular; at++) {
-      int step = byKey.step(at);
+      int step = byKey.member(at);
       if (steps.transaction(step) != transaction) {
         transaction = steps.transaction(step);
         own = 0;

@@ -2,6 +2,7 @@ package minos.check.anomaly.graph;
 
 import java.util.Arrays;
 import java.util.stream.IntStream;
+import minos.history.Indices;
 
 /**
  * Sorts the nodes of a {@link FilteredDependencyGraph} topologically. Transactions keep their
@@ -13,9 +14,9 @@ public final class InitialTopologicalOrder {
   private final int[] wish;
 
   /** Edges by target. */
-  private final int[] starts;
+  private final Indices.Groups edges;
 
-  private final int[] edges;
+  /** The node at which each edge begins. */
   private final int[] sources;
 
   private final int[] states;
@@ -37,20 +38,10 @@ public final class InitialTopologicalOrder {
     this.wish = wish;
     graph = view.graph();
     int size = graph.start(graph.nodes());
-    starts = new int[graph.nodes() + 1];
-    edges = new int[size];
+    edges = Indices.grouped(size, graph.nodes(), graph::target);
     sources = new int[size];
-    for (int edge = 0; edge < size; edge++) {
-      starts[graph.target(edge) + 1]++;
-    }
-    Arrays.parallelPrefix(starts, Integer::sum);
-    int[] free = starts.clone();
     for (int node = 0; node < graph.nodes(); node++) {
-      for (int edge = graph.start(node); edge < graph.start(node + 1); edge++) {
-        int at = free[graph.target(edge)]++;
-        edges[at] = edge;
-        sources[at] = node;
-      }
+      Arrays.fill(sources, graph.start(node), graph.start(node + 1), node);
     }
     states = new int[view.states()];
     seen = new boolean[view.states()];
@@ -59,13 +50,8 @@ public final class InitialTopologicalOrder {
   }
 
   public int[] states() {
-    long[] order =
-        IntStream.range(0, wish.length)
-            .mapToLong(transaction -> (long) wish[transaction] << 32 | transaction)
-            .sorted()
-            .toArray();
-    for (long one : order) {
-      place(view.end((int) one));
+    for (int transaction : Indices.sorted(IntStream.range(0, wish.length), one -> wish[one])) {
+      place(view.end(transaction));
     }
     for (int state = 0; state < seen.length; state++) {
       place(state);
@@ -79,9 +65,9 @@ public final class InitialTopologicalOrder {
       int state = path[depth - 1];
       int node = view.node(state);
       int at = next[state]++;
-      if (at < starts[node + 1]) {
-        enter(view.stepBack(state, edges[at], sources[at]));
-      } else if (at == starts[node + 1]) {
+      if (at < edges.start(node + 1)) {
+        enter(view.stepBack(state, edges.member(at), sources[edges.member(at)]));
+      } else if (at == edges.start(node + 1)) {
         // last of all, so that a snapshot is as new as can be
         enter(view.snapshot(state));
       } else {
@@ -94,7 +80,7 @@ public final class InitialTopologicalOrder {
   private void enter(int state) {
     if (state != FilteredDependencyGraph.NONE && !seen[state]) {
       seen[state] = true;
-      next[state] = starts[view.node(state)];
+      next[state] = edges.start(view.node(state));
       path[depth++] = state;
     }
   }

@@ -1,7 +1,7 @@
 package minos.check.anomaly.order;
 
-import minos.check.anomaly.transaction.StepsByKey;
 import minos.check.anomaly.transaction.Transactions;
+import minos.history.Indices;
 import minos.history.Values;
 
 /**
@@ -30,17 +30,17 @@ final class CommittedLists {
   CommittedLists(Transactions transactions) {
     values = transactions.values();
     lengths = transactions.areLists() ? values.lengths() : new int[0];
-    StepsByKey byKey = transactions.byKey();
-    starts = new int[byKey.keys() + 1];
-    for (int key = 0; key < byKey.keys(); key++) {
+    Indices.Groups byKey = transactions.byKey();
+    starts = new int[transactions.keys() + 1];
+    for (int key = 0; key < transactions.keys(); key++) {
       int appends = 0;
       for (int at = byKey.start(key); at < byKey.start(key + 1); at++) {
-        appends += lengths.length == 0 || transactions.steps().reads(byKey.step(at)) ? 0 : 1;
+        appends += lengths.length == 0 || transactions.steps().reads(byKey.member(at)) ? 0 : 1;
       }
       starts[key + 1] = starts[key] + appends;
     }
-    sizes = new int[byKey.keys()];
-    elements = new int[starts[byKey.keys()]];
+    sizes = new int[transactions.keys()];
+    elements = new int[starts[transactions.keys()]];
     lists = new int[elements.length];
     wasLast = new boolean[elements.length];
   }

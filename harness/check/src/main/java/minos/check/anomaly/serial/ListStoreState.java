@@ -2,8 +2,8 @@ package minos.check.anomaly.serial;
 
 import java.util.Arrays;
 import minos.check.anomaly.transaction.StepColumns;
-import minos.check.anomaly.transaction.StepsByKey;
 import minos.check.anomaly.transaction.Transactions;
+import minos.history.Indices;
 import minos.history.Values;
 
 /**
@@ -63,13 +63,13 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
    * @param appends space for the steps that append each value
    */
   private void number(int key, int[] lengths, int[] appends) {
-    StepsByKey byKey = transactions.byKey();
+    Indices.Groups byKey = transactions.byKey();
     int end = byKey.start(key + 1);
     int longest = Values.NIL;
     for (int at = byKey.start(key); at < end; at++) {
-      int value = steps.value(byKey.step(at));
-      if (!steps.reads(byKey.step(at))) {
-        appends[value] = byKey.step(at);
+      int value = steps.value(byKey.member(at));
+      if (!steps.reads(byKey.member(at))) {
+        appends[value] = byKey.member(at);
       } else if (lengths[value] > lengths[longest]) {
         longest = value;
       }
@@ -81,7 +81,7 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
     int empty = size;
     size += lengths[longest] + 2;
     for (int at = byKey.start(key); at < end; at++) {
-      int step = byKey.step(at);
+      int step = byKey.member(at);
       int length = lengths[longest];
       if (steps.reads(step)) {
         length = lengths[steps.value(step)] - steps.writesBefore(step);

@@ -3,8 +3,8 @@ package minos.check.anomaly.serial;
 import java.util.Arrays;
 import minos.check.anomaly.transaction.RecordedTransaction;
 import minos.check.anomaly.transaction.StepColumns;
-import minos.check.anomaly.transaction.StepsByKey;
 import minos.check.anomaly.transaction.Transactions;
+import minos.history.Indices;
 import minos.history.Values;
 
 /**
@@ -81,14 +81,14 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
    * @param writes space for the steps that write each value
    */
   private void number(int key, int[] writes) {
-    StepsByKey byKey = transactions.byKey();
+    Indices.Groups byKey = transactions.byKey();
     int end = byKey.start(key + 1);
     int initialValue = transactions.initial(key);
     int initial = size++;
     current[key] = initial;
     writers[initial] = Values.NONE;
     for (int at = byKey.start(key); at < end; at++) {
-      int step = byKey.step(at);
+      int step = byKey.member(at);
       if (!steps.reads(step) && !steps.isWrittenAgain(step)) {
         writes[steps.value(step)] = step;
         writers[size] = steps.transaction(step);
@@ -96,7 +96,7 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
       }
     }
     for (int at = byKey.start(key); at < end; at++) {
-      int step = byKey.step(at);
+      int step = byKey.member(at);
       if (steps.reads(step) && steps.writesBefore(step) == 0) {
         int value = steps.value(step);
         int write = writes[value];

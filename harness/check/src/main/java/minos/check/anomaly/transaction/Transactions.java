@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import minos.history.Columns;
 import minos.history.DenseNumbering;
+import minos.history.Indices;
 import minos.history.Operation;
 import minos.history.Values;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +48,7 @@ public final class Transactions {
   private final int[] operations;
   private final Values values;
   private final StepColumns steps;
-  private final StepsByKey byKey;
+  private final Indices.Groups byKey;
   private final WriteIndex writes;
   private @Nullable List<RecordedTransaction> all;
 
@@ -60,7 +61,7 @@ public final class Transactions {
     operations = source.operations();
     this.values = values;
     this.steps = steps;
-    byKey = new StepsByKey(steps, source.keys().size());
+    byKey = Indices.grouped(steps.size(), source.keys().size(), steps::key);
     writes = new WriteIndex(this);
   }
 
@@ -100,7 +101,8 @@ public final class Transactions {
     return steps;
   }
 
-  public StepsByKey byKey() {
+  /** The steps of each key, in order of invocation. */
+  public Indices.Groups byKey() {
     return byKey;
   }
 
@@ -143,12 +145,7 @@ public final class Transactions {
 
   /** The committed transactions in order of completion. */
   public int[] byCompletion() {
-    return IntStream.range(0, size())
-        .filter(this::isCommitted)
-        .mapToLong(number -> (long) completed(number) << 32 | number)
-        .sorted()
-        .mapToInt(one -> (int) one)
-        .toArray();
+    return Indices.sorted(IntStream.range(0, size()).filter(this::isCommitted), this::completed);
   }
 
   /** All transactions as objects, which need much memory. */

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import minos.check.anomaly.transaction.Transactions.Write;
 import minos.history.DenseNumbering;
+import minos.history.Indices;
 import minos.history.Values;
 import org.jspecify.annotations.Nullable;
 
@@ -20,12 +21,12 @@ final class WriteIndex {
 
   WriteIndex(Transactions transactions) {
     steps = transactions.steps();
-    StepsByKey byKey = transactions.byKey();
+    Indices.Groups byKey = transactions.byKey();
     int[] writtenTo = new int[transactions.values().size()];
-    for (int key = 0; key < byKey.keys(); key++) {
+    for (int key = 0; key < transactions.keys(); key++) {
       int initial = transactions.areLists() ? Values.NONE : transactions.initial(key);
       for (int at = byKey.start(key); at < byKey.start(key + 1); at++) {
-        int step = byKey.step(at);
+        int step = byKey.member(at);
         if (!steps.reads(step)) {
           int value = steps.value(step);
           if (value == initial || writtenTo[value] == key + 1) {

@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import minos.check.calls.Calls;
 import minos.check.special.CallSorting;
 import minos.check.special.SpecializedAlgorithm;
+import minos.history.Indices;
 
 /**
  * Checks append-only lists with distinct values, whose reads return the whole list. Takes time
@@ -80,7 +81,7 @@ public record AppendOnlyListAlgorithm(Calls calls, CollectionCalls readings)
     }
     int[] placed = IntStream.range(0, place.length).filter(call -> place[call] >= 0).toArray();
     return CallSorting.insert(
-        calls, CallSorting.sorted(placed, call -> place[call]), readings.silentReads(last));
+        calls, Indices.sorted(placed, call -> place[call]), readings.silentReads(last));
   }
 
   /**

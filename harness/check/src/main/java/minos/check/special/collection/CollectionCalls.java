@@ -11,6 +11,7 @@ import minos.check.proof.Certificate;
 import minos.check.special.SpecializedAlgorithm;
 import minos.history.Columns;
 import minos.history.DenseNumbering;
+import minos.history.Indices;
 import minos.history.Operation;
 import minos.history.Values;
 
@@ -56,7 +57,7 @@ record CollectionCalls(Calls calls, int[] element, int[][] read, int[] reads, in
         reads[count++] = call;
       }
     }
-    int[][] adders = adders(element, numbers.size());
+    int[][] adders = Indices.grouped(element.length, numbers.size(), call -> element[call]).split();
     return Optional.of(
         new CollectionCalls(calls, element, read, Arrays.copyOf(reads, count), adders));
   }
@@ -69,21 +70,6 @@ record CollectionCalls(Calls calls, int[] element, int[][] read, int[] reads, in
       found[i] = numbers.of(value == Values.NONE ? -1L - i : value);
     }
     return found;
-  }
-
-  private static int[][] adders(int[] element, int elements) {
-    int[] count = new int[elements];
-    Arrays.stream(element).filter(is -> is != NONE).forEach(is -> count[is]++);
-    int[][] adders = new int[elements][];
-    for (int is = 0; is < elements; is++) {
-      adders[is] = count[is] == 0 ? NOTHING : new int[count[is]];
-    }
-    for (int call = element.length - 1; call >= 0; call--) {
-      if (element[call] != NONE) {
-        adders[element[call]][--count[element[call]]] = call;
-      }
-    }
-    return adders;
   }
 
   /** The reads that returned before an event, the shortest result first. */

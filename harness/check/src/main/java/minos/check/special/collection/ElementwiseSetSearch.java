@@ -1,21 +1,20 @@
 package minos.check.special.collection;
 
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import minos.check.Counterexample;
 import minos.check.calls.Calls;
 import minos.check.calls.CallsByObject;
 import minos.check.calls.RegisterTransitions;
-import minos.check.refute.ContradictionShrinker;
 import minos.check.refute.RefutationFinder;
 import minos.check.search.LinearizationSearch;
 import minos.check.search.SearchBudget;
 import minos.check.search.SearchResult;
 import minos.history.Columns;
 import minos.history.DenseNumbering;
+import minos.history.Indices;
 import minos.history.Values;
 import minos.model.Elements;
 
@@ -37,28 +36,17 @@ public final class ElementwiseSetSearch {
   private final Calls calls;
   private final int[] kind;
 
-  /** For each element in turn, its events: twice the call, plus one for its return. */
-  private final int[] events;
+  /** For each element, the ranks of its events. */
+  private final int[][] ranks;
 
-  private final int[] starts;
   private final int[] inPart;
 
   private ElementwiseSetSearch(Calls calls, int[] element, int[] kind, int elements) {
     this.calls = calls;
     this.kind = kind;
     inPart = new int[calls.size()];
-    events = new int[calls.events().length];
-    starts = new int[elements + 1];
-    for (int event : calls.events()) {
-      starts[element[event >> 1] + 1]++;
-    }
-    for (int i = 0; i < elements; i++) {
-      starts[i + 1] += starts[i];
-    }
-    int[] ends = starts.clone();
-    for (int event : calls.events()) {
-      events[ends[element[event >> 1]]++] = event;
-    }
+    int[] events = calls.events();
+    ranks = Indices.grouped(events.length, elements, rank -> element[events[rank] >> 1]).split();
   }
 
   /**
@@ -149,14 +137,16 @@ public final class ElementwiseSetSearch {
   public Answer check(SearchBudget budget) {
     Optional<Counterexample> first = Optional.empty();
     Optional<String> unknown = Optional.empty();
-    for (int part = 0; part + 1 < starts.length; part++) {
+    for (int part = 0; part < ranks.length; part++) {
       CallsByObject.SearchInput judged = judged(part);
       switch (LinearizationSearch.search(judged.calls(), judged.steps(), budget)) {
         case SearchResult.Explained() -> {}
         case SearchResult.Exhausted exhausted ->
             unknown = Optional.of(exhausted.reason(judged.calls(), budget));
         case SearchResult.Refused refused -> {
-          Counterexample found = explain(judged, refused, budget);
+          Counterexample found =
+              new RefutationFinder(new Elements(), judged.calls(), judged.steps(), refused)
+                  .explain(budget);
           if (first.isEmpty() || returned(found) < returned(first.get())) {
             first = Optional.of(found);
           }
@@ -173,7 +163,7 @@ public final class ElementwiseSetSearch {
   public Optional<int[]> order(SearchBudget budget) {
     List<Integer> done = new ArrayList<>();
     List<Long> moments = new ArrayList<>();
-    for (int part = 0; part + 1 < starts.length; part++) {
+    for (int part = 0; part < ranks.length; part++) {
       int[] members = members(part);
       CallsByObject.SearchInput judged = judged(part);
       Optional<int[]> order = LinearizationSearch.order(judged.calls(), judged.steps(), budget);
@@ -192,7 +182,8 @@ public final class ElementwiseSetSearch {
   }
 
   private int[] members(int part) {
-    return Arrays.stream(events, starts[part], starts[part + 1])
+    return IntStream.of(ranks[part])
+        .map(rank -> calls.events()[rank])
         .filter(event -> (event & 1) == 0)
         .map(event -> event >> 1)
         .toArray();
@@ -203,36 +194,20 @@ public final class ElementwiseSetSearch {
   }
 
   private CallsByObject.SearchInput judged(int part) {
-    int from = starts[part];
-    int[] local = new int[starts[part + 1] - from];
-    int[] op = new int[local.length];
-    int[] kinds = new int[local.length];
-    int[] invoked = new int[local.length];
-    int[] returned = new int[local.length];
-    int size = 0;
-    for (int rank = 0; rank < local.length; rank++) {
-      int call = events[from + rank] >> 1;
-      boolean ends = (events[from + rank] & 1) == 1;
-      if (!ends) {
-        inPart[call] = size;
-        op[size] = calls.op()[call];
-        kinds[size] = kind[call];
-        invoked[size] = rank;
-        returned[size++] = Calls.NEVER;
-      } else {
-        returned[inPart[call]] = rank;
-      }
-      local[rank] = 2 * inPart[call] + (ends ? 1 : 0);
+    int[] members = members(part);
+    int[] op = new int[members.length];
+    int[] kinds = new int[members.length];
+    for (int at = 0; at < members.length; at++) {
+      inPart[members[at]] = at;
+      op[at] = calls.op()[members[at]];
+      kinds[at] = kind[members[at]];
     }
-    Calls some =
-        new Calls(
-            calls.columns(),
-            Arrays.copyOf(op, size),
-            Arrays.copyOf(kinds, size),
-            KINDS,
-            Arrays.copyOf(invoked, size),
-            Arrays.copyOf(returned, size),
-            local);
+    int[] events = new int[ranks[part].length];
+    for (int at = 0; at < events.length; at++) {
+      int event = calls.events()[ranks[part][at]];
+      events[at] = 2 * inPart[event >> 1] + (event & 1);
+    }
+    Calls some = Calls.ranked(calls.columns(), op, kinds, KINDS, events);
     return new CallsByObject.SearchInput(some, steps(some));
   }
 
@@ -251,13 +226,5 @@ public final class ElementwiseSetSearch {
         2,
         state -> (state == PRESENT ? "a set with " : "a set without ") + about,
         ABSENT);
-  }
-
-  private static Counterexample explain(
-      CallsByObject.SearchInput judged, SearchResult.Refused refused, SearchBudget budget) {
-    BitSet core =
-        ContradictionShrinker.core(judged.calls(), judged.steps(), refused.call(), budget);
-    return new RefutationFinder(new Elements(), judged.calls(), judged.steps(), refused)
-        .explain(core);
   }
 }

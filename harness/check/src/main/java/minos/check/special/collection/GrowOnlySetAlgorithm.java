@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import minos.check.calls.Calls;
 import minos.check.special.CallSorting;
 import minos.check.special.SpecializedAlgorithm;
+import minos.history.Indices;
 
 /**
  * Checks grow-only sets, whose reads return the whole set. Takes time linear in the size of the
@@ -106,7 +107,7 @@ public record GrowOnlySetAlgorithm(Calls calls, CollectionCalls readings)
     int[] others = again.stream().mapToInt(Integer::intValue).toArray();
     int[] after = IntStream.of(others).map(call -> first[readings.element()[call]]).toArray();
     int[] order =
-        CallSorting.insert(calls, CallSorting.sorted(placed, call -> place[call]), others, after);
+        CallSorting.insert(calls, Indices.sorted(placed, call -> place[call]), others, after);
     return CallSorting.insert(calls, order, readings.silentReads(last));
   }
 

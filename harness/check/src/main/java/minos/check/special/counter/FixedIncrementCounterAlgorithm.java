@@ -11,6 +11,7 @@ import minos.check.proof.Certificate;
 import minos.check.special.CallSorting;
 import minos.check.special.SpecializedAlgorithm;
 import minos.history.Columns;
+import minos.history.Indices;
 import minos.history.Operation;
 import minos.history.Values;
 import minos.model.Counter;
@@ -172,7 +173,7 @@ public final class FixedIncrementCounterAlgorithm implements SpecializedAlgorith
     }
     return CallSorting.insert(
         calls,
-        CallSorting.sorted(placed.stream().toArray(), call -> place[call]),
+        Indices.sorted(placed.stream().toArray(), call -> place[call]),
         silent.stream().toArray());
   }
 

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import minos.check.calls.Calls;
-import minos.check.special.CallSorting;
 import minos.check.special.SpecializedAlgorithm;
+import minos.history.Indices;
 
 /**
  * Builds an order that explains all calls on a FIFO queue, after {@link FifoQueueAlgorithm} found
@@ -191,6 +191,6 @@ final class FifoLinearization {
   }
 
   private static int[] sorted(int[] values, IntUnaryOperator by) {
-    return CallSorting.sorted(values, value -> by.applyAsInt(value));
+    return Indices.sorted(values, value -> by.applyAsInt(value));
   }
 }

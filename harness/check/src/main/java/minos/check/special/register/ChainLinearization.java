@@ -3,11 +3,13 @@ package minos.check.special.register;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import minos.check.calls.Calls;
 import minos.check.calls.RegisterTransitions;
 import minos.check.special.CallSorting;
 import minos.check.special.SpecializedAlgorithm;
+import minos.history.Indices;
 
 /**
  * Builds an order that explains all calls on a register, after {@link ZoneCheck} found no
@@ -16,13 +18,9 @@ import minos.check.special.SpecializedAlgorithm;
  */
 final class ChainLinearization {
   private final Calls calls;
-  private final int[] found;
 
-  /** Calls that only read a value, sorted by the value. */
-  private final int[] finders;
-
-  /** For each value, the index of its first reader. */
-  private final int[] firstFinder;
+  /** For each value, the calls that only read it. */
+  private final Indices.Groups finders;
 
   /** Calls that neither find nor leave a value. */
   private final int[] silent;
@@ -42,7 +40,7 @@ final class ChainLinearization {
      * any zone that begins later: no other zone lies between them, and its calls are still open
      * then.
      */
-    long place() {
+    int place() {
       return Math.min(first, last);
     }
   }
@@ -53,22 +51,13 @@ final class ChainLinearization {
    */
   ChainLinearization(Calls calls, int[] found, int[] left, int values, int limit) {
     this.calls = calls;
-    this.found = found;
-    int[] reads =
+    IntPredicate reads =
+        call -> left[call] == RegisterTransitions.ANY && calls.returned()[call] <= limit;
+    finders = Indices.grouped(found.length, values, call -> reads.test(call) ? found[call] : -1);
+    silent =
         IntStream.range(0, found.length)
-            .filter(
-                call -> left[call] == RegisterTransitions.ANY && calls.returned()[call] <= limit)
+            .filter(call -> reads.test(call) && found[call] == RegisterTransitions.ANY)
             .toArray();
-    silent = IntStream.of(reads).filter(call -> found[call] == RegisterTransitions.ANY).toArray();
-    finders =
-        CallSorting.sorted(
-            IntStream.of(reads).filter(call -> found[call] != RegisterTransitions.ANY).toArray(),
-            call -> found[call]);
-    firstFinder = new int[values];
-    Arrays.fill(firstFinder, finders.length);
-    for (int i = finders.length - 1; i >= 0; i--) {
-      firstFinder[found[finders[i]]] = i;
-    }
   }
 
   void begin(int first, int last) {
@@ -86,20 +75,16 @@ final class ChainLinearization {
     if (call != SpecializedAlgorithm.NO_CALL) {
       run.add(call);
     }
-    for (int at = firstFinder[value]; at < finders.length && found[finders[at]] == value; at++) {
-      run.add(finders[at]);
+    for (int finder : finders.of(value)) {
+      run.add(finder);
     }
   }
 
   int[] order() {
-    long[] places = new long[runs.size()];
-    for (int i = 0; i < places.length; i++) {
-      places[i] = (runs.get(i).place() + 1) << 32 | i;
-    }
-    Arrays.sort(places);
+    int[] byPlace = Indices.sorted(IntStream.range(0, runs.size()), run -> runs.get(run).place());
     int[] order =
-        Arrays.stream(places)
-            .mapToObj(place -> runs.get((int) place))
+        Arrays.stream(byPlace)
+            .mapToObj(runs::get)
             .flatMap(run -> run.calls().stream())
             .mapToInt(Integer::intValue)
             .toArray();

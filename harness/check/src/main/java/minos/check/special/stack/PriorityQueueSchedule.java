@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.stream.IntStream;
-import minos.check.special.CallSorting;
 import minos.check.special.SpecializedAlgorithm;
+import minos.history.Indices;
 
 /**
  * Decides when each value of a priority queue was enqueued and dequeued. {@link
@@ -82,7 +82,7 @@ final class PriorityQueueSchedule {
   /** The scheduled values that were certainly in the queue, one of them at each moment; or none. */
   int[] covering(int from, int to) {
     int[] smaller = Arrays.copyOf(sorted, scheduled);
-    return lives.covering(CallSorting.sorted(smaller, lives::putEnded), from, to);
+    return lives.covering(Indices.sorted(smaller, lives::putEnded), from, to);
   }
 
   /**

@@ -8,9 +8,9 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import minos.check.calls.Calls;
 import minos.check.proof.Certificate;
-import minos.check.special.CallSorting;
 import minos.check.special.DistinctValueCalls;
 import minos.check.special.SpecializedAlgorithm;
+import minos.history.Indices;
 import minos.history.Operation;
 
 /**
@@ -109,9 +109,9 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
         IntStream.of(lives.values())
             .filter(value -> lives.takeEnded(value) != Calls.NEVER)
             .toArray();
-    int[] byPush = CallSorting.sorted(below, lives::putEnded);
+    int[] byPush = Indices.sorted(below, lives::putEnded);
     int next = 0;
-    for (int value : CallSorting.sorted(lives.neverTaken(), lives::putBegan)) {
+    for (int value : Indices.sorted(lives.neverTaken(), lives::putBegan)) {
       for (; next < byPush.length && lives.putEnded(byPush[next]) < lives.putBegan(value); next++) {
         popped.add(lives.takeBegan(byPush[next]), lives.takeEnded(byPush[next]));
       }

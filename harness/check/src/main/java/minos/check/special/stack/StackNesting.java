@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import minos.check.special.CallSorting;
 import minos.check.special.SpecializedAlgorithm;
+import minos.history.Indices;
 
 /**
  * Nests the values of a stack: decides how far down each one was, and so when it was pushed and
@@ -56,7 +56,7 @@ final class StackNesting {
    */
   StackNesting(ValueLifetimes lives, int[] values, int all) {
     this.lives = lives;
-    this.values = CallSorting.sorted(values, lives::putEnded);
+    this.values = Indices.sorted(values, lives::putEnded);
     coverage = new CoverageTree(covered());
     begun = new int[values.length];
     order = new int[values.length];
@@ -86,7 +86,7 @@ final class StackNesting {
 
   /** Nests all values; returns false if some cannot be nested. */
   boolean nest() {
-    int[] byBegin = CallSorting.sorted(values, lives::putBegan);
+    int[] byBegin = Indices.sorted(values, lives::putBegan);
     int next = 0;
     for (int first : values) {
       while (!nested.get(first)) {

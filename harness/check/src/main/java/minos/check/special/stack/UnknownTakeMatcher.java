@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import minos.check.calls.Calls;
 import minos.check.proof.Certificate;
-import minos.check.special.CallSorting;
 import minos.check.special.SpecializedAlgorithm.Contradiction;
+import minos.history.Indices;
 import minos.history.Operation;
 
 /**
@@ -45,7 +45,7 @@ final class UnknownTakeMatcher {
     this.calls = calls;
     this.takes = takes;
     this.deadlines = deadlines;
-    values = CallSorting.sorted(lives.neverTaken(), value -> deadlines[value]);
+    values = Indices.sorted(lives.neverTaken(), value -> deadlines[value]);
   }
 
   /** Assumes which call took which value; returns false if that is not possible. */
@@ -78,7 +78,7 @@ final class UnknownTakeMatcher {
       return false;
     }
     deadlines[last] = Math.min(event, lives.takeBegan(last) - 1);
-    values = CallSorting.sorted(values, value -> deadlines[value]);
+    values = Indices.sorted(values, value -> deadlines[value]);
     return true;
   }
 
