@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import minos.check.Counterexample;
 import minos.check.Validity;
@@ -137,10 +137,7 @@ record ObjectCheck(
     if (judged.calls().size() <= SHORT) {
       return searched(name, judged);
     }
-    int event =
-        FirstContradictionFinder.of(
-            last,
-            probe -> finder.order(probe).isEmpty() ? OptionalInt.of(probe) : OptionalInt.empty());
+    int event = FirstContradictionFinder.where(last, probe -> finder.order(probe).isEmpty());
     int op = finder.calls().op()[finder.calls().events()[event] >> 1];
     int refused = Arrays.binarySearch(judged.calls().op(), op);
     return invalid(
@@ -278,10 +275,8 @@ record ObjectCheck(
       Calls calls, SpecializedAlgorithm special, SpecializedAlgorithm.Contradiction clash) {
     int end = calls.events().length - 1;
     int guess = FirstContradictionFinder.lastReturn(calls, clash.core(), end);
-    return FirstContradictionFinder.of(
-        special.contradiction(guess).isPresent() ? guess : end,
-        probe ->
-            special.contradiction(probe).isPresent() ? OptionalInt.of(probe) : OptionalInt.empty());
+    IntPredicate contradicts = probe -> special.contradiction(probe).isPresent();
+    return FirstContradictionFinder.where(contradicts.test(guess) ? guess : end, contradicts);
   }
 
   private Verdict bySearch(String name) {

@@ -5,8 +5,7 @@ import java.util.function.Function;
 import minos.check.calls.Calls;
 import minos.check.calls.CallsByObject;
 import minos.check.special.SpecializedAlgorithm;
-import minos.check.special.collection.AppendOnlyListAlgorithm;
-import minos.check.special.collection.GrowOnlySetAlgorithm;
+import minos.check.special.collection.GrowingCollectionAlgorithm;
 import minos.check.special.counter.FixedIncrementCounterAlgorithm;
 import minos.check.special.queue.FifoQueueAlgorithm;
 import minos.check.special.stack.PriorityQueueAlgorithm;
@@ -42,8 +41,8 @@ public final class SpecializedAlgorithms {
       case FifoQueue queue -> factory("", FifoQueueAlgorithm::of);
       case Stack stack -> factory("", StackAlgorithm::of);
       case PriorityQueue queue -> factory("", PriorityQueueAlgorithm::of);
-      case GrowOnlySet set -> factory("read", GrowOnlySetAlgorithm::of);
-      case ListAppend list -> factory("read", AppendOnlyListAlgorithm::of);
+      case GrowOnlySet set -> factory("read", GrowingCollectionAlgorithm::ofSet);
+      case ListAppend list -> factory("read", GrowingCollectionAlgorithm::ofList);
       case Counter counter ->
           factory(
               "read", calls -> FixedIncrementCounterAlgorithm.of(calls, counter.initialCount()));

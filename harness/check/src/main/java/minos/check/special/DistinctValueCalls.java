@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import minos.check.calls.Calls;
 import minos.check.proof.Certificate;
 import minos.check.special.SpecializedAlgorithm.Contradiction;
@@ -21,9 +22,8 @@ import minos.history.Values;
  *     is none
  * @param puts which calls put values in
  */
-@SuppressWarnings("ArrayRecordComponent")
-public // internal to the checkers, never compared
-record DistinctValueCalls(Calls calls, int[] value, int[] put, BitSet puts) {
+@SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
+public record DistinctValueCalls(Calls calls, int[] value, int[] put, BitSet puts) {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
 
   /**
@@ -62,21 +62,15 @@ record DistinctValueCalls(Calls calls, int[] value, int[] put, BitSet puts) {
 
   /** Whether the result of some completed call depends on the state. */
   public boolean observes() {
-    for (int call = 0; call < value.length; call++) {
-      if (!puts.get(call) && !calls.isCrashed(call)) {
-        return true;
-      }
-    }
-    return false;
+    return IntStream.range(0, value.length)
+        .anyMatch(call -> !puts.get(call) && !calls.isCrashed(call));
   }
 
   /** The calls that may have taken any value, since their outcome is unknown. */
   public int[] unknownTakes() {
-    BitSet unknown = new BitSet();
-    for (int call = 0; call < value.length; call++) {
-      unknown.set(call, !puts.get(call) && calls.isCrashed(call));
-    }
-    return unknown.stream().toArray();
+    return IntStream.range(0, value.length)
+        .filter(call -> !puts.get(call) && calls.isCrashed(call))
+        .toArray();
   }
 
   /**

@@ -3,6 +3,7 @@ package minos.check.special;
 import java.util.BitSet;
 import java.util.OptionalInt;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import minos.check.calls.Calls;
 
 /** Finds the first event at which calls contradict each other, given a test for single events. */
@@ -31,6 +32,12 @@ public final class FirstContradictionFinder {
       }
     }
     return high;
+  }
+
+  /** Likewise, if the test only tells whether an event has a contradiction. */
+  public static int where(int known, IntPredicate contradicts) {
+    return of(
+        known, probe -> contradicts.test(probe) ? OptionalInt.of(probe) : OptionalInt.empty());
   }
 
   /** The last return among the calls, or the event if that comes first. */

@@ -1,6 +1,7 @@
 package minos.check.special;
 
 import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
 import minos.check.calls.Calls;
 import minos.check.proof.Certificate;
@@ -29,6 +30,14 @@ public interface SpecializedAlgorithm {
         }
       }
       return new Contradiction(core, certificate);
+    }
+
+    /** Creates the contradiction that some calls have no order, if no other rule names it. */
+    public static Contradiction noOrder(Calls calls, BitSet core, int refused) {
+      return new Contradiction(
+          core,
+          new Certificate.NoOrder(
+              calls.operations(core), calls.operation(refused), List.of(), false));
     }
   }
 

@@ -6,9 +6,8 @@ package minos.check.anomaly.dependency;
  * @param writers of one version each; together with the initial one, these are all versions
  * @param readers for each writer, the transactions that read its version
  */
-@SuppressWarnings("ArrayRecordComponent")
-public // never compared
-record UnorderedWrites(int key, int[] writers, int[][] readers) {
+@SuppressWarnings("ArrayRecordComponent") // never compared
+public record UnorderedWrites(int key, int[] writers, int[][] readers) {
   static UnorderedWrites unread(int key, int[] writers) {
     return new UnorderedWrites(key, writers, new int[writers.length][0]);
   }

@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * @param events as {@link CommitOrderCheck} takes them; null if none were found
  * @param contradiction null unless there is no order
  */
-@SuppressWarnings("ArrayRecordComponent")
-public // never compared
-record CommitOrder(int @Nullable [] events, OrderSearch.@Nullable Contradiction contradiction) {
+@SuppressWarnings("ArrayRecordComponent") // never compared
+public record CommitOrder(
+    int @Nullable [] events, OrderSearch.@Nullable Contradiction contradiction) {
   private static final CommitOrder NOT_FOUND = new CommitOrder(null, null);
 
   /**

@@ -1,14 +1,16 @@
 package minos.check.special.collection;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import minos.check.calls.Calls;
 import minos.check.proof.Certificate;
 import minos.check.special.SpecializedAlgorithm;
+import minos.check.special.SpecializedAlgorithm.Contradiction;
+import minos.check.special.SpecializedAlgorithm.Forgettable;
 import minos.history.Columns;
 import minos.history.DenseNumbering;
 import minos.history.Indices;
@@ -73,22 +75,20 @@ record CollectionCalls(Calls calls, int[] element, int[][] read, int[] reads, in
   }
 
   /** The reads that returned before an event, the shortest result first. */
-  List<Integer> shortestFirst(int limit) {
-    List<Integer> sorted = new ArrayList<>();
-    for (int call : reads) {
-      if (calls.returned()[call] <= limit) {
-        sorted.add(call);
-      }
-    }
-    sorted.sort((one, other) -> Integer.compare(read[one].length, read[other].length));
-    return sorted;
+  int[] shortestFirst(int limit) {
+    return Indices.sorted(
+        IntStream.of(reads).filter(call -> calls.returned()[call] <= limit),
+        call -> read[call].length);
   }
 
-  /** An element that a read found before its addition had begun; {@link #NONE} if there is none. */
+  /**
+   * The place in a read of an element whose addition had not begun; {@link #NONE} if there is none.
+   */
   int unfounded(int call, int limit) {
-    for (int is : read[call]) {
-      if (adders[is].length == 0 || calls.invoked()[adders[is][0]] > limit) {
-        return is;
+    for (int place = 0; place < read[call].length; place++) {
+      int[] added = adders[read[call][place]];
+      if (added.length == 0 || calls.invoked()[added[0]] > limit) {
+        return place;
       }
     }
     return NONE;
@@ -103,7 +103,7 @@ record CollectionCalls(Calls calls, int[] element, int[][] read, int[] reads, in
   }
 
   /** An element of one read that another one lacks; or {@link #NONE}. */
-  private int missing(int one, int other) {
+  int missing(int one, int other) {
     BitSet difference = elements(one);
     difference.andNot(elements(other));
     return difference.nextSetBit(0);
@@ -129,7 +129,7 @@ record CollectionCalls(Calls calls, int[] element, int[][] read, int[] reads, in
    *
    * @param rank of the event: calls that began before it have returned or never will
    */
-  SpecializedAlgorithm.Forgettable forgettable(int rank) {
+  Forgettable forgettable(int rank) {
     int longest = NONE;
     for (int call : reads) {
       boolean isOver = calls.returned()[call] < rank;
@@ -138,7 +138,7 @@ record CollectionCalls(Calls calls, int[] element, int[][] read, int[] reads, in
       }
     }
     if (longest == NONE) {
-      return SpecializedAlgorithm.Forgettable.NONE;
+      return Forgettable.NONE;
     }
     BitSet found = elements(longest);
     BitSet past = new BitSet();
@@ -148,20 +148,21 @@ record CollectionCalls(Calls calls, int[] element, int[][] read, int[] reads, in
     }
     Columns columns = calls.columns();
     Object left = columns.values().get(columns.result(calls.op()[longest]));
-    return new SpecializedAlgorithm.Forgettable(past, Optional.ofNullable(left));
+    return new Forgettable(past, Optional.ofNullable(left));
   }
 
   /** Creates the contradiction that a read found an element before its addition had begun. */
-  SpecializedAlgorithm.Contradiction unfoundedClash(int call, int limit) {
-    int[] putters = adders[unfounded(call, limit)];
+  Contradiction unfoundedClash(int call, int limit) {
+    int place = unfounded(call, limit);
+    int[] putters = adders[read[call][place]];
     int late = putters.length == 0 ? SpecializedAlgorithm.NO_CALL : putters[0];
-    int place = placeOf(call, unfounded(call, limit));
+
     Object value =
         calls.columns().values().get(calls.columns().result(calls.op()[call]))
                 instanceof List<?> found
             ? found.get(place)
             : null;
-    return SpecializedAlgorithm.Contradiction.of(
+    return Contradiction.of(
         new Certificate.Unfounded(
             calls.operation(call),
             value,
@@ -170,29 +171,17 @@ record CollectionCalls(Calls calls, int[] element, int[][] read, int[] reads, in
         late);
   }
 
-  private int placeOf(int call, int is) {
-    int place = 0;
-    while (read[call][place] != is) {
-      place++;
-    }
-    return place;
-  }
-
   /** Creates the contradiction that each of two reads lacks an element that the other found. */
-  SpecializedAlgorithm.Contradiction apart(int one, int other) {
-    BitSet core = new BitSet();
-    core.set(one);
-    core.set(other);
-    int[] only = {missing(one, other), missing(other, one)};
-    List<Operation> puts = new ArrayList<>();
-    for (int is : only) {
-      if (is != NONE) {
-        core.set(adders[is][0]);
-        puts.add(calls.operation(adders[is][0]));
-      }
-    }
-    return new SpecializedAlgorithm.Contradiction(
-        core, new Certificate.Apart(calls.operation(one), calls.operation(other), puts));
+  Contradiction apart(int one, int other) {
+    int[] puts =
+        IntStream.of(missing(one, other), missing(other, one))
+            .filter(is -> is != NONE)
+            .map(is -> adders[is][0])
+            .toArray();
+    List<Operation> added = IntStream.of(puts).mapToObj(calls::operation).toList();
+    return Contradiction.of(
+        new Certificate.Apart(calls.operation(one), calls.operation(other), added),
+        IntStream.concat(IntStream.of(one, other), IntStream.of(puts)).toArray());
   }
 
   /**
@@ -201,13 +190,13 @@ record CollectionCalls(Calls calls, int[] element, int[][] read, int[] reads, in
    *
    * @param witness a read that shows the order, if both calls add elements
    */
-  SpecializedAlgorithm.Contradiction clash(RealTimeOrderCheck.Inversion swapped, int witness) {
+  Contradiction clash(RealTimeOrderCheck.Inversion swapped, int witness) {
     int early = swapped.early();
     int late = swapped.late();
     Operation first = calls.operation(late);
     Operation second = calls.operation(early);
     if (element[early] == NONE) {
-      return SpecializedAlgorithm.Contradiction.of(
+      return Contradiction.of(
           element[late] == NONE
               ? new Certificate.Shrunk(first, second)
               : new Certificate.Lost(first, second),
@@ -220,10 +209,10 @@ record CollectionCalls(Calls calls, int[] element, int[][] read, int[] reads, in
       for (int adder : adders[element[early]]) {
         core.set(adder);
       }
-      return new SpecializedAlgorithm.Contradiction(
+      return new Contradiction(
           core, new Certificate.Unfounded(first, second.invocation().value(), List.of(second)));
     }
-    return SpecializedAlgorithm.Contradiction.of(
+    return Contradiction.of(
         new Certificate.Misordered(first, second, calls.operation(witness)), early, late, witness);
   }
 }

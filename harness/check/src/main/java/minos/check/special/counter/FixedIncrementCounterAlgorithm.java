@@ -27,27 +27,14 @@ import minos.model.Counter;
  * each count should last as long as possible. Exchanging two open additions in an order changes
  * nothing, so the earliest deadline can go first. So if a read fails with this choice, it fails in
  * every order.
+ *
+ * @param found for each call, how many additions it found; -1 for an addition
+ * @param unit what each addition adds
  */
-public final class FixedIncrementCounterAlgorithm implements SpecializedAlgorithm {
+@SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
+public record FixedIncrementCounterAlgorithm(Calls calls, long[] found, long initial, long unit)
+    implements SpecializedAlgorithm {
   private static final int NAMED_MAX = 32;
-
-  private final Calls calls;
-
-  /** For each call, how many additions it found; -1 for an addition. */
-  private final long[] found;
-
-  private final long initial;
-  private final long unit;
-  private final boolean observes;
-
-  private FixedIncrementCounterAlgorithm(Calls calls, long[] found, long initial, long unit) {
-    this.calls = calls;
-    this.found = found;
-    this.initial = initial;
-    this.unit = unit;
-    observes = Arrays.stream(found).anyMatch(count -> count != ADDS && count != FOUND_NOTHING);
-  }
-
   private static final long ADDS = -1;
   private static final long FOUND_NOTHING = -2;
 
@@ -111,13 +98,8 @@ public final class FixedIncrementCounterAlgorithm implements SpecializedAlgorith
   }
 
   @Override
-  public Calls calls() {
-    return calls;
-  }
-
-  @Override
   public boolean observes() {
-    return observes;
+    return Arrays.stream(found).anyMatch(count -> count != ADDS && count != FOUND_NOTHING);
   }
 
   @Override
@@ -280,9 +262,7 @@ public final class FixedIncrementCounterAlgorithm implements SpecializedAlgorith
       for (int call = 0; call < found.length; call++) {
         all.set(call, calls.invoked()[call] < calls.returned()[read]);
       }
-      return new Contradiction(
-          all,
-          new Certificate.NoOrder(calls.operations(all), calls.operation(read), List.of(), false));
+      return Contradiction.noOrder(calls, all, read);
     }
   }
 }

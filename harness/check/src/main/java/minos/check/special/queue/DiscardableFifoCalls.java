@@ -1,8 +1,9 @@
 package minos.check.special.queue;
 
 import java.util.BitSet;
+import java.util.stream.IntStream;
 import minos.check.calls.Calls;
-import minos.check.special.SpecializedAlgorithm;
+import minos.check.special.ValueLifetimes;
 
 /**
  * The calls on a FIFO queue that an online check can forget, since no later call depends on them.
@@ -14,14 +15,12 @@ import minos.check.special.SpecializedAlgorithm;
  * that began first. While more such dequeues are left, the first value that they may have taken
  * moves the moment back to its enqueue. So does a dequeue that overlaps the moment and found the
  * queue empty.
- *
- * @param seen for each value, the dequeue that returned it, or {@link SpecializedAlgorithm#NO_CALL}
- * @param unseen values that no dequeue returned, by the returns of their enqueues
- * @param pending dequeues of unknown outcome, in order of invocation
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
-record DiscardableFifoCalls(
-    Calls calls, int[] value, int[] enqueue, int[] seen, int[] unseen, int[] pending) {
+record DiscardableFifoCalls(Calls calls, ValueLifetimes lives, int[] unseen, int[] pending) {
+  DiscardableFifoCalls(FifoMatch match) {
+    this(match.calls(), match.lives(), match.unseen(), match.pending());
+  }
 
   /**
    * @param rank of an event: from it on, calls may begin and return of which nothing is known yet
@@ -35,46 +34,32 @@ record DiscardableFifoCalls(
     }
     BitSet past = new BitSet();
     for (int i = 0; i < stuck && calls.invoked()[pending[i]] < moment; i++) {
-      past.set(enqueue[unseen[i]]);
+      past.set(lives.put(unseen[i]));
       past.set(pending[i]);
     }
-    for (int content = 0; content < seen.length; content++) {
-      if (isOut(content, moment)) {
-        past.set(enqueue[content]);
-        past.set(seen[content]);
-      }
+    for (int value : takenBefore(moment)) {
+      past.set(lives.put(value));
+      past.set(lives.take(value));
     }
-    for (int call = 0; call < value.length; call++) {
-      if (isEmpty(call) && calls.returned()[call] < moment) {
-        past.set(call);
-      }
+    for (int call : lives.emptyTakes()) {
+      past.set(call, calls.returned()[call] < moment);
     }
     return past;
   }
 
-  private boolean isOut(int content, int moment) {
-    if (seen[content] == SpecializedAlgorithm.NO_CALL
-        || calls.returned()[seen[content]] >= moment) {
-      return false;
-    }
-    int putIn = calls.returned()[enqueue[content]];
-    return putIn < moment || putIn == Calls.NEVER;
-  }
-
-  private boolean isEmpty(int call) {
-    return value[call] == SpecializedAlgorithm.NO_CALL && !calls.isCrashed(call);
+  /** The values whose enqueue and dequeue are both over before a moment. */
+  private int[] takenBefore(int moment) {
+    return IntStream.of(lives.values())
+        .filter(value -> lives.takeEnded(value) < moment)
+        .filter(value -> lives.putEnded(value) < moment || lives.putEnded(value) == Calls.NEVER)
+        .toArray();
   }
 
   /** Returns how many values can no longer be dequeued, since later values have overtaken them. */
   private int stuck(int moment) {
-    int latest = -1;
-    for (int content = 0; content < seen.length; content++) {
-      if (isOut(content, moment)) {
-        latest = Math.max(latest, calls.invoked()[enqueue[content]]);
-      }
-    }
+    int latest = IntStream.of(takenBefore(moment)).map(lives::putBegan).max().orElse(-1);
     int stuck = 0;
-    while (stuck < unseen.length && calls.returned()[enqueue[unseen[stuck]]] < latest) {
+    while (stuck < unseen.length && lives.putEnded(unseen[stuck]) < latest) {
       stuck++;
     }
     return stuck;
@@ -84,10 +69,10 @@ record DiscardableFifoCalls(
     int earlier = moment;
     boolean isLeft = stuck < pending.length && calls.invoked()[pending[stuck]] < moment;
     if (isLeft && stuck < unseen.length) {
-      earlier = Math.min(earlier, calls.returned()[enqueue[unseen[stuck]]]);
+      earlier = Math.min(earlier, lives.putEnded(unseen[stuck]));
     }
-    for (int call = 0; call < value.length; call++) {
-      if (isEmpty(call) && calls.returned()[call] >= earlier) {
+    for (int call : lives.emptyTakes()) {
+      if (calls.returned()[call] >= earlier) {
         earlier = Math.min(earlier, calls.invoked()[call]);
       }
     }

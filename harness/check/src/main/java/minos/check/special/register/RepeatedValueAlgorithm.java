@@ -119,8 +119,8 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
     int writer = values.writer[chain.head()];
     boolean finds = writer != NONE && all.found()[writer] == repeated;
     boolean leaves = chain.tail() >= all.values();
-    int end = chains.firstReturn(chain);
-    timeline.add(new Task(calls.size() + number, finds, leaves, end), chains.lastBegin(chain), end);
+    int end = chain.firstReturn();
+    timeline.add(new Task(calls.size() + number, finds, leaves, end), chain.lastBegin(), end);
   }
 
   /** Adds a call that finds or leaves the repeated value, unless it belongs to a chain. */

@@ -5,9 +5,12 @@ package minos.check.special.register;
  *
  * @param head the first value
  * @param tail the last value
- * @param first the call with the first return; {@link
- *     minos.check.special.SpecializedAlgorithm#NO_CALL} if the chain begins with the initial value
- * @param last the call that was invoked last; {@link
- *     minos.check.special.SpecializedAlgorithm#NO_CALL} if there is none
+ * @param first the call with the first return; {@code NO_CALL} if the chain begins with the initial
+ *     value
+ * @param last the call that was invoked last; {@code NO_CALL} if there is none
+ * @param firstReturn the rank of that return, or {@link #BEFORE_ALL}
+ * @param lastBegin the rank of that invocation, or {@link #BEFORE_ALL}
  */
-record ValueChain(int head, int tail, int first, int last) {}
+record ValueChain(int head, int tail, int first, int last, int firstReturn, int lastBegin) {
+  static final int BEFORE_ALL = -1;
+}

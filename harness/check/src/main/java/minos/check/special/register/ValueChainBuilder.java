@@ -23,7 +23,6 @@ import minos.check.special.SpecializedAlgorithm;
  */
 final class ValueChainBuilder {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
-  private static final int BEFORE_ALL = -1;
 
   private final ReadsFromRelation values;
   private final int[] found;
@@ -52,18 +51,6 @@ final class ValueChainBuilder {
     return swappedTwice().or(this::misplaced);
   }
 
-  /**
-   * The rank of the first return in a chain; before all events for the chain of the initial value.
-   */
-  int firstReturn(ValueChain chain) {
-    return chain.first() == NONE ? BEFORE_ALL : values.returned(chain.first());
-  }
-
-  /** The rank of the last invocation in a chain; before all events if it has no calls. */
-  int lastBegin(ValueChain chain) {
-    return invoked(chain.last());
-  }
-
   /** The compare-and-set calls of a chain, in order. */
   IntStream swaps(ValueChain chain) {
     return IntStream.iterate(
@@ -71,19 +58,26 @@ final class ValueChainBuilder {
         .map(value -> swap[value]);
   }
 
-  /** The chains that may come last in an order of all calls. */
-  PossibleLastChainFinder last() {
-    return new PossibleLastChainFinder(chains, this::firstReturn, this::lastBegin);
-  }
-
   /**
-   * The calls that no later call can depend on.
-   *
-   * @param rank of an event: from it on, calls may begin and return of which nothing is known yet
+   * The last value of each chain that may come last in an order of all calls. A chain can be the
+   * last if all others can begin before its first return, as if somebody read its last value after
+   * the end. Calls of unknown outcome that no call needs are not considered.
    */
-  BitSet forgettable(int rank) {
-    return new DiscardableRegisterCalls(values.calls, found, left, swap, chains)
-        .before(rank, last().over(rank));
+  BitSet possibleTails() {
+    int latest = ValueChain.BEFORE_ALL;
+    int second = ValueChain.BEFORE_ALL;
+    for (ValueChain chain : chains) {
+      second = Math.max(second, Math.min(latest, chain.lastBegin()));
+      latest = Math.max(latest, chain.lastBegin());
+    }
+    BitSet tails = new BitSet();
+    for (ValueChain chain : chains) {
+      int others = chain.lastBegin() == latest ? second : latest;
+      if (chain.firstReturn() > others || chains.size() == 1) {
+        tails.set(chain.tail());
+      }
+    }
+    return tails;
   }
 
   private Optional<BitSet> swappedTwice() {
@@ -150,7 +144,8 @@ final class ValueChainBuilder {
       last = later(last, leaver);
       value = left[leaver];
     }
-    chains.add(new ValueChain(head, value, first, last));
+    int firstReturn = first == NONE ? ValueChain.BEFORE_ALL : values.returned(first);
+    chains.add(new ValueChain(head, value, first, last, firstReturn, invoked(last)));
     return Optional.empty();
   }
 
@@ -164,7 +159,7 @@ final class ValueChainBuilder {
   }
 
   private int invoked(int call) {
-    return call == NONE ? BEFORE_ALL : values.calls.invoked()[call];
+    return call == NONE ? ValueChain.BEFORE_ALL : values.calls.invoked()[call];
   }
 
   /**

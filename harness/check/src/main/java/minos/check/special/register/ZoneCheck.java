@@ -65,15 +65,15 @@ public final class ZoneCheck {
     List<ValueChain> all = chains.all();
     Arrays.fill(zoneAt, NONE);
     for (int i = 1; i < all.size(); i++) {
-      zoneAt[Math.min(chains.firstReturn(all.get(i)), chains.lastBegin(all.get(i)))] = i;
+      zoneAt[Math.min(all.get(i).firstReturn(), all.get(i).lastBegin())] = i;
     }
     ValueChain forward = all.getFirst();
     for (int rank = 0; rank < zoneAt.length; rank++) {
       if (zoneAt[rank] != NONE) {
         ValueChain chain = all.get(zoneAt[rank]);
-        int begin = chains.firstReturn(chain);
-        int end = chains.lastBegin(forward);
-        boolean isForward = begin < chains.lastBegin(chain);
+        int begin = chain.firstReturn();
+        int end = forward.lastBegin();
+        boolean isForward = begin < chain.lastBegin();
         if (rank < end && (isForward || begin < end)) {
           return Optional.of(
               values.core(forward.first(), forward.last(), chain.first(), chain.last()));
@@ -102,7 +102,7 @@ public final class ZoneCheck {
             values.calls, values.found, left, values.writer.length, values.limit);
     for (ValueChain chain : chains.all()) {
       int head = chain.head();
-      order.begin(chains.firstReturn(chain), chains.lastBegin(chain));
+      order.begin(chain.firstReturn(), chain.lastBegin());
       order.leave(
           head == values.initial ? SpecializedAlgorithm.NO_CALL : values.writer[head], head);
       chains.swaps(chain).forEach(call -> order.leave(call, left[call]));
@@ -142,7 +142,7 @@ public final class ZoneCheck {
    * contradiction.
    */
   public BitSet last() {
-    return chains.last().tails();
+    return chains.possibleTails();
   }
 
   /**
@@ -151,7 +151,7 @@ public final class ZoneCheck {
    * @param rank of an event: from it on, calls may begin and return of which nothing is known yet
    */
   public BitSet forgettable(int rank) {
-    return chains.forgettable(rank);
+    return new DiscardableRegisterCalls(values, chains).before(rank);
   }
 
   private void addOpen(BitSet possible, int refused) {

@@ -9,6 +9,7 @@ import minos.check.calls.Calls;
 import minos.check.proof.Certificate;
 import minos.check.special.DistinctValueCalls;
 import minos.check.special.SpecializedAlgorithm;
+import minos.check.special.ValueLifetimes;
 import minos.history.Columns;
 import minos.history.Operation;
 
@@ -79,7 +80,7 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
 
   @Override
   public Optional<Contradiction> contradiction(int last) {
-    ValueLifetimes lives = new ValueLifetimes(all, last);
+    ValueLifetimes lives = new ValueLifetimes(all, last).withLaterTakes();
     if (lives.contradiction().isPresent()) {
       return lives.contradiction();
     }
@@ -136,8 +137,7 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
               ? new Certificate.NeverEmpty(refused, others)
               : new Certificate.NotSmallest(refused, others));
     }
-    List<Operation> operations = calls().operations(core);
-    return new Contradiction(core, new Certificate.NoOrder(operations, refused, List.of(), false));
+    return Contradiction.noOrder(calls(), core, dequeue);
   }
 
   /**
@@ -156,7 +156,7 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
       int value = sorted[i];
       boolean isSeen = lives.putBegan(value) < lives.end();
       if (isSeen && lives.takeEnded(value) != Calls.NEVER) {
-        int earliest = Math.max(lives.putBegan(value), lives.takeBegan(value));
+        int earliest = lives.earliestTake(value);
         returned.add(earliest, lives.takeEnded(value));
       } else if (isSeen && lives.putEnded(value) != Calls.NEVER) {
         deadlines[value] = returned.from(lives.putEnded(value));

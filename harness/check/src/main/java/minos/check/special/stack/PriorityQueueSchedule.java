@@ -6,6 +6,7 @@ import java.util.BitSet;
 import java.util.Deque;
 import java.util.stream.IntStream;
 import minos.check.special.SpecializedAlgorithm;
+import minos.check.special.ValueLifetimes;
 import minos.history.Indices;
 
 /**
@@ -66,7 +67,7 @@ final class PriorityQueueSchedule {
 
   /** The first moment at which the value can have been dequeued, if no other one is in the way. */
   int earliest(int value) {
-    return Math.min(end, Math.max(lives.putBegan(value), lives.takeBegan(value)));
+    return Math.min(end, lives.earliestTake(value));
   }
 
   /** The first moment from a given one on at which no scheduled value is in the queue. */

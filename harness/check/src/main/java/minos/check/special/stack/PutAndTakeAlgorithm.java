@@ -4,6 +4,7 @@ import java.util.Optional;
 import minos.check.calls.Calls;
 import minos.check.special.DistinctValueCalls;
 import minos.check.special.SpecializedAlgorithm;
+import minos.check.special.ValueLifetimes;
 
 /**
  * Checks a collection into which no value is put twice, and whose takes of unknown outcome may have
@@ -62,13 +63,13 @@ abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
   @Override
   public int[] order(int last) {
     return explained(last)
-        .or(() -> attempt(new ValueLifetimes(all, last), false).order())
+        .or(() -> attempt(new ValueLifetimes(all, last).withLaterTakes(), false).order())
         .orElseThrow(() -> new IllegalStateException("contradictory calls have no order"));
   }
 
   /** An order that explains the calls; empty if none was found. */
   private Optional<int[]> explained(int last) {
-    ValueLifetimes lives = new ValueLifetimes(all, last);
+    ValueLifetimes lives = new ValueLifetimes(all, last).withLaterTakes();
     if (unknownTakes.length == 0) {
       return attempt(lives, true).order();
     }

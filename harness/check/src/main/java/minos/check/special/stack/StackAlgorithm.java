@@ -10,6 +10,7 @@ import minos.check.calls.Calls;
 import minos.check.proof.Certificate;
 import minos.check.special.DistinctValueCalls;
 import minos.check.special.SpecializedAlgorithm;
+import minos.check.special.ValueLifetimes;
 import minos.history.Indices;
 import minos.history.Operation;
 
@@ -64,7 +65,7 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
 
   @Override
   public Optional<Contradiction> contradiction(int last) {
-    ValueLifetimes lives = new ValueLifetimes(all, last);
+    ValueLifetimes lives = new ValueLifetimes(all, last).withLaterTakes();
     if (lives.contradiction().isPresent()) {
       return lives.contradiction();
     }
@@ -164,7 +165,11 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
       return OrderAttempt.failed(values, lives.lastTaken(values));
     }
     nesting.addTo(order);
-    lives.addInstant(order);
+    for (int value : lives.values()) {
+      if (!lives.isCertainlyInside(value) && lives.isCertain(value)) {
+        order.instant(lives.put(value), lives.take(value), lives.earliestTake(value));
+      }
+    }
     return new OrderAttempt(Optional.of(order.order()), new int[0], 0);
   }
 }

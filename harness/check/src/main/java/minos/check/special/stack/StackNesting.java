@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import minos.check.special.SpecializedAlgorithm;
+import minos.check.special.ValueLifetimes;
 import minos.history.Indices;
 
 /**
@@ -57,21 +58,11 @@ final class StackNesting {
   StackNesting(ValueLifetimes lives, int[] values, int all) {
     this.lives = lives;
     this.values = Indices.sorted(values, lives::putEnded);
-    coverage = new CoverageTree(covered());
+    coverage = new CoverageTree(lives.inside(values));
     begun = new int[values.length];
     order = new int[values.length];
     pushedAt = new int[all];
     poppedAt = new int[all];
-  }
-
-  private int[] covered() {
-    int[] changes = new int[lives.end() + 1];
-    for (int value : values) {
-      changes[lives.putEnded(value)]++;
-      changes[gone(value)]--;
-    }
-    Arrays.parallelPrefix(changes, Integer::sum);
-    return changes;
   }
 
   /** The first moment at which the value may no longer be in the stack. */

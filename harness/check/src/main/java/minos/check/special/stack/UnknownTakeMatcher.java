@@ -1,13 +1,11 @@
 package minos.check.special.stack;
 
 import java.util.BitSet;
-import java.util.List;
 import java.util.Optional;
 import minos.check.calls.Calls;
-import minos.check.proof.Certificate;
 import minos.check.special.SpecializedAlgorithm.Contradiction;
+import minos.check.special.ValueLifetimes;
 import minos.history.Indices;
-import minos.history.Operation;
 
 /**
  * Matches calls of unknown outcome, each of which may have taken any value out of a queue or stack,
@@ -110,9 +108,7 @@ final class UnknownTakeMatcher {
         core.set(takes[i]);
       }
     }
-    List<Operation> operations = calls.operations(core);
-    Operation refused = calls.operation(needing(values[last]));
-    return new Contradiction(core, new Certificate.NoOrder(operations, refused, List.of(), false));
+    return Contradiction.noOrder(calls, core, needing(values[last]));
   }
 
   /** Returns the call whose result proves that the value had been taken out. */

@@ -1,12 +1,10 @@
-package minos.check.special.stack;
+package minos.check.special;
 
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import minos.check.calls.Calls;
-import minos.check.special.DistinctValueCalls;
-import minos.check.special.SpecializedAlgorithm;
 import minos.check.special.SpecializedAlgorithm.Contradiction;
 
 /**
@@ -17,8 +15,8 @@ import minos.check.special.SpecializedAlgorithm.Contradiction;
  * the call that took it out. If the latter comes first, the value need not have been inside for any
  * time.
  */
-final class ValueLifetimes {
-  static final int NONE = SpecializedAlgorithm.NO_CALL;
+public final class ValueLifetimes {
+  public static final int NONE = SpecializedAlgorithm.NO_CALL;
 
   private final DistinctValueCalls all;
   private final Calls calls;
@@ -34,15 +32,19 @@ final class ValueLifetimes {
 
   /**
    * @param limit the rank of the last visible event: calls that return later may or may not have
-   *     happened, but what they will have returned is known
+   *     happened
    */
-  ValueLifetimes(DistinctValueCalls all, int limit) {
+  public ValueLifetimes(DistinctValueCalls all, int limit) {
     this.all = all;
     this.limit = limit;
     calls = all.calls();
     take = new int[all.put().length];
     Arrays.fill(take, NONE);
     contradiction = unfoundedOrTwice();
+  }
+
+  /** Also uses what the calls that return after the last visible event will have returned. */
+  public ValueLifetimes withLaterTakes() {
     for (int call = 0; call < all.value().length; call++) {
       int value = all.value()[call];
       if (value != NONE && !all.puts().get(call) && take[value] != call) {
@@ -53,6 +55,7 @@ final class ValueLifetimes {
         take[value] = firstToReturn(take[value], call);
       }
     }
+    return this;
   }
 
   private int firstToReturn(int known, int call) {
@@ -76,59 +79,77 @@ final class ValueLifetimes {
   }
 
   /** A value that was taken twice, or before it was put in; empty if there is none. */
-  Optional<Contradiction> contradiction() {
+  public Optional<Contradiction> contradiction() {
     return contradiction;
   }
 
   /** The first moment after all visible events. */
-  int end() {
+  public int end() {
     return Math.min(limit, calls.events().length - 1) + 1;
   }
 
   /** The values of which at least the first event is visible. */
-  int[] values() {
+  public int[] values() {
     return IntStream.range(0, take.length)
         .filter(value -> all.put()[value] != NONE && putBegan(value) <= limit)
         .toArray();
   }
 
-  int put(int value) {
+  public int put(int value) {
     return all.put()[value];
   }
 
-  int take(int value) {
+  public int take(int value) {
     return take[value];
   }
 
-  int putBegan(int value) {
+  public int putBegan(int value) {
     return calls.invoked()[all.put()[value]];
   }
 
-  int putEnded(int value) {
+  public int putEnded(int value) {
     return ended(all.put()[value]);
   }
 
   /** When the call began that took the value; {@link Calls#NEVER} if there is none. */
-  int takeBegan(int value) {
+  public int takeBegan(int value) {
     return take[value] == NONE ? Calls.NEVER : calls.invoked()[take[value]];
   }
 
-  int takeEnded(int value) {
+  public int takeEnded(int value) {
     return take[value] == NONE ? Calls.NEVER : ended(take[value]);
   }
 
+  /** The first moment at which the value can have been put in and taken out. */
+  public int earliestTake(int value) {
+    return Math.max(putBegan(value), takeBegan(value));
+  }
+
+  /** For each moment up to {@link #end}, how many of some values were certainly inside. */
+  public int[] inside(int[] some) {
+    int[] changes = new int[end() + 1];
+    for (int value : some) {
+      if (isCertainlyInside(value)) {
+        changes[putEnded(value)]++;
+        changes[Math.min(end(), takeBegan(value))]--;
+      }
+    }
+    Arrays.parallelPrefix(changes, Integer::sum);
+    return changes;
+  }
+
   /** Whether the value was certainly inside for some time. */
-  boolean isCertainlyInside(int value) {
+  public boolean isCertainlyInside(int value) {
     return putEnded(value) < takeBegan(value);
   }
 
   /** Whether the value was certainly put in or taken out. */
-  boolean isCertain(int value) {
+  public boolean isCertain(int value) {
     return putEnded(value) != Calls.NEVER || takeEnded(value) != Calls.NEVER;
   }
 
   /** The calls that certainly found nothing to take. */
-  int[] emptyTakes() {
+  public int[] emptyTakes() {
     return IntStream.range(0, all.value().length)
         .filter(call -> all.value()[call] == NONE && !all.puts().get(call))
         .filter(call -> ended(call) != Calls.NEVER)
@@ -141,7 +162,7 @@ final class ValueLifetimes {
    *
    * @param some sorted by {@link #putEnded}
    */
-  int[] covering(int[] some, int from, int to) {
+  public int[] covering(int[] some, int from, int to) {
     IntStream.Builder chosen = IntStream.builder();
     int next = 0;
     for (int moment = from; moment < to; ) {
@@ -161,7 +182,7 @@ final class ValueLifetimes {
   }
 
   /** The calls that put in and took out some values. */
-  BitSet calls(int[] some) {
+  public BitSet calls(int[] some) {
     BitSet calls = new BitSet();
     for (int value : some) {
       calls.set(put(value));
@@ -173,29 +194,20 @@ final class ValueLifetimes {
     return calls;
   }
 
-  /** Adds to an order the values that need not have been inside for any time. */
-  void addInstant(CallOrderBuilder order) {
-    for (int value : values()) {
-      if (!isCertainlyInside(value) && isCertain(value)) {
-        order.instant(put(value), take[value], Math.max(putBegan(value), takeBegan(value)));
-      }
-    }
-  }
-
   /** The values that were certainly put in, but that no call is known to have taken. */
-  int[] neverTaken() {
+  public int[] neverTaken() {
     return IntStream.of(values())
         .filter(value -> take[value] == NONE && putEnded(value) != Calls.NEVER)
         .toArray();
   }
 
   /** Assumes that a call of unknown outcome took a value. */
-  void assume(int value, int call) {
+  public void assume(int value, int call) {
     take[value] = call;
   }
 
   /** The last event at which one of these values was certainly taken. */
-  int lastTaken(int[] some) {
+  public int lastTaken(int[] some) {
     return IntStream.of(some)
         .map(this::takeEnded)
         .filter(event -> event != Calls.NEVER)
@@ -204,14 +216,15 @@ final class ValueLifetimes {
   }
 
   /** Returns a call and, if it took a value, also the call that had put this value in. */
-  BitSet callsWith(int call) {
+  public BitSet callsWith(int call) {
     int value = all.value()[call];
     BitSet both = value == NONE ? new BitSet() : calls(new int[] {value});
     both.set(call);
     return both;
   }
 
-  private int ended(int call) {
+  /** The return of a call; {@link Calls#NEVER} if it is not visible. */
+  public int ended(int call) {
     return calls.returned()[call] <= limit ? calls.returned()[call] : Calls.NEVER;
   }
 }

@@ -1,0 +1,162 @@
+package minos.check.special.collection;
+
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import minos.check.calls.Calls;
+import minos.check.special.CallSorting;
+import minos.check.special.SpecializedAlgorithm;
+import minos.history.Indices;
+import minos.report.picture.Contradiction;
+
+/**
+ * Checks grow-only sets, and append-only lists with distinct values, whose reads return all
+ * elements. Takes time linear in the size of the reads, plus sorting.
+ *
+ * <p>The collection only grows, so of any two reads the larger one found all that the smaller one
+ * did, and came later. With reads sorted by size, the elements that a read found in addition to the
+ * previous one were added between the two, and elements that no read found were added after all of
+ * them. A list grows only at its end, so its longest read also shows the order of the appends.
+ * (Elle takes the order of a list from there, too: Kingsbury and Alvaro, Elle, 2020.) So the order
+ * is known, except among calls that can be in any order. {@link RealTimeOrderCheck} checks it
+ * against real time.
+ *
+ * <p>If an element is added to a set several times, only the addition that began first counts, and
+ * the others change nothing; all of them are after the reads that lack the element. An addition of
+ * unknown outcome happened if some read found an element that nobody else added; otherwise it can
+ * be left out.
+ */
+public record GrowingCollectionAlgorithm(Calls calls, CollectionCalls readings, boolean isList)
+    implements SpecializedAlgorithm {
+
+  /**
+   * Creates the algorithm; empty if some call does not belong to such a set, or if the result of a
+   * read is no set.
+   */
+  public static Optional<SpecializedAlgorithm> ofSet(Calls calls) {
+    return CollectionCalls.of(calls, "add")
+        .map(readings -> new GrowingCollectionAlgorithm(calls, readings, false));
+  }
+
+  /**
+   * Creates the algorithm; empty if some value is appended or read twice, or if some call does not
+   * belong to a list.
+   */
+  public static Optional<SpecializedAlgorithm> ofList(Calls calls) {
+    return CollectionCalls.of(calls, "append")
+        .filter(readings -> Arrays.stream(readings.adders()).allMatch(adders -> adders.length <= 1))
+        .map(readings -> new GrowingCollectionAlgorithm(calls, readings, true));
+  }
+
+  @Override
+  public boolean observes() {
+    return readings.reads().length > 0;
+  }
+
+  @Override
+  public Forgettable forgettable(int rank) {
+    return readings.forgettable(rank);
+  }
+
+  @Override
+  public Optional<Contradiction> contradiction(int last) {
+    int[] reads = readings.shortestFirst(last);
+    for (int i = 0; i < reads.length; i++) {
+      if (readings.unfounded(reads[i], last) != CollectionCalls.NONE) {
+        return Optional.of(readings.unfoundedClash(reads[i], last));
+      }
+      if (i > 0 && !isPartOf(reads[i - 1], reads[i])) {
+        return Optional.of(readings.apart(reads[i - 1], reads[i]));
+      }
+    }
+    int[] place = places(reads);
+    RealTimeOrderCheck sequence = new RealTimeOrderCheck(calls, unread(reads) + 1, last);
+    for (int call = 0; call < place.length; call++) {
+      if (place[call] != NO_CALL) {
+        sequence.after(call, place[call]);
+        if (!addsAgain(call)) {
+          sequence.before(call, place[call]);
+        }
+      }
+    }
+    return sequence
+        .inversion()
+        .map(swapped -> readings.clash(swapped, witness(reads, place, swapped.early())));
+  }
+
+  @Override
+  public int[] order(int last) {
+    int[] reads = readings.shortestFirst(last);
+    int[] place = places(reads);
+    IntStream.Builder placed = IntStream.builder();
+    IntStream.Builder again = IntStream.builder();
+    for (int call = 0; call < place.length; call++) {
+      boolean hasReturned = calls.returned()[call] <= last;
+      if (place[call] == unread(reads) ? hasReturned : place[call] != NO_CALL && !addsAgain(call)) {
+        placed.add(call);
+      } else if (hasReturned && addsAgain(call)) {
+        again.add(call);
+      }
+    }
+    int[] others = again.build().toArray();
+    int[] after = IntStream.of(others).map(this::firstAdder).toArray();
+    int[] order = Indices.sorted(placed.build(), call -> place[call]);
+    return CallSorting.insert(
+        calls, CallSorting.insert(calls, order, others, after), readings.silentReads(last));
+  }
+
+  private boolean isPartOf(int shorter, int longer) {
+    int[] part = readings.read()[shorter];
+    return isList
+        ? Arrays.equals(part, 0, part.length, readings.read()[longer], 0, part.length)
+        : readings.missing(shorter, longer) == CollectionCalls.NONE;
+  }
+
+  /**
+   * The place of each call in the known order; {@link #NO_CALL} for a read that is not among these.
+   * A read of n elements has the place 2n, and the n-th append to a list 2n - 1. An addition to a
+   * set comes right before the first read that found its element.
+   */
+  private int[] places(int[] reads) {
+    int[] place = new int[calls.size()];
+    Arrays.setAll(
+        place, call -> readings.element()[call] == CollectionCalls.NONE ? NO_CALL : unread(reads));
+    BitSet placed = new BitSet();
+    for (int read : reads) {
+      int[] found = readings.read()[read];
+      place[read] = 2 * found.length;
+      for (int at = 0; at < found.length; at++) {
+        if (!placed.get(found[at])) {
+          placed.set(found[at]);
+          for (int adder : readings.adders()[found[at]]) {
+            place[adder] = isList ? 2 * at + 1 : place[read] - 1;
+          }
+        }
+      }
+    }
+    return place;
+  }
+
+  /** The place of the additions that no read found, which is the last one. */
+  private int unread(int[] reads) {
+    return reads.length == 0 ? 1 : 2 * readings.read()[reads[reads.length - 1]].length + 1;
+  }
+
+  /**
+   * A read that shows the place of a call: the longest one of a list, or the first that suffices.
+   */
+  private int witness(int[] reads, int[] place, int call) {
+    return isList
+        ? reads[reads.length - 1]
+        : IntStream.of(reads).filter(read -> place[read] >= place[call]).findFirst().orElseThrow();
+  }
+
+  private boolean addsAgain(int call) {
+    return readings.element()[call] != CollectionCalls.NONE && firstAdder(call) != call;
+  }
+
+  private int firstAdder(int call) {
+    return readings.adders()[readings.element()[call]][0];
+  }
+}
