@@ -120,6 +120,21 @@ public final class CallsByObject {
     return new Call(columns.fAt(columns.f(op)), argument, known, result);
   }
 
+  /**
+   * Whether the call of an operation never changes the state.
+   *
+   * @throws IllegalArgumentException if the model does not know the operation; names it
+   */
+  public static <S> boolean onlyReads(Model<S> model, Call call, Columns columns, int op) {
+    try {
+      var unused = model.step(model.initial(), call);
+      return model.onlyReads(call);
+    } catch (IllegalArgumentException e) {
+      long index = columns.operation(op).invocation().index();
+      throw new IllegalArgumentException("at index %d, %s".formatted(index, e.getMessage()), e);
+    }
+  }
+
   private Calls calls(int key, IntPredicate assertsNothing) {
     int from = byKey.starts()[key];
     int to = byKey.starts()[key + 1];
@@ -166,15 +181,8 @@ public final class CallsByObject {
       int kind = number(op);
       if (kind == kinds.size()) {
         Call call = call(columns, op);
-        try {
-          kinds.add(call);
-          assertsNothing.add(changesNothing(model, call) && !call.known());
-        } catch (IllegalArgumentException e) {
-          throw new IllegalArgumentException(
-              "at index %d, %s"
-                  .formatted(columns.operation(op).invocation().index(), e.getMessage()),
-              e);
-        }
+        assertsNothing.add(onlyReads(model, call, columns, op) && !call.known());
+        kinds.add(call);
       }
       return assertsNothing.get(kind);
     }
@@ -184,11 +192,6 @@ public final class CallsByObject {
       long result = known ? columns.result(op) : 0;
       int value = values.of((long) columns.argument(op) << 32 | result);
       return numbers.of((long) value << 32 | 2L * columns.f(op) | (known ? 1 : 0));
-    }
-
-    private static <S> boolean changesNothing(Model<S> model, Call call) {
-      var unused = model.step(model.initial(), call);
-      return model.onlyReads(call);
     }
 
     Calls numbered(Calls calls) {

@@ -29,7 +29,7 @@ public record CertificateCheck(Model<?> model, List<Operation> history) {
       case Certificate.TakenTwice it -> new ValueCertificateCheck(contents, history).check(it);
       case Certificate.Overtaken it -> new QueueCertificateCheck(contents, history).check(it);
       case Certificate.NeverEmpty it -> new QueueCertificateCheck(contents, history).check(it);
-      case Certificate.PoppedFromBelow it -> new StackCertificateCheck(contents, history).check(it);
+      case Certificate.PoppedFromBelow it -> new QueueCertificateCheck(contents, history).check(it);
       case Certificate.NotSmallest it -> new QueueCertificateCheck(contents, history).check(it);
       case Certificate.HeldTwice it -> new LockCertificateCheck(model, history).check(it);
       case Certificate.TokenFell it -> new LockCertificateCheck(model, history).check(it);

@@ -37,13 +37,6 @@ final class ExhaustiveOrderSearch<S> {
   private record Beginning<S>(List<Integer> order, S state) {}
 
   /**
-   * The first part of an order of operations, as far as the model allows it.
-   *
-   * @param states the state before all operations, then the state after each, in words
-   */
-  record Prefix(List<Operation> order, List<String> states) {}
-
-  /**
    * The result of trying all orders.
    *
    * @param explained whether one of the orders is legal; empty if there were too many to tell
@@ -51,7 +44,7 @@ final class ExhaustiveOrderSearch<S> {
    * @param longest legal beginnings with the most operations that certainly happened, not counting
    *     the one that is refused; each has another state at its end
    */
-  record Outcome(Optional<Boolean> explained, int configurations, List<Prefix> longest) {}
+  record Outcome(Optional<Boolean> explained, int configurations, List<List<Step>> longest) {}
 
   private ExhaustiveOrderSearch(
       Model<S> model, List<Operation> operations, long until, long limit) {
@@ -142,14 +135,13 @@ final class ExhaustiveOrderSearch<S> {
     return model.describe(one).equals(model.describe(other));
   }
 
-  private Prefix prefix(Beginning<S> beginning) {
-    List<String> states = new ArrayList<>();
+  private List<Step> prefix(Beginning<S> beginning) {
+    List<Step> steps = new ArrayList<>();
     S state = model.initial();
-    states.add(model.describe(state));
     for (int next : beginning.order()) {
       state = model.step(state, calls.get(next)).orElseThrow();
-      states.add(model.describe(state));
+      steps.add(new Step(operations.get(next), model.describe(state)));
     }
-    return new Prefix(beginning.order().stream().map(operations::get).toList(), states);
+    return List.copyOf(steps);
   }
 }

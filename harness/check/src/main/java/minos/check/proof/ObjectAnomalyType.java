@@ -64,7 +64,6 @@ enum ObjectAnomalyType {
   NEVER_WRITTEN(
       "a value out of nowhere",
       Certificate.Unfounded.class,
-      it -> true,
       it ->
           "%s, but nobody had %s %s before"
               .formatted(phrase(it.finder()), OperationFormatter.put(it), value(it.value()))),
@@ -94,14 +93,12 @@ enum ObjectAnomalyType {
   OLDER_THAN_SEEN(
       "stale read",
       Certificate.Overwritten.class,
-      it -> true,
       it ->
           "%s, although a newer value had been read before that %s began: %s"
               .formatted(phrase(it.finder()), it.finder().f(), phrase(it.since()))),
   SEEN_BEFORE(
       "stale read",
       Certificate.CameBack.class,
-      it -> true,
       it ->
           "%s, although %s had been seen and overwritten before that %s began: %s"
               .formatted(
@@ -112,7 +109,6 @@ enum ObjectAnomalyType {
   READS_DISAGREE(
       "reads that exclude each other",
       Certificate.Disagreement.class,
-      it -> true,
       it ->
           "%s and %s, although each value had been written before the other read began"
               .formatted(phrase(it.one()), phrase(it.other()))),
@@ -143,21 +139,18 @@ enum ObjectAnomalyType {
   TAKEN_TWICE(
       "taken twice",
       Certificate.TakenTwice.class,
-      it -> true,
       it ->
           "%s, but %s was added only %s"
               .formatted(list(it.receivers()), value(it.value()), times(it.times()))),
   HELD_BY_TWO(
       "a lock held twice",
       Certificate.HeldTwice.class,
-      it -> true,
       it ->
           "%s and %s, but nobody released it in between"
               .formatted(phrase(it.first()), phrase(it.second()))),
   TOKEN_FELL(
       "a token that does not grow",
       Certificate.TokenFell.class,
-      it -> true,
       it ->
           "%s, although an earlier token was not smaller: %s"
               .formatted(phrase(it.later()), phrase(it.earlier()))),
@@ -165,7 +158,6 @@ enum ObjectAnomalyType {
   OVERTAKEN(
       "wrong order",
       Certificate.Overtaken.class,
-      it -> true,
       it ->
           "%s, although %s was ahead of it in the queue: %s, then %s"
               .formatted(
@@ -179,14 +171,10 @@ enum ObjectAnomalyType {
       it -> it.dequeue().f().equals("pop"),
       OperationFormatter::neverEmpty),
   EMPTY_THAT_WAS_NOT(
-      "an empty queue that was not",
-      Certificate.NeverEmpty.class,
-      it -> true,
-      OperationFormatter::neverEmpty),
+      "an empty queue that was not", Certificate.NeverEmpty.class, OperationFormatter::neverEmpty),
   NOT_SMALLEST(
       "wrong order",
       Certificate.NotSmallest.class,
-      it -> true,
       it ->
           "%s, although a smaller value was in the queue all the time: %s"
               .formatted(phrase(it.dequeue()), list(it.inside()))),
@@ -204,7 +192,6 @@ enum ObjectAnomalyType {
   NO_BOTTOM(
       "wrong order",
       Certificate.PoppedFromBelow.class,
-      it -> true,
       it ->
           "%s, but at least one of these values was below another one when it was popped"
               .formatted(list(it.pops()))),
@@ -227,7 +214,6 @@ enum ObjectAnomalyType {
   LOST_MEMBER(
       "lost element",
       Certificate.Lost.class,
-      it -> true,
       it ->
           "%s, but %s was there: %s, and nobody removed it since"
               .formatted(
@@ -235,7 +221,6 @@ enum ObjectAnomalyType {
   WENT_BACK(
       "a read that goes back",
       Certificate.Shrunk.class,
-      it -> true,
       it ->
           "%s, although an earlier read found more and nothing is ever removed: %s"
               .formatted(phrase(it.later()), phrase(it.earlier()))),
@@ -249,14 +234,12 @@ enum ObjectAnomalyType {
   APART(
       "reads that exclude each other",
       Certificate.Apart.class,
-      it -> true,
       it ->
           "%s and %s: each lacks something that the other found, but nothing is ever removed"
               .formatted(phrase(it.one()), phrase(it.other()))),
   MISORDERED(
       "wrong order",
       Certificate.Misordered.class,
-      it -> true,
       it ->
           "%s, which has %s without %s before it, although %s was added first: %s, then %s"
               .formatted(
@@ -291,7 +274,6 @@ enum ObjectAnomalyType {
   LOST_ADDITIONS(
       "lost additions",
       Certificate.Miscounted.class,
-      it -> true,
       it ->
           "%s, although at least %s had completed before that read began"
               .formatted(phrase(it.read()), additions(it.count()))),
@@ -315,7 +297,6 @@ enum ObjectAnomalyType {
   NO_ORDER(
       "no order",
       Certificate.NoOrder.class,
-      it -> true,
       it ->
           "%s, but no possible order of the operations gives that result%s"
               .formatted(
@@ -326,11 +307,17 @@ enum ObjectAnomalyType {
                           .formatted(either(it.possible())))),
 
   /** An anomaly whose certificate contains the sentence, such as a cycle of transactions. */
-  TOLD("", Certificate.Told.class, it -> true, Certificate.Told::evidence);
+  TOLD("", Certificate.Told.class, Certificate.Told::evidence);
 
   private final String title;
   private final Predicate<Certificate> applies;
   private final Function<Certificate, String> evidence;
+
+  /** Creates the type for all certificates of a class to which no earlier type applies. */
+  <C extends Certificate> ObjectAnomalyType(
+      String title, Class<C> of, Function<C, String> evidence) {
+    this(title, of, it -> true, evidence);
+  }
 
   <C extends Certificate> ObjectAnomalyType(
       String title, Class<C> of, Predicate<C> when, Function<C, String> evidence) {

@@ -2,46 +2,54 @@ package minos.check.proof;
 
 import static minos.check.proof.CertificateCheck.CONFIRMED;
 import static minos.check.proof.CertificateCheck.unless;
+import static minos.check.proof.RealTimeOrder.began;
+import static minos.check.proof.RealTimeOrder.ended;
+import static minos.check.proof.RealTimeOrder.precedes;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import minos.history.Operation;
 import minos.model.FifoQueue;
 import minos.model.PriorityQueue;
+import minos.model.Stack;
 
-/** Checks certificates about queues into which no value is put twice. */
+/**
+ * Checks certificates about queues and stacks into which no value is put twice. A value was
+ * certainly inside from the return of the operation that put it in, until an operation began that
+ * took it or may have done so.
+ */
 record QueueCertificateCheck(OperationEffects contents, List<Operation> history) {
+  private static final Set<String> TAKES = Set.of("dequeue", "pop");
 
   Optional<String> check(Certificate.Overtaken it) {
-    Object value = CertainPresence.value(it.enqueue());
+    Object value = value(it.enqueue());
     if (!(contents.model() instanceof FifoQueue)
-        || !stay().isOnlyPut(it.enqueue())
+        || !isOnlyPut(it.enqueue())
         || !contents.found(it.dequeue(), value)) {
       return Optional.of("The value may have been enqueued or dequeued by another operation.");
     }
-    long end = RealTimeOrder.ended(it.dequeue());
+    long end = ended(it.dequeue());
     long unseen = 0;
     for (Operation enqueue : Set.copyOf(it.ahead())) {
-      if (!stay().isOnlyPut(enqueue) || !RealTimeOrder.precedes(enqueue, it.enqueue())) {
+      if (!isOnlyPut(enqueue) || !precedes(enqueue, it.enqueue())) {
         return Optional.of("The values ahead may not have been enqueued earlier.");
       }
-      Optional<Operation> taker = stay().taker(CertainPresence.value(enqueue));
-      if (taker.isPresent() && RealTimeOrder.began(taker.get()) > end) {
+      Optional<Operation> taker = taker(value(enqueue));
+      if (taker.isPresent() && began(taker.get()) > end) {
         return CONFIRMED;
       }
       unseen += taker.isPresent() ? 0 : 1;
     }
-    long unknown =
-        stay()
-            .takes()
-            .filter(dequeue -> !dequeue.isOk() && RealTimeOrder.began(dequeue) < end)
-            .count();
+    long unknown = takes().filter(dequeue -> !dequeue.isOk() && began(dequeue) < end).count();
     return unless(unseen > unknown, "All values ahead may have been dequeued in time.");
   }
 
   Optional<String> check(Certificate.NeverEmpty it) {
-    if (stay().takes().noneMatch(it.dequeue()::equals)
+    if (takes().noneMatch(it.dequeue()::equals)
         || !it.dequeue().isOk()
         || OperationEffects.result(it.dequeue()) != null) {
       return Optional.of("The operation did not find the object empty.");
@@ -49,7 +57,7 @@ record QueueCertificateCheck(OperationEffects contents, List<Operation> history)
     List<Operation> puts =
         it.inside().stream().filter(operation -> operation.invocation().value() != null).toList();
     return unless(
-        stay().covers(puts, RealTimeOrder.began(it.dequeue()), RealTimeOrder.ended(it.dequeue())),
+        covers(puts, began(it.dequeue()), ended(it.dequeue())),
         "The object may have been empty for a moment.");
   }
 
@@ -68,13 +76,74 @@ record QueueCertificateCheck(OperationEffects contents, List<Operation> history)
             .mapToLong(RealTimeOrder::began)
             .min()
             .orElse(0);
-    long from = Math.max(enqueued, RealTimeOrder.began(it.dequeue()));
+    long from = Math.max(enqueued, began(it.dequeue()));
     return unless(
-        stay().covers(smaller, from, RealTimeOrder.ended(it.dequeue())),
+        covers(smaller, from, ended(it.dequeue())),
         "For a moment, there may have been no smaller value in the queue.");
   }
 
-  private CertainPresence stay() {
-    return new CertainPresence(contents, history);
+  Optional<String> check(Certificate.PoppedFromBelow it) {
+    if (!(contents.model() instanceof Stack)
+        || it.pushes().isEmpty()
+        || !it.pushes().stream().allMatch(push -> push.isOk() && isOnlyPut(push))) {
+      return Optional.of("The values may have been pushed by other operations.");
+    }
+    long from = it.pushes().stream().mapToLong(RealTimeOrder::ended).min().orElseThrow();
+    long to = it.pushes().stream().mapToLong(this::end).max().orElseThrow();
+    if (!covers(it.pushes(), from, to)) {
+      return Optional.of("The stack may have been empty for a moment.");
+    }
+    return unless(
+        it.pushes().stream()
+            .noneMatch(push ->
+                began(push) < from && taker(value(push)).map(pop -> ended(pop) > to).orElse(true)),
+        "One of the values may have been at the bottom all the time.");
+  }
+
+  /** All operations that took a value out, or may have done so. */
+  private Stream<Operation> takes() {
+    return history.stream()
+        .filter(operation -> TAKES.contains(operation.f()) && !operation.isFailed());
+  }
+
+  /** The operation that certainly took the value; if there are several, the first to return. */
+  private Optional<Operation> taker(Object value) {
+    return takes()
+        .filter(take -> contents.found(take, value))
+        .min(Comparator.comparingLong(RealTimeOrder::ended));
+  }
+
+  /** Whether no other operation can have put in the same value. */
+  private boolean isOnlyPut(Operation put) {
+    return history.stream().filter(operation -> contents.mayPut(operation, value(put))).count() == 1
+        && contents.mayPut(put, value(put));
+  }
+
+  /** The first event at which the value may have left. */
+  private long end(Operation put) {
+    return taker(value(put))
+        .map(RealTimeOrder::began)
+        .orElseGet(() ->
+            takes()
+                .filter(take -> !take.isOk())
+                .mapToLong(RealTimeOrder::began)
+                .min()
+                .orElse(RealTimeOrder.NEVER));
+  }
+
+  /** Whether some of the values was certainly inside at every moment between two events. */
+  private boolean covers(List<Operation> puts, long from, long to) {
+    long covered = from;
+    for (Operation put :
+        puts.stream().sorted(Comparator.comparingLong(RealTimeOrder::ended)).toList()) {
+      if (ended(put) <= covered && isOnlyPut(put)) {
+        covered = Math.max(covered, end(put));
+      }
+    }
+    return covered >= to;
+  }
+
+  private static Object value(Operation put) {
+    return Objects.requireNonNull(put.invocation().value());
   }
 }

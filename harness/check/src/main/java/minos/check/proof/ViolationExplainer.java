@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import minos.history.Operation;
 import minos.model.Model;
 import org.jspecify.annotations.Nullable;
@@ -68,15 +69,9 @@ public final class ViolationExplainer {
    * @return empty if there are too many operations to try
    */
   public static List<Step> furthest(Model<?> model, Certificate certificate, Operation refused) {
-    List<Step> steps = new ArrayList<>();
-    tryAll(model, certificate, refused)
+    return tryAll(model, certificate, refused)
         .flatMap(outcome -> outcome.longest().stream().findFirst())
-        .ifPresent(prefix -> {
-          for (int i = 0; i < prefix.order().size(); i++) {
-            steps.add(new Step(prefix.order().get(i), prefix.states().get(i + 1)));
-          }
-        });
-    return List.copyOf(steps);
+        .orElse(List.of());
   }
 
   private static List<String> tried(Model<?> model, Certificate certificate, Operation refused) {
@@ -91,8 +86,8 @@ public final class ViolationExplainer {
         "No legal order of these %d operations agrees with real time (%d configuration%s tried)."
             .formatted(
                 some.size(), outcome.configurations(), outcome.configurations() == 1 ? "" : "s"));
-    for (ExhaustiveOrderSearch.Prefix prefix : outcome.longest()) {
-      if (!prefix.order().isEmpty()) {
+    for (List<Step> prefix : outcome.longest()) {
+      if (!prefix.isEmpty()) {
         lines.add(longest(prefix, some, lines.size() == 1));
       }
     }
@@ -120,25 +115,20 @@ public final class ViolationExplainer {
         .toList();
   }
 
-  private static String longest(
-      ExhaustiveOrderSearch.Prefix prefix, List<Operation> some, boolean first) {
+  private static String longest(List<Step> prefix, List<Operation> some, boolean first) {
+    List<Operation> placed = prefix.stream().map(Step::operation).toList();
     List<Operation> left =
-        some.stream().filter(one -> one.isOk() && !prefix.order().contains(one)).toList();
-    StringBuilder steps = new StringBuilder(first ? "A longest legal order: " : "Another one: ");
-    for (int i = 0; i < prefix.order().size(); i++) {
-      steps
-          .append(i == 0 ? "" : "; ")
-          .append(OperationFormatter.phrase(prefix.order().get(i)))
-          .append(" -> ")
-          .append(OperationFormatter.cut(prefix.states().get(i + 1)));
-    }
-    return steps
-        .append(". Then ")
-        .append(
-            left.size() == 1
-                ? "this is not possible: " + OperationFormatter.phrase(left.getFirst()) + "."
-                : "no other operation is possible.")
-        .toString();
+        some.stream().filter(one -> one.isOk() && !placed.contains(one)).toList();
+    String steps =
+        prefix.stream()
+            .map(step -> phrase(step.operation()) + " -> " + OperationFormatter.cut(step.state()))
+            .collect(Collectors.joining("; "));
+    String then =
+        left.size() == 1
+            ? "this is not possible: " + phrase(left.getFirst())
+            : "no other operation is possible";
+    return "%s: %s. Then %s."
+        .formatted(first ? "A longest legal order" : "Another one", steps, then);
   }
 
   private static Optional<String> unknown(Operation refused, List<Operation> history) {

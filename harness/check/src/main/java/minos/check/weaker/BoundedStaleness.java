@@ -20,25 +20,15 @@ import minos.model.Model;
  * versions. With a limit in time, reads count as if they had begun earlier (Golab, Li and Shah's
  * delta-atomicity, PODC 2011). With a limit in versions, a read may return one of the last states.
  * Both are exact, and all updates must be linearizable.
+ *
+ * @param allowance the beginning of each reason, which says what was allowed
+ * @param age of reads; empty if the limit is in versions
  */
-public final class BoundedStaleness implements Checker {
-  private final String name;
-  private final String allowance;
-  private final Checker linear;
-  private final Optional<Duration> age;
-  private final Model<?> model;
-
-  private BoundedStaleness(
-      String name,
-      String allowance,
-      Linearizability linear,
-      Optional<Duration> age,
-      Model<?> model) {
-    this.name = name;
-    this.allowance = allowance;
-    this.linear = linear.named(name);
-    this.age = age;
-    this.model = model;
+public record BoundedStaleness(
+    String name, String allowance, Linearizability linear, Optional<Duration> age, Model<?> model)
+    implements Checker {
+  public BoundedStaleness {
+    linear = linear.named(name);
   }
 
   /**
@@ -67,14 +57,10 @@ public final class BoundedStaleness implements Checker {
   }
 
   @Override
-  public String name() {
-    return name;
-  }
-
-  @Override
   public Verdict check(Columns history, Budget budget) {
     if (age.isEmpty()) {
-      return withAllowance(ModelTrust.confirm(model, linear.check(history, budget)));
+      return withAllowance(
+          name, allowance, ModelTrust.confirm(model, linear.check(history, budget)));
     }
     if (history.events() > 0 && history.time(0) == history.time(history.events() - 1)) {
       return Verdict.unknown(name, "Not checked: the history has no times.");
@@ -83,15 +69,10 @@ public final class BoundedStaleness implements Checker {
       IntPredicate isRead =
           op -> history.isOk(op) && model.onlyReads(CallsByObject.call(history, op));
       Columns older = history.withEarlierBegins(isRead, age.get().toNanos());
-      return withAllowance(linear.check(older, budget));
+      return withAllowance(name, allowance, linear.check(older, budget));
     } catch (IllegalArgumentException e) {
       return Verdict.unknown(name, "Not checked: %s.".formatted(e.getMessage()));
     }
-  }
-
-  /** Adds to each reason that stale reads were allowed. */
-  private Verdict withAllowance(Verdict verdict) {
-    return withAllowance(name, allowance, verdict);
   }
 
   static Verdict withAllowance(String name, String allowance, Verdict verdict) {

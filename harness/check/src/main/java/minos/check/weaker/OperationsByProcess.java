@@ -69,15 +69,7 @@ final class OperationsByProcess<S> {
 
   private void ask(int operation) {
     Call call = CallsByObject.call(columns, operation);
-    try {
-      var unused = model.step(model.initial(), call);
-      onlyReads[operation] = model.onlyReads(call);
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(
-          "at index %d, %s"
-              .formatted(columns.operation(operation).invocation().index(), e.getMessage()),
-          e);
-    }
+    onlyReads[operation] = CallsByObject.onlyReads(model, call, columns, operation);
     calls[operation] = call;
     kinds[operation] = kindOf.computeIfAbsent(call, fresh -> kindOf.size());
     areRegisters &= model.access(call).isPresent();

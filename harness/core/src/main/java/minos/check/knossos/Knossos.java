@@ -93,7 +93,7 @@ public final class Knossos implements AutoCloseable {
       return verdict(name, process.answer(millis + graceMillis));
     } catch (UnsupportedByKnossosException e) {
       return Verdict.unknown(name, String.valueOf(e.getMessage()));
-    } catch (KnossosProcess.KnossosFailed | IOException e) {
+    } catch (IOException e) {
       close();
       return Verdict.unknown(name, String.valueOf(e.getMessage()));
     }
@@ -126,7 +126,7 @@ public final class Knossos implements AutoCloseable {
       throw new KnossosMissingException(
           "Knossos or one of its dependencies is missing from the class path %s: %s"
               .formatted(classPath, greeting.replaceFirst("^missing ", "")));
-    } catch (KnossosProcess.KnossosFailed | IOException e) {
+    } catch (IOException e) {
       close();
       throw new KnossosMissingException(
           "Knossos cannot be started with the class path " + classPath + ": " + e.getMessage());

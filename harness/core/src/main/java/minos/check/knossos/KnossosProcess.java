@@ -27,13 +27,6 @@ final class KnossosProcess implements AutoCloseable {
   private final Path errors;
   private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
 
-  /** Knossos did not answer. */
-  static final class KnossosFailed extends Exception {
-    KnossosFailed(String why) {
-      super(why);
-    }
-  }
-
   /**
    * @param classPath where Knossos and Clojure are
    * @param heapBytes of the JVM
@@ -71,24 +64,24 @@ final class KnossosProcess implements AutoCloseable {
   }
 
   /**
-   * @throws KnossosFailed if there is no answer in time; says why
+   * @throws IOException if there is no answer in time; says why
    */
-  String answer(long millis) throws KnossosFailed {
+  String answer(long millis) throws IOException {
     try {
       String answer = answers.poll(Math.max(0, millis), TimeUnit.MILLISECONDS);
       if (answer == null) {
-        throw new KnossosFailed("Knossos did not answer within " + millis / 1000.0 + " s.");
+        throw new IOException("Knossos did not answer within " + millis / 1000.0 + " s.");
       }
       if (answer.equals(ENDED)) {
-        throw new KnossosFailed(whyEnded());
+        throw new IOException(whyEnded());
       }
       if (answer.contains("OutOfMemoryError")) {
-        throw new KnossosFailed(OUT_OF_MEMORY);
+        throw new IOException(OUT_OF_MEMORY);
       }
       return answer;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new KnossosFailed("Minos was interrupted while Knossos ran.");
+      throw new IOException("Minos was interrupted while Knossos ran.");
     }
   }
 

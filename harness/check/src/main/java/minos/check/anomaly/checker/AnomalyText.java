@@ -101,8 +101,8 @@ record AnomalyText(Transactions transactions) {
           : "%s was before %s in process %d"
               .formatted(one, other, transactions.get(next).process());
     }
-    TransactionKeyEffect first = access(link.transaction(), link.key());
-    TransactionKeyEffect second = access(next, link.key());
+    TransactionKeyEffect first = transactions.effect(link.transaction(), link.key());
+    TransactionKeyEffect second = transactions.effect(next, link.key());
     String key = String.valueOf(transactions.key(link.key()));
     if ((link.kinds() & DependencyGraph.WW) == 0 && (link.kinds() & DependencyGraph.WR) != 0) {
       return wr(link, next, one, other);
@@ -110,13 +110,6 @@ record AnomalyText(Transactions transactions) {
     return (link.kinds() & DependencyGraph.RW) != 0
         ? rw(key, first, second, one, other)
         : ww(key, first, second, one, other, (link.kinds() & DependencyGraph.REALTIME) != 0);
-  }
-
-  private TransactionKeyEffect access(int transaction, int key) {
-    return TransactionKeyEffect.of(transactions.get(transaction), transactions.areLists()).stream()
-        .filter(access -> access.key() == key)
-        .findFirst()
-        .orElseThrow();
   }
 
   private String wr(Cycle.Link link, int reader, String one, String other) {

@@ -14,7 +14,6 @@ import minos.check.Verdict;
 import minos.check.anomaly.FoundAnomaly;
 import minos.check.anomaly.Isolation;
 import minos.check.anomaly.transaction.InitialValues;
-import minos.check.anomaly.transaction.RecordedTransaction;
 import minos.check.anomaly.transaction.TransactionParser;
 import minos.check.anomaly.transaction.Transactions;
 import minos.check.proof.Certificate;
@@ -111,14 +110,11 @@ public final class IsolationChecker implements Checker {
 
     Verdict verdict() {
       FoundAnomaly worst = broken.getFirst();
-      List<String> reasons = new ArrayList<>(broken.stream().map(Invalid::sentence).toList());
+      List<String> reasons = new ArrayList<>();
+      broken.forEach(found -> reasons.add(found.anomaly().name() + ": " + evidence(found)));
       reasons.add(summary());
       return new Verdict(
           Validity.INVALID, name, List.copyOf(reasons), List.of(), Optional.of(shown(worst)));
-    }
-
-    private static String sentence(FoundAnomaly found) {
-      return found.anomaly().name() + ": " + evidence(found);
     }
 
     private static String evidence(FoundAnomaly found) {
@@ -126,35 +122,25 @@ public final class IsolationChecker implements Checker {
     }
 
     private String summary() {
-      String weakest =
+      List<Isolation> violated =
           Isolation.all().stream()
               .filter(model -> broken.stream().anyMatch(one -> one.anomaly().breaks(model)))
-              .filter(model -> isWeakest(model))
+              .toList();
+      String weakest =
+          violated.stream()
+              .filter(model -> violated.stream().filter(model::isAtLeast).allMatch(model::equals))
               .map(Isolation::name)
               .collect(Collectors.joining(", "));
       return "The history violates " + weakest + " and all stronger models.";
     }
 
-    private boolean isWeakest(Isolation model) {
-      return Isolation.all().stream()
-          .filter(weaker -> !weaker.equals(model) && model.isAtLeast(weaker))
-          .noneMatch(weaker -> broken.stream().anyMatch(one -> one.anomaly().breaks(weaker)));
-    }
-
     private Counterexample shown(FoundAnomaly found) {
       List<Operation> core =
-          found.transactions().stream()
-              .sorted()
-              .map(number -> operation(transactions.get(number)))
-              .toList();
+          found.transactions().stream().sorted().map(transactions::operation).toList();
       return new Counterexample(
-          operation(transactions.get(found.unexplained())),
+          transactions.operation(found.unexplained()),
           List.of(),
           new Certificate.Told(found.anomaly().name(), core, evidence(found), true));
-    }
-
-    private Operation operation(RecordedTransaction transaction) {
-      return transactions.operation(transaction.number());
     }
   }
 }

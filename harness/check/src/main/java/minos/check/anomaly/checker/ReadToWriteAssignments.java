@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.check.anomaly.Isolation;
 import minos.check.anomaly.transaction.MicroOp;
@@ -271,25 +270,15 @@ final class ReadToWriteAssignments {
             without(transactions, doubtful.stream().filter(two -> !two.equals(one)).toList()));
   }
 
+  /**
+   * @param readings in the order of their transactions and steps
+   */
   private static Transactions without(Transactions transactions, List<Reading> readings) {
-    Map<Integer, Set<Integer>> removedSteps = new HashMap<>();
-    for (Reading reading : readings) {
-      removedSteps
-          .computeIfAbsent(reading.transaction(), none -> new HashSet<>())
-          .add(reading.step());
-    }
-    List<List<MicroOp>> steps = new ArrayList<>();
-    for (RecordedTransaction transaction : transactions.all()) {
-      Set<Integer> without = removedSteps.getOrDefault(transaction.number(), Set.of());
-      List<MicroOp> all = transaction.steps();
-      steps.add(
-          without.isEmpty()
-              ? all
-              : IntStream.range(0, all.size())
-                  .filter(at -> !without.contains(at))
-                  .mapToObj(all::get)
-                  .toList());
-    }
+    List<List<MicroOp>> steps =
+        transactions.all().stream()
+            .<List<MicroOp>>map(one -> new ArrayList<>(one.steps()))
+            .toList();
+    readings.reversed().forEach(reading -> steps.get(reading.transaction()).remove(reading.step()));
     return transactions.with(steps);
   }
 

@@ -1,7 +1,6 @@
 package minos.check.anomaly.dependency;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -126,19 +125,30 @@ public abstract class DependencyFinder {
     }
   }
 
-  TransactionKeyEffect access(int transaction, int key) {
-    return accesses.get(transaction).stream()
-        .filter(access -> access.key() == key)
-        .findFirst()
-        .orElseThrow();
-  }
-
   String keyName(int key) {
     return String.valueOf(transactions.key(key));
   }
 
   String where(int transaction) {
     return transactions.describe(transaction);
+  }
+
+  /**
+   * Reports an anomaly that a read shows.
+   *
+   * @param why what follows the value in the sentence
+   * @param others further transactions that show it
+   */
+  void report(
+      AnomalyType.Kind kind,
+      int reader,
+      int key,
+      @Nullable Object value,
+      String why,
+      Integer... others) {
+    String read =
+        "%s read %s as %s, ".formatted(where(reader), keyName(key), Objects.toString(value, "nil"));
+    found.add(FoundAnomaly.of(kind, read + why, reader, others));
   }
 
   private void contradictions() {
@@ -212,12 +222,7 @@ public abstract class DependencyFinder {
    * transaction.
    */
   private void ofRealTime() {
-    int[] completed =
-        transactions.all().stream()
-            .filter(RecordedTransaction::isCommitted)
-            .sorted((one, other) -> Integer.compare(one.completed(), other.completed()))
-            .mapToInt(RecordedTransaction::number)
-            .toArray();
+    int[] completed = transactions.byCompletion();
     int next = 0;
     int chain = -1;
     for (RecordedTransaction transaction : transactions.all()) {
@@ -237,8 +242,6 @@ public abstract class DependencyFinder {
   }
 
   static int[] sorted(Collection<Integer> numbers) {
-    int[] sorted = numbers.stream().mapToInt(Objects::requireNonNull).distinct().toArray();
-    Arrays.sort(sorted);
-    return sorted;
+    return numbers.stream().mapToInt(Integer::intValue).distinct().sorted().toArray();
   }
 }

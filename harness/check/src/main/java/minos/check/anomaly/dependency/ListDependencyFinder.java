@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import minos.check.anomaly.AnomalyType.Kind;
-import minos.check.anomaly.FoundAnomaly;
 import minos.check.anomaly.graph.DependencyGraph;
 import minos.check.anomaly.transaction.RecordedTransaction;
 import minos.check.anomaly.transaction.TransactionKeyEffect;
@@ -167,20 +166,11 @@ final class ListDependencyFinder extends DependencyFinder {
     int reader = read.transaction();
     int writer = write.transaction();
     if (writer == reader && write.place() >= read.own()) {
-      found.add(
-          FoundAnomaly.of(
-              Kind.FUTURE_READ,
-              "%s read %s as %s, but appended %s itself only later"
-                  .formatted(where(reader), keyName(order.key), read.list(), read.list().getLast()),
-              reader));
+      String why = "but appended %s itself only later".formatted(read.list().getLast());
+      report(Kind.FUTURE_READ, reader, order.key, read.list(), why);
     } else if (writer != reader && !write.last()) {
-      found.add(
-          FoundAnomaly.of(
-              Kind.G1B,
-              "%s read %s as %s, in the middle of what %s appended"
-                  .formatted(where(reader), keyName(order.key), read.list(), where(writer)),
-              reader,
-              writer));
+      String why = "in the middle of what %s appended".formatted(where(writer));
+      report(Kind.G1B, reader, order.key, read.list(), why, writer);
     } else {
       graph.edge(writer, reader, DependencyGraph.WR, order.key);
     }

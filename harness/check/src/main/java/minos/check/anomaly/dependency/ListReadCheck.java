@@ -4,7 +4,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import minos.check.anomaly.AnomalyType.Kind;
 import minos.check.anomaly.FoundAnomaly;
 import minos.check.anomaly.transaction.Transactions;
@@ -38,21 +37,15 @@ final class ListReadCheck {
   boolean isImpossible(int number, ListRead read) {
     Set<Object> once = new HashSet<>();
     for (Object element : read.list()) {
-      boolean unknown = writer(number, element) == NOBODY;
-      if (!unknown && once.add(element)) {
-        continue;
+      if (writer(number, element) == NOBODY) {
+        report(Kind.GARBAGE_READ, number, read, "but nobody ever appended " + element);
+        return true;
       }
-      String words =
-          unknown
-              ? "%s read %s as %s, but nobody ever appended %s"
-              : "%s read %s as %s, with %s more often than it was appended";
-      finder.found.add(
-          FoundAnomaly.of(
-              unknown ? Kind.GARBAGE_READ : Kind.DUPLICATE_ELEMENTS,
-              words.formatted(
-                  finder.where(read.transaction()), finder.keyName(number), read.list(), element),
-              read.transaction()));
-      return true;
+      if (!once.add(element)) {
+        String why = "with %s more often than it was appended".formatted(element);
+        report(Kind.DUPLICATE_ELEMENTS, number, read, why);
+        return true;
+      }
     }
     return false;
   }
@@ -62,19 +55,12 @@ final class ListReadCheck {
     ListRead longest = ListRead.longest(reads);
     Optional<ListRead> odd =
         reads.stream().filter(read -> !read.isBeginningOf(longest)).findFirst();
-    odd.ifPresent(read ->
-        finder.found.add(
-            FoundAnomaly.of(
-                otherwise,
-                "%s read %s as %s, and %s as %s: neither is a prefix of the other"
-                    .formatted(
-                        finder.where(read.transaction()),
-                        finder.keyName(number),
-                        read.list(),
-                        finder.where(longest.transaction()),
-                        longest.list()),
-                read.transaction(),
-                longest.transaction())));
+    if (odd.isPresent()) {
+      String why =
+          "and %s as %s: neither is a prefix of the other"
+              .formatted(finder.where(longest.transaction()), longest.list());
+      report(otherwise, number, odd.get(), why, longest.transaction());
+    }
     return odd.isEmpty();
   }
 
@@ -85,18 +71,8 @@ final class ListReadCheck {
         Object element = read.list().get(at);
         int abortedWriter = writer(number, element);
         if (transactions.get(abortedWriter).isAborted()) {
-          finder.found.add(
-              FoundAnomaly.of(
-                  Kind.G1A,
-                  "%s read %s as %s, with %s, which %s appended"
-                      .formatted(
-                          finder.where(read.transaction()),
-                          finder.keyName(number),
-                          read.list(),
-                          element,
-                          finder.where(abortedWriter)),
-                  read.transaction(),
-                  abortedWriter));
+          String why = "with %s, which %s appended".formatted(element, finder.where(abortedWriter));
+          report(Kind.G1A, number, read, why, abortedWriter);
           updated(number, read.list().subList(at + 1, read.list().size()), element, abortedWriter);
           return true;
         }
@@ -107,22 +83,25 @@ final class ListReadCheck {
 
   /** Reports a committed append that follows an aborted one. */
   private void updated(int number, List<?> later, Object element, int abortedWriter) {
-    Stream<?> committed = later.stream().filter(above -> isCommitted(writer(number, above)));
-    committed
-        .findFirst()
-        .ifPresent(above ->
-            finder.found.add(
-                FoundAnomaly.of(
-                    Kind.DIRTY_UPDATE,
-                    "%s appended %s to %s after %s, which %s had appended"
-                        .formatted(
-                            finder.where(writer(number, above)),
-                            above,
-                            finder.keyName(number),
-                            element,
-                            finder.where(abortedWriter)),
-                    writer(number, above),
-                    abortedWriter)));
+    for (Object above : later) {
+      int writer = writer(number, above);
+      if (isCommitted(writer)) {
+        String words =
+            "%s appended %s to %s after %s, which %s had appended"
+                .formatted(
+                    finder.where(writer),
+                    above,
+                    finder.keyName(number),
+                    element,
+                    finder.where(abortedWriter));
+        finder.found.add(FoundAnomaly.of(Kind.DIRTY_UPDATE, words, writer, abortedWriter));
+        return;
+      }
+    }
+  }
+
+  private void report(Kind kind, int key, ListRead read, String why, Integer... others) {
+    finder.report(kind, read.transaction(), key, read.list(), why, others);
   }
 
   void torn(int key, int writer, ListRead read) {
@@ -132,7 +111,7 @@ final class ListReadCheck {
             "%s appended %s to %s, but %s read %s"
                 .formatted(
                     finder.where(writer),
-                    finder.access(writer, key).written(),
+                    transactions.effect(writer, key).written(),
                     finder.keyName(key),
                     finder.where(read.transaction()),
                     read.list()),

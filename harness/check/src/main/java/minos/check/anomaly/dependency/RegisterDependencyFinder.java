@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import minos.check.anomaly.AnomalyType.Kind;
-import minos.check.anomaly.FoundAnomaly;
 import minos.check.anomaly.Isolation.Order;
 import minos.check.anomaly.graph.DependencyGraph;
 import minos.check.anomaly.transaction.MicroOp;
@@ -80,34 +79,29 @@ final class RegisterDependencyFinder extends DependencyFinder {
       return;
     }
     if (write.isEmpty()) {
-      note(Kind.GARBAGE_READ, reader, read, "nobody ever wrote that");
+      report(Kind.GARBAGE_READ, reader, key, value, "but nobody ever wrote that");
       return;
     }
     int writer = write.get().transaction();
     if (writer == reader) {
       if (write.get().place() >= own) {
-        note(Kind.FUTURE_READ, reader, read, "wrote that itself only later");
+        report(Kind.FUTURE_READ, reader, key, value, "but wrote that itself only later");
       }
     } else if (transactions.get(writer).isAborted()) {
-      note(Kind.G1A, reader, read, where(writer) + " wrote that", writer);
+      report(Kind.G1A, reader, key, value, "but " + where(writer) + " wrote that", writer);
     } else {
       seen.add(writer);
       graph.edge(writer, reader, DependencyGraph.WR, key);
       if (!write.get().last()) {
-        note(Kind.G1B, reader, read, where(writer) + " wrote that and then overwrote it", writer);
+        report(
+            Kind.G1B,
+            reader,
+            key,
+            value,
+            "but " + where(writer) + " wrote that and then overwrote it",
+            writer);
       }
     }
-  }
-
-  private void note(Kind kind, int reader, MicroOp read, String why, Integer... writer) {
-    found.add(
-        FoundAnomaly.of(
-            kind,
-            "%s read %s as %s, but %s"
-                .formatted(
-                    where(reader), keyName(read.key()), Objects.toString(read.value(), "nil"), why),
-            reader,
-            writer));
   }
 
   private void finds(TransactionKeyEffect access, int reader, Key key) {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record CommitOrder(
     int @Nullable [] events, OrderSearch.@Nullable Contradiction contradiction) {
-  private static final CommitOrder NOT_FOUND = new CommitOrder(null, null);
+  static final CommitOrder NOT_FOUND = new CommitOrder(null, null);
 
   /**
    * @param retreatsMax contradictions after which to give up
@@ -49,18 +49,12 @@ public record CommitOrder(
       int retreatsMax,
       BooleanSupplier isOver) {
     int[] wish = transactions.all().stream().mapToInt(RecordedTransaction::completed).toArray();
-    if (keys.isEmpty()) {
-      return of(view, new InitialTopologicalOrder(view, wish).states());
-    }
-    OrderSearch search = new OrderSearch(view, wish, keys, retreatsMax, isOver);
-    return switch (search.search()) {
-      case FOUND -> of(view, search.states());
-      case IMPOSSIBLE -> new CommitOrder(null, search.contradiction());
-      case GIVEN_UP -> NOT_FOUND;
-    };
+    return keys.isEmpty()
+        ? of(view, new InitialTopologicalOrder(view, wish).states())
+        : new OrderSearch(view, wish, keys, retreatsMax, isOver).search();
   }
 
-  private static CommitOrder of(FilteredDependencyGraph view, int[] states) {
+  static CommitOrder of(FilteredDependencyGraph view, int[] states) {
     int[] events =
         Arrays.stream(states)
             .filter(state -> view.graph().isTransaction(view.node(state)))

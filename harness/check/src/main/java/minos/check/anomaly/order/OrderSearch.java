@@ -104,23 +104,16 @@ public final class OrderSearch {
     keysOf[transaction][before.length] = key;
   }
 
-  /** The possible results of a search. */
-  enum End {
-    FOUND,
-    IMPOSSIBLE,
-    GIVEN_UP
-  }
-
-  End search() {
+  CommitOrder search() {
     ArrayDeque<Integer> undecided = new ArrayDeque<>();
     while (true) {
       if (isOver.getAsBoolean()) {
-        return End.GIVEN_UP;
+        return CommitOrder.NOT_FOUND;
       }
       mayGuess = open.isEmpty();
       Integer key = mayGuess ? undecided.poll() : open.poll();
       if (key == null) {
-        return End.FOUND;
+        return CommitOrder.of(view, order.states());
       }
       if (!mayGuess) {
         isOpen.clear(key);
@@ -129,23 +122,13 @@ public final class OrderSearch {
       if (wrong.isPresent()) {
         open(key);
         if (!goBack(wrong.get())) {
-          return End.IMPOSSIBLE;
+          return new CommitOrder(null, contradiction);
         }
         if (++retreats > retreatsMax) {
-          return End.GIVEN_UP;
+          return CommitOrder.NOT_FOUND;
         }
       }
     }
-  }
-
-  /** The reason why there is no order; to be called only if the search found that there is none. */
-  Contradiction contradiction() {
-    return Objects.requireNonNull(contradiction);
-  }
-
-  /** All states, in the order that the search found. */
-  int[] states() {
-    return order.states();
   }
 
   private void open(int key) {

@@ -11,19 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param number of the value; {@link Values#NONE} if it is not known yet
  * @param value what was read (null for nil), written or appended
  */
-public record MicroOp(Kind kind, int key, int number, @Nullable Object value) {
-  enum Kind {
-    READ,
-    WRITE,
-    APPEND
-  }
-
-  public boolean reads() {
-    return kind == Kind.READ;
-  }
+public record MicroOp(boolean reads, int key, int number, @Nullable Object value) {
 
   public boolean writes(int toKey) {
-    return kind != Kind.READ && key == toKey;
+    return !reads && key == toKey;
   }
 
   /** The list that a read returned; nil counts as an empty list. */
@@ -32,6 +23,6 @@ public record MicroOp(Kind kind, int key, int number, @Nullable Object value) {
   }
 
   public MicroOp with(@Nullable Object other) {
-    return new MicroOp(kind, key, Values.NONE, other);
+    return new MicroOp(reads, key, Values.NONE, other);
   }
 }

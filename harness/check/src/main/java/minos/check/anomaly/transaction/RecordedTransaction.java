@@ -11,21 +11,12 @@ import java.util.List;
  * @param steps with results if it committed; otherwise only its writes
  */
 public record RecordedTransaction(
-    int number, Fate fate, int process, int invoked, int completed, List<MicroOp> steps) {
-
+    int number,
+    boolean isCommitted,
+    boolean isAborted,
+    int process,
+    int invoked,
+    int completed,
+    List<MicroOp> steps) {
   public static final int NEVER = Integer.MAX_VALUE;
-
-  enum Fate {
-    COMMITTED,
-    ABORTED,
-    UNKNOWN
-  }
-
-  public boolean isCommitted() {
-    return fate == Fate.COMMITTED;
-  }
-
-  public boolean isAborted() {
-    return fate == Fate.ABORTED;
-  }
 }

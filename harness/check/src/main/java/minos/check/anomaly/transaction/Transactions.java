@@ -167,21 +167,25 @@ public final class Transactions {
   private RecordedTransaction create(int number) {
     List<MicroOp> own = new ArrayList<>(steps.start(number + 1) - steps.start(number));
     for (int step = steps.start(number); step < steps.start(number + 1); step++) {
-      MicroOp.Kind kind =
-          steps.reads(step)
-              ? MicroOp.Kind.READ
-              : areLists() ? MicroOp.Kind.APPEND : MicroOp.Kind.WRITE;
       int value = steps.value(step);
-      own.add(new MicroOp(kind, steps.key(step), value, values.get(value)));
+      own.add(new MicroOp(steps.reads(step), steps.key(step), value, values.get(value)));
     }
-    RecordedTransaction.Fate fate =
-        isCommitted(number)
-            ? RecordedTransaction.Fate.COMMITTED
-            : isAborted(number)
-                ? RecordedTransaction.Fate.ABORTED
-                : RecordedTransaction.Fate.UNKNOWN;
     return new RecordedTransaction(
-        number, fate, process(number), invoked(number), completed(number), own);
+        number,
+        isCommitted(number),
+        isAborted(number),
+        process(number),
+        invoked(number),
+        completed(number),
+        own);
+  }
+
+  /** What a transaction did to one of its keys. */
+  public TransactionKeyEffect effect(int transaction, int key) {
+    return TransactionKeyEffect.of(get(transaction), areLists()).stream()
+        .filter(effect -> effect.key() == key)
+        .findFirst()
+        .orElseThrow();
   }
 
   public int keys() {

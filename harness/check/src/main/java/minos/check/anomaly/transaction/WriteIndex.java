@@ -16,8 +16,14 @@ final class WriteIndex {
   /** Keys with values that were written several times, or are also the initial value. */
   private final Set<Long> repeated = new HashSet<>();
 
-  /** Created when somebody asks for a write, since most histories do not need it. */
-  private @Nullable Lookup lookup;
+  /**
+   * Numbers the pairs of a key and a written value; filled when somebody asks for a write, since
+   * most histories do not need it.
+   */
+  private final DenseNumbering written = new DenseNumbering();
+
+  /** For each pair, the step of its latest write. */
+  private int @Nullable [] latest;
 
   WriteIndex(Transactions transactions) {
     steps = transactions.steps();
@@ -55,19 +61,7 @@ final class WriteIndex {
     if (value == Values.NONE) {
       return Optional.empty();
     }
-    if (lookup == null) {
-      lookup = new Lookup(steps);
-    }
-    int step = lookup.find(pair(key, value));
-    return step < 0 ? Optional.empty() : Optional.of(write(step));
-  }
-
-  /** The latest write of each value to a key. */
-  private static final class Lookup {
-    private final DenseNumbering written = new DenseNumbering();
-    private final int[] latest;
-
-    Lookup(StepColumns steps) {
+    if (latest == null) {
       latest = new int[steps.size()];
       for (int step = 0; step < steps.size(); step++) {
         if (!steps.reads(step)) {
@@ -75,15 +69,12 @@ final class WriteIndex {
         }
       }
     }
-
-    int find(long write) {
-      int number = written.find(write);
-      return number < 0 ? number : latest[number];
+    int number = written.find(pair(key, value));
+    if (number < 0) {
+      return Optional.empty();
     }
-  }
-
-  private Write write(int step) {
-    return new Write(
-        steps.transaction(step), steps.writesBefore(step), !steps.isWrittenAgain(step));
+    int step = latest[number];
+    return Optional.of(
+        new Write(steps.transaction(step), steps.writesBefore(step), !steps.isWrittenAgain(step)));
   }
 }
