@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import minos.history.Columns;
+import minos.history.Op;
 
 /** Writes a run's folder in the layout of Jepsen, with the files that Jepsen's web page shows. */
 public final class JepsenFolderWriter {
@@ -23,7 +25,7 @@ public final class JepsenFolderWriter {
         new EdnWriter(keys, EdnNameStyle.KEYWORDS, new ConversionLosses()),
         folder,
         "history.edn");
-    write(columns, new JepsenTextWriter(keys), folder, "history.txt");
+    write(columns, op -> textLine(keys, op), folder, "history.txt");
     Files.writeString(folder.resolve("results.edn"), results);
   }
 
@@ -33,5 +35,19 @@ public final class JepsenFolderWriter {
     try (Writer out = Files.newBufferedWriter(folder.resolve(name))) {
       HistoryConverter.write(columns, op -> writer.line(completions.complete(op)), out);
     }
+  }
+
+  /** A line of {@code history.txt}: process, type, operation, value and error between tabs. */
+  private static String textLine(EdnKeyStyle keys, Op op) {
+    Object value = op.isByNemesis() ? op.value() : EdnNameStyle.KEYWORDS.value(op.value());
+    Object error = op.extra().get("error");
+    return String.join(
+            "\t",
+            EdnText.process(op),
+            ":" + op.type().name().toLowerCase(Locale.ROOT),
+            EdnText.name(op.f()),
+            EdnText.value(keys.withKey(op, value)))
+        + (error == null ? "" : "\t" + String.valueOf(error).replaceAll("\\s+", " "))
+        + "\n";
   }
 }

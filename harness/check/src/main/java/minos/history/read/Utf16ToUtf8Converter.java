@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
+import minos.history.read.text.LineReader;
 
 /**
  * Converts UTF-16 input to UTF-8, if a byte-order mark identifies it. Windows PowerShell writes
@@ -29,12 +30,7 @@ final class Utf16ToUtf8Converter extends InputStream {
     in.mark(3);
     byte[] begin = in.readNBytes(3);
     in.reset();
-    if (begin.length == 3
-        && begin[0] == (byte) 0xef
-        && begin[1] == (byte) 0xbb
-        && begin[2] == (byte) 0xbf) {
-      in.skipNBytes(3);
-    }
+    in.skipNBytes(LineReader.markLength(begin, 0, begin.length));
     int mark = begin.length < 2 ? 0 : ((begin[0] & 0xff) << 8) | (begin[1] & 0xff);
     boolean isWide = mark == 0xfeff || mark == 0xfffe;
     return isWide

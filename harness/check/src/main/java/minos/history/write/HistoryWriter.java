@@ -14,7 +14,7 @@ import minos.history.Op;
 public final class HistoryWriter implements AutoCloseable {
   private final Path file;
   private final OutputStream out;
-  private final JsonOpPrinter printer = new JsonOpPrinter();
+  private final JsonLines printer = new JsonLines();
   private boolean broken;
 
   /** Creates the file if it does not exist; otherwise appends to it. */

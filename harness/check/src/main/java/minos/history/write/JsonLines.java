@@ -1,22 +1,37 @@
 package minos.history.write;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import minos.history.IndependentTuples;
 import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes histories as JSON lines, one op per line: {@code
  * {"index":0,"time":1203441,"process":0,"type":"invoke","f":"write","key":"x","value":3}}. Fields
- * are written in this order, then further ones by name.
+ * are written in this order, then further ones by name, so equal ops give the same bytes.
  */
 public final class JsonLines {
-  private JsonLines() {}
+  private static final JsonFactory JSON =
+      new JsonFactoryBuilder().rootValueSeparator((String) null).build();
+
+  private final ByteArrayOutputStream buffer = new ByteArrayOutputStream(256);
+  private final JsonGenerator json;
+
+  JsonLines() throws IOException {
+    json = JSON.createGenerator(buffer);
+  }
 
   public static void write(Iterable<Op> ops, OutputStream out) throws IOException {
-    JsonOpPrinter printer = new JsonOpPrinter();
+    JsonLines printer = new JsonLines();
     for (Op op : ops) {
       printer.print(op, out);
     }
@@ -24,17 +39,92 @@ public final class JsonLines {
 
   /** Formats a value as JSON. */
   public static String value(@Nullable Object value) {
-    return new JsonOpPrinter().text(value);
+    return text(printer -> printer.write(value));
   }
 
   /** Formats an op as a line, without the newline. */
   public static String line(Op op) {
+    return text(printer -> printer.print(op, OutputStream.nullOutputStream())).stripTrailing();
+  }
+
+  private interface Printing {
+    void to(JsonLines printer) throws IOException;
+  }
+
+  private static String text(Printing printing) {
     try {
-      ByteArrayOutputStream out = new ByteArrayOutputStream();
-      new JsonOpPrinter().print(op, out);
-      return out.toString(StandardCharsets.UTF_8).stripTrailing();
+      JsonLines printer = new JsonLines();
+      printing.to(printer);
+      printer.json.flush();
+      return printer.buffer.toString(StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new IllegalStateException("writing to memory failed", e);
+    }
+  }
+
+  /** Writes one line including its newline in a single call, so that it is not interrupted. */
+  void print(Op op, OutputStream out) throws IOException {
+    buffer.reset();
+    json.writeStartObject();
+    json.writeNumberField("index", op.index());
+    json.writeNumberField("time", op.time());
+    if (op.isByNemesis()) {
+      json.writeStringField("process", "nemesis");
+    } else {
+      json.writeNumberField("process", op.process());
+    }
+    json.writeStringField("type", word(op.type()));
+    json.writeStringField("f", op.f());
+    // Without a key, readers would take a value such as [1, 2] for [key, value].
+    if (op.key() != null || IndependentTuples.isLikeTuple(op)) {
+      json.writeFieldName("key");
+      write(op.key());
+    }
+    json.writeFieldName("value");
+    write(op.value());
+    for (Map.Entry<String, Object> field : op.extra().entrySet()) {
+      json.writeFieldName(field.getKey());
+      write(field.getValue());
+    }
+    json.writeEndObject();
+    json.writeRaw('\n');
+    json.flush();
+    buffer.writeTo(out);
+  }
+
+  private static String word(Op.Type type) {
+    return switch (type) {
+      case INVOKE -> "invoke";
+      case OK -> "ok";
+      case FAIL -> "fail";
+      case INFO -> "info";
+    };
+  }
+
+  private void write(@Nullable Object value) throws IOException {
+    switch (value) {
+      case null -> json.writeNull();
+      case Long number -> json.writeNumber(number);
+      case String text -> json.writeString(text);
+      case Boolean truth -> json.writeBoolean(truth);
+      case Double number -> json.writeNumber(number);
+      case BigInteger number -> json.writeNumber(number);
+      case List<?> list -> {
+        json.writeStartArray();
+        for (Object element : list) {
+          write(element);
+        }
+        json.writeEndArray();
+      }
+      case Map<?, ?> map -> {
+        json.writeStartObject();
+        for (Map.Entry<?, ?> entry : map.entrySet()) {
+          json.writeFieldName(String.valueOf(entry.getKey()));
+          write(entry.getValue());
+        }
+        json.writeEndObject();
+      }
+      default -> throw new IllegalStateException("no op can hold " + value.getClass());
     }
   }
 }

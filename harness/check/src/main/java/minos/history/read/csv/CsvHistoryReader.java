@@ -64,7 +64,7 @@ public final class CsvHistoryReader {
       InputStream in, char separator, InvalidInputHandler problems, FieldNames fields) {
     this.problems = problems;
     this.fieldNames = fields;
-    this.rows = new CsvRowReader(new TextInput(in), separator, problems.file());
+    this.rows = new CsvRowReader(new TextInput(in, problems.file()), separator);
     this.events = new EventFieldsParser(fields, columns.numbering());
     this.operations = new OperationRecordParser(fields, records);
     this.plain = new FastCsvParser(columns, List.of());

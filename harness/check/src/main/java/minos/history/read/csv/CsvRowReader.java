@@ -1,14 +1,9 @@
 package minos.history.read.csv;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import minos.history.format.MalformedHistoryException;
-import minos.history.read.text.InputLimits;
 import minos.history.read.text.TextInput;
 
 /**
@@ -18,20 +13,12 @@ import minos.history.read.text.TextInput;
 final class CsvRowReader {
   private final TextInput in;
   private final char separator;
-  private final String file;
-  private byte[] text = new byte[64];
-  private int length;
-  private boolean ascii;
   private long line = 1;
   private boolean isAtEnd;
 
-  /**
-   * @param file for messages
-   */
-  CsvRowReader(TextInput in, char separator, String file) {
+  CsvRowReader(TextInput in, char separator) {
     this.in = in;
     this.separator = separator;
-    this.file = file;
   }
 
   /**
@@ -92,7 +79,7 @@ final class CsvRowReader {
     }
     int c = in.peek();
     if (c != separator && c != '\n' && c != TextInput.END) {
-      throw malformed("text after a closing quote, expected the end of the cell");
+      throw in.malformed("text after a closing quote, expected the end of the cell");
     }
     isAtEnd = c == TextInput.END;
     return in.take() == separator;
@@ -100,8 +87,7 @@ final class CsvRowReader {
 
   private Cell cell() throws IOException, MalformedHistoryException {
     long column = in.column();
-    length = 0;
-    ascii = true;
+    in.beginToken();
     while (in.peek() == ' ') {
       in.take();
     }
@@ -114,20 +100,18 @@ final class CsvRowReader {
       }
     } else {
       for (int c = in.peek(); c != separator && c != '\n' && c != TextInput.END; c = in.peek()) {
-        append(in.take());
+        in.keep(in.take(), "a cell");
       }
-      while (length > 0 && (text[length - 1] == '\r' || text[length - 1] == ' ')) {
-        length--;
-      }
+      in.stripToken();
     }
-    return new Cell(decoded(), column, quoted);
+    return new Cell(in.token(), column, quoted);
   }
 
   private void quoted() throws IOException, MalformedHistoryException {
     while (true) {
       int c = in.take();
       if (c == TextInput.END) {
-        throw malformed("the file ends within quotes");
+        throw in.malformed("the file ends within quotes");
       }
       if (c == '"') {
         if (in.peek() != '"') {
@@ -135,34 +119,7 @@ final class CsvRowReader {
         }
         in.take();
       }
-      append(c);
+      in.keep(c, "a cell");
     }
-  }
-
-  private void append(int c) throws MalformedHistoryException {
-    if (length == InputLimits.BYTES_MAX) {
-      throw malformed(InputLimits.exceeded("a cell of more than 50 MB"));
-    }
-    if (length == text.length) {
-      text = Arrays.copyOf(text, 2 * length);
-    }
-    ascii &= c < 0x80;
-    text[length++] = (byte) c;
-  }
-
-  private String decoded() throws MalformedHistoryException {
-    if (ascii) {
-      return new String(text, 0, length, StandardCharsets.ISO_8859_1);
-    }
-    try {
-      ByteBuffer bytes = ByteBuffer.wrap(text, 0, length);
-      return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
-    } catch (CharacterCodingException e) {
-      throw malformed("not UTF-8, expected text");
-    }
-  }
-
-  private MalformedHistoryException malformed(String what) {
-    return new MalformedHistoryException(file, in.line(), in.column(), what);
   }
 }

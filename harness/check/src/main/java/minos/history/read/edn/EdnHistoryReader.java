@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import minos.history.IndependentTuples;
 import minos.history.Op;
+import minos.history.format.CsvSyntax;
 import minos.history.format.FieldNames;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.edn.EdnReader.Word;
@@ -27,8 +28,6 @@ import org.jspecify.annotations.Nullable;
  * a vector or list, with or without a tag. Keywords become strings.
  */
 public final class EdnHistoryReader {
-  private static final List<String> NAMES =
-      List.of("index", "time", "process", "type", "f", "key", "value");
 
   /**
    * An unfinished event at the end of a file counts as truncated only if it has fewer characters
@@ -41,17 +40,16 @@ public final class EdnHistoryReader {
   private final InvalidInputHandler problems;
   private final FieldNames names;
   private final HistoryAssembler columns = new HistoryAssembler();
-  private final EdnNameConflicts spellings = new EdnNameConflicts(columns.values());
-  private final FastEdnParser plain = new FastEdnParser(columns, spellings);
-  private final EdnValueConverter values = new EdnValueConverter(columns.values(), spellings);
+  private final EdnValueConverter values = new EdnValueConverter(columns.values());
+  private final FastEdnParser plain = new FastEdnParser(columns, values);
 
   /** Whether transactions have no name, as in the examples of Elle. */
   private boolean hasNamelessTransactions;
 
   private EdnHistoryReader(InputStream in, InvalidInputHandler problems, FieldNames names) {
     this.names = names;
-    this.in = new TextInput(in);
-    this.edn = new EdnReader(this.in, problems.file());
+    this.in = new TextInput(in, problems.file());
+    this.edn = new EdnReader(this.in);
     this.problems = problems;
   }
 
@@ -63,10 +61,7 @@ public final class EdnHistoryReader {
       throws IOException, MalformedHistoryException {
     EdnHistoryReader history = new EdnHistoryReader(in, problems, names);
     history.readAll();
-    long words = history.values.words() + history.plain.words();
-    if (words > 0) {
-      notes.add("%,d keywords in values were read as strings".formatted(words));
-    }
+    history.values.addNote(notes);
     return history.columns;
   }
 
@@ -83,9 +78,7 @@ public final class EdnHistoryReader {
     }
     if (more()) {
       problems.report(
-          in.line(),
-          in.column(),
-          "the file continues after the vector of operations",
+          in.malformed("the file continues after the vector of operations"),
           MissingEventKind.UNREADABLE);
     }
   }
@@ -93,10 +86,7 @@ public final class EdnHistoryReader {
   /** Whether the vector ends; if the file ends first, that is an error. */
   private boolean isLeft(char close) throws IOException, MalformedHistoryException {
     if (!more()) {
-      problems.endsEarly(
-          new MalformedHistoryException(
-              problems.file(), in.line(), in.column(), "the file ends, expected " + close),
-          !columns.isEmpty());
+      problems.endsEarly(in.malformed("the file ends, expected " + close), !columns.isEmpty());
       return true;
     }
     return edn.leave(close);
@@ -174,7 +164,7 @@ public final class EdnHistoryReader {
       return map;
     }
     Map<Object, @Nullable Object> usual = new LinkedHashMap<>(map);
-    for (String part : NAMES) {
+    for (String part : CsvSyntax.COLUMNS) {
       String theirs = names.theirs().get(part);
       if (theirs != null && map.containsKey(new Word(theirs))) {
         usual.put(new Word(part), usual.remove(new Word(theirs)));
@@ -201,7 +191,7 @@ public final class EdnHistoryReader {
     Map<String, Object> extra = new TreeMap<>();
     map.forEach((key, value) -> {
       String name = key instanceof Word word ? word.name() : String.valueOf(key);
-      Object plain = NAMES.contains(name) ? null : values.loose(value);
+      Object plain = CsvSyntax.COLUMNS.contains(name) ? null : values.loose(value);
       if (plain != null) {
         extra.put(name, plain);
       }

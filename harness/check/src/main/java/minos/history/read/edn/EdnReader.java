@@ -45,12 +45,9 @@ public final class EdnReader {
     }
   }
 
-  /**
-   * @param name for messages
-   */
-  public EdnReader(TextInput in, String name) {
+  public EdnReader(TextInput in) {
     this.in = in;
-    this.tokens = new EdnTokenizer(in, name);
+    this.tokens = new EdnTokenizer(in);
   }
 
   /** Skips to the next value or closing bracket; returns false at the end. */
@@ -75,7 +72,7 @@ public final class EdnReader {
   boolean leave(char close) throws IOException, MalformedHistoryException {
     int first = next();
     if (first == END) {
-      throw tokens.malformed("the file ends, expected " + close);
+      throw in.malformed("the file ends, expected " + close);
     }
     if (first == close) {
       in.take();
@@ -97,8 +94,8 @@ public final class EdnReader {
       case '{' -> map();
       case '"' -> tokens.string();
       case '#' -> dispatched();
-      case END -> throw tokens.malformed("the file ends, expected a value");
-      case ']', ')', '}' -> throw tokens.malformed("found " + (char) first + ", expected a value");
+      case END -> throw in.malformed("the file ends, expected a value");
+      case ']', ')', '}' -> throw in.malformed("found " + (char) first + ", expected a value");
       default -> atom();
     };
   }
@@ -125,10 +122,10 @@ public final class EdnReader {
         key = new Word("nil"); // a store may answer with it, as with an account that has no id
       }
       if (map.containsKey(key)) {
-        throw tokens.malformed("key " + text(key) + " occurs twice");
+        throw in.malformed("key " + text(key) + " occurs twice");
       }
       if (next() == '}') {
-        throw tokens.malformed("key " + text(key) + " has no value");
+        throw in.malformed("key " + text(key) + " has no value");
       }
       map.put(key, form());
     }
@@ -142,7 +139,7 @@ public final class EdnReader {
 
   private void deeper() throws MalformedHistoryException {
     if (++depth > DEPTH_MAX) {
-      throw tokens.malformed(InputLimits.exceeded("more than " + DEPTH_MAX + " nested brackets"));
+      throw in.malformed(InputLimits.exceeded("more than " + DEPTH_MAX + " nested brackets"));
     }
   }
 
@@ -162,7 +159,7 @@ public final class EdnReader {
       return new NoValue(word, line, column, word + " is no valid number");
     }
     if (!Character.isLetter(in.peek())) {
-      throw tokens.malformed("found # without a tag or set, expected a value");
+      throw in.malformed("found # without a tag or set, expected a value");
     }
     deeper();
     boolean isObject = tokens.word().equals("object");
@@ -188,7 +185,7 @@ public final class EdnReader {
     char first = text.charAt(0);
     if (first == ':') {
       if (text.length() == 1) {
-        throw tokens.malformed("a colon without a keyword");
+        throw in.malformed("a colon without a keyword");
       }
       return new Word(text.substring(1));
     }
@@ -256,7 +253,7 @@ public final class EdnReader {
       case "return" -> "\r";
       default -> {
         if (word.length() != 1) {
-          throw tokens.malformed("unknown character " + word);
+          throw in.malformed("unknown character " + word);
         }
         yield word;
       }

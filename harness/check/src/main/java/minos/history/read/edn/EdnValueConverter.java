@@ -1,6 +1,7 @@
 package minos.history.read.edn;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -9,11 +10,20 @@ import minos.history.read.edn.EdnReader.NoValue;
 import minos.history.read.edn.EdnReader.Word;
 import org.jspecify.annotations.Nullable;
 
-/** Converts EDN to values that a history can contain. Keywords become strings, and are counted. */
+/**
+ * Converts EDN to values that a history can contain. Keywords become strings, and are counted. A
+ * history with both {@code :a} and {@code "a"} is rejected, since both would become the same value.
+ */
 public final class EdnValueConverter {
   private final Values values;
-  private final EdnNameConflicts spellings;
-  private long words;
+
+  /** The numbers of the texts that were keywords, and of those that were strings. */
+  private final BitSet keywords = new BitSet();
+
+  private final BitSet strings = new BitSet();
+
+  /** The number of keywords that were converted to strings. */
+  long words;
 
   /** Thrown if an element of EDN has no corresponding value in a history. */
   static final class NoSuchValue extends IllegalArgumentException {
@@ -25,14 +35,21 @@ public final class EdnValueConverter {
     }
   }
 
-  public EdnValueConverter(Values values, EdnNameConflicts spellings) {
+  public EdnValueConverter(Values values) {
     this.values = values;
-    this.spellings = spellings;
   }
 
-  /** The number of keywords that were converted to strings. */
-  public long words() {
-    return words;
+  /** Adds a note on the keywords that were converted, if there were any. */
+  public void addNote(List<String> notes) {
+    if (words > 0) {
+      notes.add("%,d keywords in values were read as strings".formatted(words));
+    }
+  }
+
+  /** Records whether the text with this number is a keyword; false if it also was the other. */
+  boolean isUnambiguous(int text, boolean word) {
+    (word ? keywords : strings).set(text);
+    return !(word ? strings : keywords).get(text);
   }
 
   /**
@@ -84,12 +101,10 @@ public final class EdnValueConverter {
 
   private String text(String text, boolean word, boolean exact) {
     words += word ? 1 : 0;
-    if (exact) {
-      spellings
-          .objection(values.of(text), word)
-          .ifPresent(objection -> {
-            throw new IllegalArgumentException(objection);
-          });
+    if (exact && !isUnambiguous(values.of(text), word)) {
+      throw new IllegalArgumentException(
+          ":%s and \"%s\" would become the same value; use only keywords or only strings"
+              .formatted(text, text));
     }
     return text;
   }

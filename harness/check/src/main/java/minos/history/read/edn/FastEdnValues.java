@@ -3,11 +3,12 @@ package minos.history.read.edn;
 import minos.history.Op;
 import minos.history.Values;
 import minos.history.read.text.FastScanner;
+import minos.history.read.text.FastScanner.Outcome;
 
 /** Reads the common values of EDN: numbers, strings, lists, and keywords in lists or as names. */
 public final class FastEdnValues {
   private final Values values;
-  private final EdnNameConflicts spellings;
+  private final EdnValueConverter converter;
   private final FastScanner in;
 
   /**
@@ -16,12 +17,12 @@ public final class FastEdnValues {
    */
   private final boolean isLine;
 
-  /** The number of keywords that were read as values. */
-  public long words;
+  /** The number of keywords in the values of the current op. */
+  private long words;
 
-  public FastEdnValues(Values values, EdnNameConflicts spellings, FastScanner in, boolean isLine) {
+  public FastEdnValues(Values values, EdnValueConverter converter, FastScanner in, boolean isLine) {
     this.values = values;
-    this.spellings = spellings;
+    this.converter = converter;
     this.in = in;
     this.isLine = isLine;
   }
@@ -44,12 +45,16 @@ public final class FastEdnValues {
             : isLine;
   }
 
+  /** Ends an op; counts its keywords, unless a slower parser has to read it again. */
+  public Outcome end(Outcome outcome) {
+    converter.words += outcome == Outcome.NOT_PLAIN ? 0 : words;
+    words = 0;
+    return outcome;
+  }
+
   public Op.Type type() {
-    Op.Type type =
-        in.taken(":invoke")
-            ? Op.Type.INVOKE
-            : in.taken(":ok") ? Op.Type.OK : in.taken(":info") ? Op.Type.INFO : Op.Type.FAIL;
-    in.plain &= type != Op.Type.FAIL || in.taken(":fail");
+    in.take(':');
+    Op.Type type = in.type();
     ends();
     return type;
   }
@@ -101,7 +106,7 @@ public final class FastEdnValues {
 
   private int string() {
     int text = in.string();
-    in.plain &= text >= 0 && spellings.objection(text, false).isEmpty();
+    in.plain &= text >= 0 && converter.isUnambiguous(text, false);
     return text;
   }
 
@@ -109,7 +114,7 @@ public final class FastEdnValues {
   private int keyword(int depth) {
     in.plain &= depth < FastScanner.DEPTH_MAX;
     int text = word();
-    in.plain &= text >= 0 && spellings.objection(text, true).isEmpty();
+    in.plain &= text >= 0 && converter.isUnambiguous(text, true);
     words++;
     return text;
   }

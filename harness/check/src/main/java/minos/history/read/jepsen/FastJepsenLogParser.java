@@ -2,7 +2,7 @@ package minos.history.read.jepsen;
 
 import minos.history.Op;
 import minos.history.Values;
-import minos.history.read.edn.EdnNameConflicts;
+import minos.history.read.edn.EdnValueConverter;
 import minos.history.read.edn.FastEdnValues;
 import minos.history.read.event.HistoryAssembler;
 import minos.history.read.text.FastScanner;
@@ -17,15 +17,10 @@ final class FastJepsenLogParser {
   private final FastScanner line;
   private final FastEdnValues values;
 
-  FastJepsenLogParser(HistoryAssembler columns, EdnNameConflicts spellings) {
+  FastJepsenLogParser(HistoryAssembler columns, EdnValueConverter converter) {
     this.columns = columns;
     this.line = new FastScanner(columns.values());
-    this.values = new FastEdnValues(columns.values(), spellings, line, true);
-  }
-
-  /** The number of keywords in values. */
-  long words() {
-    return values.words;
+    this.values = new FastEdnValues(columns.values(), converter, line, true);
   }
 
   /**
@@ -34,13 +29,6 @@ final class FastJepsenLogParser {
    * @param time in nanoseconds
    */
   Outcome parse(byte[] bytes, int from, int length, long time) {
-    long words = values.words;
-    Outcome outcome = event(bytes, from, length, time);
-    values.words = outcome == Outcome.NOT_PLAIN ? words : values.words;
-    return outcome;
-  }
-
-  private Outcome event(byte[] bytes, int from, int length, long time) {
     line.begin(bytes, from, from + length);
     long process = line.natural();
     values.ends();
@@ -52,16 +40,10 @@ final class FastJepsenLogParser {
     int value = values.value();
     values.blanks();
     if (!line.plain || line.at != line.end || process > Integer.MAX_VALUE) {
-      return Outcome.NOT_PLAIN;
+      return values.end(Outcome.NOT_PLAIN);
     }
-    return columns.add(
-        columns.numbering().nextIndex(),
-        time,
-        (int) process,
-        type,
-        f,
-        Values.NIL,
-        value,
-        Values.NIL);
+    long index = columns.numbering().nextIndex();
+    return values.end(
+        columns.add(index, time, (int) process, type, f, Values.NIL, value, Values.NIL));
   }
 }

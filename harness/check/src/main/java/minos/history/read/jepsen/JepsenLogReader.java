@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
 import minos.history.Op;
 import minos.history.format.FieldNames;
 import minos.history.format.MalformedHistoryException;
-import minos.history.read.edn.EdnNameConflicts;
 import minos.history.read.edn.EdnReader;
 import minos.history.read.edn.EdnReader.Word;
 import minos.history.read.edn.EdnValueConverter;
@@ -52,9 +51,8 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   private static final Pattern COMMENT = Pattern.compile("#|;|//");
 
   private final HistoryAssembler columns = new HistoryAssembler();
-  private final EdnNameConflicts spellings = new EdnNameConflicts(columns.values());
-  private final EdnValueConverter values = new EdnValueConverter(columns.values(), spellings);
-  private final FastJepsenLogParser plain = new FastJepsenLogParser(columns, spellings);
+  private final EdnValueConverter values = new EdnValueConverter(columns.values());
+  private final FastJepsenLogParser plain = new FastJepsenLogParser(columns, values);
   private final InvalidInputHandler problems;
   private final FieldNames names;
   private long line;
@@ -111,10 +109,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
           "%,d events without the prefix of the log were taken for a report, and left out"
               .formatted(log.quoted));
     }
-    long words = log.values.words() + log.plain.words();
-    if (words > 0) {
-      notes.add("%,d keywords in values were read as strings".formatted(words));
-    }
+    log.values.addNote(notes);
     return log.columns;
   }
 
@@ -235,6 +230,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
             bytes,
             from + prefix.length(),
             length - prefix.length(),
+            problems.file(),
             line,
             1L + new String(bytes, from, prefix.length(), StandardCharsets.UTF_8).length());
     Op op;
@@ -250,7 +246,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
 
   private Op op(TextInput in, JepsenLogPrefix prefix)
       throws IOException, MalformedHistoryException {
-    EdnReader edn = new EdnReader(in, problems.file());
+    EdnReader edn = new EdnReader(in);
     Object by = edn.form();
     Op.Type type = type(edn.form());
     if (!edn.more()) {
@@ -322,7 +318,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
    */
   private @Nullable Object nemesisValue(String text) throws IOException {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    EdnReader edn = new EdnReader(new TextInput(bytes, 0, bytes.length, line, 1), problems.file());
+    EdnReader edn = new EdnReader(new TextInput(bytes, 0, bytes.length, problems.file(), line, 1));
     try {
       return edn.more() ? values.loose(edn.form()) : null;
     } catch (MalformedHistoryException e) {

@@ -66,7 +66,7 @@ public record JepsenResults(
         return Optional.empty();
       }
       try (InputStream in = Files.newInputStream(file)) {
-        EdnReader edn = new EdnReader(new TextInput(in), file.toString());
+        EdnReader edn = new EdnReader(new TextInput(in, file.toString()));
         return edn.more() && edn.form() instanceof Map<?, ?> map && map.containsKey(VALID)
             ? Optional.of(of(map))
             : Optional.empty();

@@ -16,9 +16,6 @@ import minos.history.read.text.FastScanner.Outcome;
  * further field. {@link JsonOpParser} handles all others.
  */
 final class FastJsonParser {
-  private static final int REQUIRED = 0b11100;
-  private static final int KEY = 32;
-  private static final int VALUE = 64;
   private static final int FURTHER = 128;
 
   private final HistoryAssembler columns;
@@ -39,11 +36,11 @@ final class FastJsonParser {
   }
 
   boolean hasKeys() {
-    return (seen & KEY) != 0;
+    return (seen & FastScanner.KEY) != 0;
   }
 
   boolean hasValues() {
-    return (seen & VALUE) != 0;
+    return (seen & FastScanner.VALUE) != 0;
   }
 
   Outcome parse(byte[] bytes, int from, int length) {
@@ -68,18 +65,18 @@ final class FastJsonParser {
       line.plain &= (present & field) == 0;
       present |= field;
       switch (field) {
-        case 1 -> index = line.natural();
-        case 2 -> time = columns.numbering().orderedTimeFrom(line.natural());
-        case 4 -> process = line.natural();
-        case 8 -> type = type();
-        case 16 -> f = text();
-        case KEY -> key = value(FastScanner.DEPTH_MAX);
-        case VALUE -> value = value(FastScanner.DEPTH_MAX);
+        case FastScanner.INDEX -> index = line.natural();
+        case FastScanner.TIME -> time = columns.numbering().orderedTimeFrom(line.natural());
+        case FastScanner.PROCESS -> process = line.natural();
+        case FastScanner.TYPE -> type = type();
+        case FastScanner.F -> f = text();
+        case FastScanner.KEY -> key = value(FastScanner.DEPTH_MAX);
+        case FastScanner.VALUE -> value = value(FastScanner.DEPTH_MAX);
         case FURTHER -> extra = further();
         default -> line.plain = false;
       }
     } while (line.plain && more());
-    boolean whole = line.at == line.end && (present & REQUIRED) == REQUIRED;
+    boolean whole = line.at == line.end && (present & FastScanner.REQUIRED) == FastScanner.REQUIRED;
     if (!line.plain || !whole || process > Integer.MAX_VALUE) {
       return Outcome.NOT_PLAIN;
     }
@@ -116,7 +113,10 @@ final class FastJsonParser {
       return 0;
     }
     int begin = line.at;
-    int field = field();
+    line.take('"');
+    int field = line.fieldName();
+    line.take('"');
+    colon();
     if (line.plain && field != 0) {
       return field;
     }
@@ -148,42 +148,11 @@ final class FastJsonParser {
         : FastScanner.NOT_PLAIN;
   }
 
-  /** Reads a field name with its colon; returns its bit, or 0 if it is unknown. */
-  private int field() {
-    line.take('"');
-    if (line.at + 2 >= line.end) {
-      return 0;
-    }
-    int field =
-        switch (line.bytes[line.at]) {
-          case 'i' -> named("index", 1);
-          case 't' -> line.bytes[line.at + 1] == 'i' ? named("time", 2) : named("type", 8);
-          case 'p' -> named("process", 4);
-          case 'f' -> named("f", 16);
-          case 'k' -> named("key", KEY);
-          case 'v' -> named("value", VALUE);
-          default -> 0;
-        };
-    line.take('"');
-    colon();
-    return field;
-  }
-
-  private int named(String name, int bit) {
-    return line.taken(name) ? bit : 0;
-  }
-
   private Op.Type type() {
     line.take('"');
-    if (line.taken("invoke\"")) {
-      return Op.Type.INVOKE;
-    } else if (line.taken("ok\"")) {
-      return Op.Type.OK;
-    } else if (line.taken("info\"")) {
-      return Op.Type.INFO;
-    }
-    line.plain &= line.taken("fail\"");
-    return Op.Type.FAIL;
+    Op.Type type = line.type();
+    line.take('"');
+    return type;
   }
 
   /**

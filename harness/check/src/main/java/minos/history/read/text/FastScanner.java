@@ -2,6 +2,7 @@ package minos.history.read.text;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import minos.history.Op;
 import minos.history.Values;
 
 /**
@@ -15,6 +16,17 @@ public final class FastScanner {
 
   /** How deep lists may be nested: a transaction has steps, and a step may have read a list. */
   public static final int DEPTH_MAX = 4;
+
+  /** A bit for each usual field of an event. */
+  public static final int INDEX = 1;
+
+  public static final int TIME = 2;
+  public static final int PROCESS = 4;
+  public static final int TYPE = 8;
+  public static final int F = 16;
+  public static final int KEY = 32;
+  public static final int VALUE = 64;
+  public static final int REQUIRED = PROCESS | TYPE | F;
 
   private static final int DIGITS_MAX = 18;
   private static final int ELEMENTS_MIN = 64;
@@ -82,6 +94,39 @@ public final class FastScanner {
     }
     at += length;
     return true;
+  }
+
+  /** Reads the name of a usual field; returns its bit, or 0 if none comes next. */
+  public int fieldName() {
+    if (at + 2 >= end) {
+      return 0;
+    }
+    return switch (bytes[at]) {
+      case 'i' -> named("index", INDEX);
+      case 't' -> bytes[at + 1] == 'i' ? named("time", TIME) : named("type", TYPE);
+      case 'p' -> named("process", PROCESS);
+      case 'f' -> named("f", F);
+      case 'k' -> named("key", KEY);
+      case 'v' -> named("value", VALUE);
+      default -> 0;
+    };
+  }
+
+  private int named(String name, int bit) {
+    return taken(name) ? bit : 0;
+  }
+
+  /** Reads the word for the type of an event. */
+  public Op.Type type() {
+    if (taken("invoke")) {
+      return Op.Type.INVOKE;
+    } else if (taken("ok")) {
+      return Op.Type.OK;
+    } else if (taken("info")) {
+      return Op.Type.INFO;
+    }
+    plain &= taken("fail");
+    return Op.Type.FAIL;
   }
 
   public int literal(String word, int value) {

@@ -61,7 +61,7 @@ public final class LineReader {
   }
 
   /** The length of the byte-order mark at a position; 0 if there is none. */
-  static int markLength(byte[] bytes, int at, int end) {
+  public static int markLength(byte[] bytes, int at, int end) {
     return at + 2 < end
             && bytes[at] == (byte) 0xef
             && bytes[at + 1] == (byte) 0xbb

@@ -2,9 +2,13 @@ package minos.history.read.text;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import minos.history.format.MalformedHistoryException;
 
-/** Reads bytes one by one, and keeps their line and column for error messages. */
+/** Reads bytes one by one and collects them in tokens; keeps line and column for error messages. */
 public final class TextInput {
   public static final int END = -1;
 
@@ -12,6 +16,7 @@ public final class TextInput {
   private static final int WINDOW_BYTES = 1 << 12;
 
   private final InputStream in;
+  private final String file;
   private byte[] buffer;
   private int filled;
   private int at;
@@ -25,14 +30,23 @@ public final class TextInput {
   /** Offset of the line's beginning, corrected for characters of several bytes. */
   private long lineBegin;
 
-  public TextInput(InputStream in) {
+  private byte[] token = new byte[64];
+  private int tokenLength;
+  private boolean isAscii = true;
+
+  /**
+   * @param file for messages
+   */
+  public TextInput(InputStream in, String file) {
     this.in = in;
+    this.file = file;
     this.buffer = new byte[CHUNK_BYTES];
   }
 
   /** Creates an input that reads a part of a line. */
-  public TextInput(byte[] line, int from, int length, long number, long column) {
+  public TextInput(byte[] line, int from, int length, String file, long number, long column) {
     this.in = InputStream.nullInputStream();
+    this.file = file;
     this.buffer = line;
     this.at = from;
     this.filled = from + length;
@@ -49,6 +63,52 @@ public final class TextInput {
   /** The current column, from 1. */
   public long column() {
     return offset + at - lineBegin + 1;
+  }
+
+  /** Creates an error with the current position. */
+  public MalformedHistoryException malformed(String what) {
+    return new MalformedHistoryException(file, line, column(), what);
+  }
+
+  /** Begins an empty token. */
+  public void beginToken() {
+    tokenLength = 0;
+    isAscii = true;
+  }
+
+  /**
+   * Adds a byte to the token.
+   *
+   * @param what the token is, for the message that it is too long
+   */
+  public void keep(int c, String what) throws MalformedHistoryException {
+    if (tokenLength == InputLimits.BYTES_MAX) {
+      throw malformed(InputLimits.exceeded(what + " of more than 50 MB"));
+    }
+    if (tokenLength == token.length) {
+      token = Arrays.copyOf(token, 2 * tokenLength);
+    }
+    isAscii &= c < 0x80;
+    token[tokenLength++] = (byte) c;
+  }
+
+  /** Removes blanks and carriage returns from the end of the token. */
+  public void stripToken() {
+    while (tokenLength > 0 && (token[tokenLength - 1] == '\r' || token[tokenLength - 1] == ' ')) {
+      tokenLength--;
+    }
+  }
+
+  public String token() throws MalformedHistoryException {
+    if (isAscii) {
+      return new String(token, 0, tokenLength, StandardCharsets.ISO_8859_1);
+    }
+    try {
+      ByteBuffer bytes = ByteBuffer.wrap(token, 0, tokenLength);
+      return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
+    } catch (CharacterCodingException e) {
+      throw malformed("not UTF-8, expected text");
+    }
   }
 
   public int peek() throws IOException {
