@@ -51,26 +51,6 @@ public abstract sealed class OneValue implements Model<Optional<Object>>
     return nilReads == NilReads.ABSENT;
   }
 
-  private Access decode(Call call) {
-    return switch (named(call)) {
-      case READ -> read(call);
-      case WRITE -> Access.write(call.argument());
-      case DELETE -> Access.write(null);
-      case SWAP -> cas(call);
-      case APPEND ->
-          throw new IllegalStateException(
-              "an append depends on the current value, so it has no Access");
-    };
-  }
-
-  private Deed named(Call call) {
-    return deed(call.f()).orElseThrow(() -> new UnknownOperationException(this, deeds(), call));
-  }
-
-  private boolean isAppend(Call call) {
-    return named(call) == Deed.APPEND;
-  }
-
   @Override
   public final Optional<Object> initial() {
     return initial;
@@ -79,15 +59,23 @@ public abstract sealed class OneValue implements Model<Optional<Object>>
   /** Empty for an append, whose result depends on the value. */
   @Override
   public final Optional<Access> access(Call call) {
-    return isAppend(call) ? Optional.empty() : Optional.of(decode(call));
+    Deed deed =
+        deed(call.f()).orElseThrow(() -> new UnknownOperationException(this, deeds(), call));
+    return switch (deed) {
+      case READ -> Optional.of(read(call));
+      case WRITE -> Optional.of(Access.write(call.argument()));
+      case DELETE -> Optional.of(Access.write(null));
+      case SWAP -> Optional.of(cas(call));
+      case APPEND -> Optional.empty();
+    };
   }
 
   @Override
   public final Optional<Optional<Object>> step(Optional<Object> state, Call call) {
-    if (isAppend(call)) {
+    Access access = access(call).orElse(null);
+    if (access == null) {
       return appended(state, call);
     }
-    Access access = decode(call);
     if (access.finds() && !Objects.equals(access.found(), state.orElse(null))) {
       return Optional.empty();
     }

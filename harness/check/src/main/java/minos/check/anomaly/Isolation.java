@@ -2,6 +2,7 @@ package minos.check.anomaly;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -16,29 +17,25 @@ public record Isolation(Level level, Order order) {
 
   /** Isolation levels (Adya 1999), the weakest first. */
   public enum Level {
-    READ_UNCOMMITTED("read-uncommitted"),
-    READ_COMMITTED("read-committed"),
+    READ_UNCOMMITTED,
+    READ_COMMITTED,
     /** Read committed without lost updates. */
-    CURSOR_STABILITY("cursor-stability"),
+    CURSOR_STABILITY,
     /** A transaction sees all writes of another one, or none (Bailis et al. 2014). */
-    READ_ATOMIC("read-atomic"),
+    READ_ATOMIC,
     /** A transaction also sees all that those it sees had seen; only with {@link Order#SESSION}. */
-    CAUSAL("causal"),
+    CAUSAL,
     /** Snapshot isolation in which concurrent transactions may write the same key. */
-    PREFIX("prefix"),
-    SNAPSHOT_ISOLATION("snapshot-isolation"),
+    PREFIX,
+    SNAPSHOT_ISOLATION,
     /**
      * Repeatable read, which is the same as serializable here, since there are no reads by
      * predicate.
      */
-    REPEATABLE_READ("repeatable-read"),
-    SERIALIZABLE("serializable");
+    REPEATABLE_READ,
+    SERIALIZABLE;
 
-    private final String label;
-
-    Level(String label) {
-      this.label = label;
-    }
+    private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
     /**
      * Whether this level is at least as strong as the other; false in both directions for snapshot

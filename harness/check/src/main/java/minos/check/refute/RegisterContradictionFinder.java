@@ -2,7 +2,6 @@ package minos.check.refute;
 
 import static minos.check.calls.RegisterTransitions.ANY;
 
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -16,13 +15,14 @@ import minos.check.proof.Certificate.Overwritten.Evidence;
 import minos.history.Operation;
 import minos.model.Access;
 import minos.model.Call;
+import minos.model.Model;
 import org.jspecify.annotations.Nullable;
 
 /** Looks for common contradictions in registers, such as a stale read. */
 final class RegisterContradictionFinder {
   private static final int CANDIDATES_MAX = 100;
 
-  private final RefutationFinder refutation;
+  private final Model<?> model;
   private final Calls calls;
   private final RegisterTransitions values;
   private final BitSet core;
@@ -37,7 +37,7 @@ final class RegisterContradictionFinder {
    */
   RegisterContradictionFinder(
       RefutationFinder refutation, RegisterTransitions values, BitSet core) {
-    this.refutation = refutation;
+    this.model = refutation.model();
     this.calls = refutation.calls();
     this.values = values;
     this.core = core;
@@ -70,23 +70,19 @@ final class RegisterContradictionFinder {
   }
 
   private Optional<Certificate> unfounded() {
-    boolean mayBeFound =
-        value == values.initial()
-            || IntStream.of(sources)
-                .anyMatch(call -> calls.invoked()[call] < calls.returned()[last]);
-    if (mayBeFound) {
-      return Optional.empty();
-    }
-    return Optional.of(new Certificate.Unfounded(calls.operation(last), name(), List.of()));
+    return timesThere() > 0
+        ? Optional.empty()
+        : Optional.of(new Certificate.Unfounded(calls.operation(last), name(), List.of()));
+  }
+
+  /** How often the register may have got the value before the refused call returned. */
+  private long timesThere() {
+    return timely().count() + (value == values.initial() ? 1 : 0);
   }
 
   /** The value that the refused call found. */
   private @Nullable Object name() {
-    return refutation
-        .model()
-        .access(Call.of(calls.operation(last)))
-        .map(Access::found)
-        .orElse(null);
+    return model.access(Call.of(calls.operation(last))).map(Access::found).orElse(null);
   }
 
   private Optional<Certificate> takenTwice() {
@@ -110,23 +106,29 @@ final class RegisterContradictionFinder {
         .filter(call -> timely().allMatch(put -> calls.precedes(put, last)))
         .boxed()
         .findFirst()
-        .map(call -> taken(List.of(calls.operation(call), calls.operation(last))));
+        .map(call -> taken(call));
   }
 
   private Optional<Certificate> takenTooOften() {
-    List<Operation> receivers =
+    int[] earlier =
         IntStream.range(0, calls.size())
-            .filter(call -> replaces(call) && !calls.isCrashed(call))
-            .filter(call -> call == last || calls.returned()[call] < calls.returned()[last])
-            .mapToObj(calls::operation)
-            .toList();
-    long there = timely().count() + (value == values.initial() ? 1 : 0);
-    return receivers.size() > there ? Optional.of(taken(lastLast(receivers))) : Optional.empty();
+            .filter(call -> replaces(call) && calls.returned()[call] < calls.returned()[last])
+            .toArray();
+    return earlier.length < timesThere() ? Optional.empty() : Optional.of(taken(earlier));
   }
 
-  private Certificate taken(List<Operation> receivers) {
+  /**
+   * @param earlier the calls that took the value before the refused one
+   */
+  private Certificate taken(int... earlier) {
     return new Certificate.TakenTwice(
-        name(), timely().mapToObj(calls::operation).toList(), receivers);
+        name(),
+        operations(timely()),
+        operations(IntStream.concat(IntStream.of(earlier), IntStream.of(last))));
+  }
+
+  private List<Operation> operations(IntStream some) {
+    return some.mapToObj(calls::operation).toList();
   }
 
   /** The calls that write the value and began before the refused call returned. */
@@ -134,20 +136,12 @@ final class RegisterContradictionFinder {
     return IntStream.of(sources).filter(put -> calls.invoked()[put] < calls.returned()[last]);
   }
 
-  private List<Operation> lastLast(List<Operation> receivers) {
-    List<Operation> sorted = new ArrayList<>(receivers);
-    sorted.remove(calls.operation(last));
-    sorted.add(calls.operation(last));
-    return sorted;
-  }
-
   /**
    * Looks for evidence that the value had been replaced, although only one call can have written
    * it.
    */
   private Optional<Certificate> cameBack() {
-    List<Integer> source = timely().boxed().toList();
-    if (source.size() + (value == values.initial() ? 1 : 0) > 1) {
+    if (timesThere() > 1) {
       return Optional.empty();
     }
     Optional<Certificate> swapped =
@@ -155,7 +149,7 @@ final class RegisterContradictionFinder {
             .filter(call -> call != last && replaces(call) && calls.precedes(call, last))
             .boxed()
             .findFirst()
-            .map(call -> cameBack(source, call, call));
+            .map(call -> cameBack(call, call));
     if (swapped.isPresent()) {
       return swapped;
     }
@@ -171,14 +165,14 @@ final class RegisterContradictionFinder {
         .filter(call -> calls.precedes(call, last))
         .boxed()
         .findFirst()
-        .map(call -> cameBack(source, seen.getAsInt(), call));
+        .map(call -> cameBack(seen.getAsInt(), call));
   }
 
-  private Certificate cameBack(List<Integer> source, int seen, int since) {
+  private Certificate cameBack(int seen, int since) {
     return new Certificate.CameBack(
         calls.operation(last),
         name(),
-        source.stream().map(calls::operation).toList(),
+        operations(timely()),
         calls.operation(seen),
         calls.operation(since));
   }
@@ -208,9 +202,7 @@ final class RegisterContradictionFinder {
             new Certificate.Disagreement(
                 calls.operation(call),
                 calls.operation(last),
-                IntStream.concat(puts(found(call), call), timely())
-                    .mapToObj(calls::operation)
-                    .toList()));
+                operations(IntStream.concat(puts(found(call), call), timely()))));
   }
 
   /** The calls that write the value {@code other} and began before {@code finder} returned. */
@@ -231,8 +223,7 @@ final class RegisterContradictionFinder {
   }
 
   private Certificate overwritten(int since, Evidence evidence) {
-    List<Operation> origins =
-        IntStream.of(sources).filter(core::get).mapToObj(calls::operation).toList();
+    List<Operation> origins = operations(IntStream.of(sources).filter(core::get));
     return new Certificate.Overwritten(
         calls.operation(last), name(), origins, calls.operation(since), evidence);
   }
@@ -257,10 +248,7 @@ final class RegisterContradictionFinder {
     return core.stream()
         .filter(wanted)
         .filter(call -> calls.precedes(call, last))
-        .filter(call ->
-            IntStream.of(sources)
-                .filter(source -> calls.invoked()[source] < calls.returned()[last])
-                .allMatch(source -> calls.precedes(source, call)))
+        .filter(call -> timely().allMatch(source -> calls.precedes(source, call)))
         .boxed()
         .reduce((first, second) -> second);
   }

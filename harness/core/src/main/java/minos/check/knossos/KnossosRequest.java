@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import minos.history.Columns;
 import minos.history.Operation;
 import minos.history.convert.EdnText;
+import minos.model.Call;
 import minos.model.Models;
 import minos.model.MultiRegister;
 import minos.model.NilReads;
@@ -29,7 +30,6 @@ final class KnossosRequest {
   private final KnossosModel subject;
   private final TreeSet<String> registers = new TreeSet<>();
   private final StringBuilder history = new StringBuilder();
-  private int size;
 
   /** Whether Knossos uses the model of Minos, since it has none of its own. */
   private final boolean withOwnModel;
@@ -66,7 +66,7 @@ final class KnossosRequest {
       request.add(event);
     }
     String model = request.withOwnModel ? request.ownModel() : ":model " + request.model();
-    return request.size == 0
+    return request.history.isEmpty()
         ? Optional.empty()
         : Optional.of(
             "{%s, :time-limit %d, :history [%s]}"
@@ -106,16 +106,9 @@ final class KnossosRequest {
       return;
     }
     boolean begins = (event & 1) == 0;
-    boolean known = operation.isOk();
-    if (!begins && !known) {
-      append(operation, "info", said(operation, false));
-    } else {
-      append(operation, begins ? "invoke" : "ok", said(operation, !begins));
-    }
-  }
-
-  private void append(Operation operation, String type, KnossosOperation said) {
-    history.append(size++ == 0 ? "" : " ");
+    String type = begins ? "invoke" : operation.isOk() ? "ok" : "info";
+    KnossosOperation said = said(operation, type.equals("ok"));
+    history.append(history.isEmpty() ? "" : " ");
     history.append(
         "{:process %d, :type :%s, :f :%s, :value %s}"
             .formatted(operation.process(), type, said.f(), said.value()));
@@ -134,56 +127,55 @@ final class KnossosRequest {
   private KnossosOperation said(Operation operation, boolean ended)
       throws UnsupportedByKnossosException {
     Object argument = operation.invocation().value();
-    Object result = ended ? operation.completion().orElseThrow().value() : null;
+    Call call = ended ? Call.of(operation) : new Call(operation.f(), argument, false, null);
     if (withOwnModel) {
       List<@Nullable Object> known =
-          ended ? Arrays.asList(argument, result) : Collections.singletonList(argument);
+          ended ? Arrays.asList(argument, call.result()) : Collections.singletonList(argument);
       return new KnossosOperation(operation.f(), EdnText.value(known));
     }
     return switch (subject.model()) {
-      case "register", "cas-register", "key-value" -> ofValue(operation, argument, result, ended);
+      case "register", "cas-register", "key-value" -> ofValue(call);
       case "mutex" -> new KnossosOperation(operation.f(), NOBODY_KNOWS);
-      case "grow-only-set" -> ofSet(operation, argument, result, ended);
-      case "fifo-queue" -> ofQueue(operation, argument, result, ended);
+      case "grow-only-set" -> ofSet(call);
+      case "fifo-queue" -> ofQueue(call, operation.isOk());
       case "multi-register" ->
-          new KnossosOperation("txn", transaction(ended ? result : argument, ended));
+          new KnossosOperation("txn", transaction(ended ? call.result() : argument, ended));
       default ->
           throw new UnsupportedByKnossosException(
               "Knossos has no model like " + subject.model() + ".");
     };
   }
 
-  private KnossosOperation ofValue(
-      Operation operation, @Nullable Object argument, @Nullable Object result, boolean ended)
-      throws UnsupportedByKnossosException {
-    return switch (operation.f()) {
-      case "read", "get" -> new KnossosOperation("read", ended ? value(result) : NOBODY_KNOWS);
-      case "write", "put" -> new KnossosOperation("write", value(argument));
+  private KnossosOperation ofValue(Call call) throws UnsupportedByKnossosException {
+    return switch (call.f()) {
+      case "read", "get" ->
+          new KnossosOperation("read", call.known() ? value(call.result()) : NOBODY_KNOWS);
+      case "write", "put" -> new KnossosOperation("write", value(call.argument()));
       case "delete" -> new KnossosOperation("write", value(null));
       case "cas" -> {
-        if (!(argument instanceof List<?> pair) || pair.size() != 2) {
-          throw new UnsupportedByKnossosException("A cas takes [old, new], not " + argument + ".");
+        if (!(call.argument() instanceof List<?> pair) || pair.size() != 2) {
+          throw new UnsupportedByKnossosException(
+              "A cas takes [old, new], not " + call.argument() + ".");
         }
         yield new KnossosOperation(
             "cas", "[" + value(pair.get(0)) + " " + value(pair.get(1)) + "]");
       }
       default ->
           throw new UnsupportedByKnossosException(
-              "Knossos' registers do not support " + operation.f() + ".");
+              "Knossos' registers do not support " + call.f() + ".");
     };
   }
 
-  private static KnossosOperation ofSet(
-      Operation operation, @Nullable Object argument, @Nullable Object result, boolean ended)
-      throws UnsupportedByKnossosException {
-    if (operation.f().equals("add")) {
-      return new KnossosOperation("add", EdnText.value(argument));
+  private static KnossosOperation ofSet(Call call) throws UnsupportedByKnossosException {
+    if (call.f().equals("add")) {
+      return new KnossosOperation("add", EdnText.value(call.argument()));
     }
-    if (!operation.f().equals("read") || (ended && !(result instanceof List))) {
+    if (!call.f().equals("read") || (call.known() && !(call.result() instanceof List))) {
       throw new UnsupportedByKnossosException(
           "Knossos' set supports only add, and read of the whole set.");
     }
-    return new KnossosOperation("read", result instanceof List<?> list ? set(list) : NOBODY_KNOWS);
+    return new KnossosOperation(
+        "read", call.result() instanceof List<?> list ? set(list) : NOBODY_KNOWS);
   }
 
   private static String set(List<?> elements) {
@@ -191,24 +183,23 @@ final class KnossosRequest {
     return "#{" + list.substring(1, list.length() - 1) + "}";
   }
 
-  private static KnossosOperation ofQueue(
-      Operation operation, @Nullable Object argument, @Nullable Object result, boolean ended)
+  private static KnossosOperation ofQueue(Call call, boolean isOk)
       throws UnsupportedByKnossosException {
-    if (operation.f().equals("enqueue")) {
-      return new KnossosOperation("enqueue", EdnText.value(argument));
+    if (call.f().equals("enqueue")) {
+      return new KnossosOperation("enqueue", EdnText.value(call.argument()));
     }
-    if (!operation.f().equals("dequeue")) {
-      throw new UnsupportedByKnossosException("Knossos' queue has no " + operation.f() + ".");
+    if (!call.f().equals("dequeue")) {
+      throw new UnsupportedByKnossosException("Knossos' queue has no " + call.f() + ".");
     }
-    if (!operation.isOk()) {
+    if (!isOk) {
       throw new UnsupportedByKnossosException(
           "Knossos' queue does not support a dequeue of unknown outcome.");
     }
-    if (ended && result == null) {
+    if (call.known() && call.result() == null) {
       throw new UnsupportedByKnossosException(
           "Knossos' queue does not support a dequeue that finds it empty.");
     }
-    return new KnossosOperation("dequeue", EdnText.value(result));
+    return new KnossosOperation("dequeue", EdnText.value(call.result()));
   }
 
   private String transaction(@Nullable Object value, boolean ended)

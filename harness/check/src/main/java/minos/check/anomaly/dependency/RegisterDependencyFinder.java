@@ -1,6 +1,7 @@
 package minos.check.anomaly.dependency;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -141,34 +142,25 @@ final class RegisterDependencyFinder extends DependencyFinder {
   }
 
   private void byTime(int number, Key key, int[] writers, RangeEdgeBuilder all) {
+    int[] begins = Arrays.stream(writers).map(transactions::invoked).toArray();
     key.written.forEach((writer, version) -> {
       int completed = transactions.get(writer).completed();
       all.edges(
-          writer, after(writers, completed), DependencyGraph.WW | DependencyGraph.REALTIME, number);
+          writer, after(begins, completed), DependencyGraph.WW | DependencyGraph.REALTIME, number);
       int known = completed;
       for (int reader : version.readers) {
         known = Math.min(known, transactions.get(reader).completed());
       }
-      int later = after(writers, known);
+      int later = after(begins, known);
       for (int reader : version.readers) {
         all.edges(reader, later, DependencyGraph.RW | DependencyGraph.REALTIME, number);
       }
     });
   }
 
-  /** Index of the first writer that began after an event. */
-  private int after(int[] writers, int event) {
-    int low = 0;
-    int high = writers.length;
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (transactions.get(writers[middle]).invoked() > event) {
-        high = middle;
-      } else {
-        low = middle + 1;
-      }
-    }
-    return low;
+  /** Index of the first writer that began after a completion. */
+  private static int after(int[] begins, int completed) {
+    return -Arrays.binarySearch(begins, completed) - 1;
   }
 
   /**

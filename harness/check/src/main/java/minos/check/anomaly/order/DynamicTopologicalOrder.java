@@ -1,12 +1,12 @@
 package minos.check.anomaly.order;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntConsumer;
 import minos.check.anomaly.graph.DependencyGraph;
 import minos.check.anomaly.graph.FilteredDependencyGraph;
 import minos.check.anomaly.graph.InitialTopologicalOrder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the nodes of a {@link FilteredDependencyGraph} in topological order while edges are added
@@ -16,6 +16,7 @@ import minos.check.anomaly.graph.InitialTopologicalOrder;
  * <p>If transactions have a snapshot and a commit, the snapshot comes first.
  */
 final class DynamicTopologicalOrder {
+
   private static final int NOBODY = -1;
 
   private final FilteredDependencyGraph view;
@@ -26,20 +27,19 @@ final class DynamicTopologicalOrder {
 
   private final int[] states;
 
-  /** For each state, its latest added edge; others follow in {@link #older}. */
-  private final int[] newest;
+  /** For each state, its latest added edge; null if it has none. */
+  private final @Nullable Edge[] newest;
 
-  private int[] older = new int[64];
-  private int[] sources = new int[64];
-  private int[] targets = new int[64];
-  private DependencyReason[] causes = new DependencyReason[64];
-  private int added;
+  private final List<Edge> added = new ArrayList<>();
 
   private final int[] reached;
   private final int[] cameFrom;
-  private final int[] cameBy;
+  private final @Nullable Edge[] cameBy;
   private final int[] stack;
   private int searches;
+
+  /** An added edge, and the one that was added to the same source before it. */
+  private record Edge(int source, int target, DependencyReason cause, @Nullable Edge older) {}
 
   /**
    * @param view without a cycle
@@ -53,11 +53,10 @@ final class DynamicTopologicalOrder {
     for (int place = 0; place < states.length; place++) {
       places[states[place]] = place;
     }
-    newest = new int[states.length];
-    Arrays.fill(newest, NOBODY);
+    newest = new Edge[states.length];
     reached = new int[states.length];
     cameFrom = new int[states.length];
-    cameBy = new int[states.length];
+    cameBy = new Edge[states.length];
     stack = new int[states.length];
   }
 
@@ -71,14 +70,14 @@ final class DynamicTopologicalOrder {
 
   /** The number of added edges, for {@link #shrinkTo}. */
   int size() {
-    return added;
+    return added.size();
   }
 
   /** Removes the latest added edges; the order may stay as it is. */
   void shrinkTo(int size) {
-    while (added > size) {
-      added--;
-      newest[sources[added]] = older[added];
+    while (added.size() > size) {
+      Edge edge = added.removeLast();
+      newest[edge.source] = edge.older;
     }
   }
 
@@ -96,8 +95,8 @@ final class DynamicTopologicalOrder {
       if (graph.isTransaction(node) && !transactions.contains(node)) {
         transactions.add(node);
       }
-      if (cameBy[state] != NOBODY) {
-        others.add(causes[cameBy[state]]);
+      if (cameBy[state] instanceof Edge edge) {
+        others.add(edge.cause);
       }
     }
     return DependencyReason.of(transactions, others);
@@ -113,17 +112,8 @@ final class DynamicTopologicalOrder {
       reaches(target, source);
       move(places[target], places[source], moved);
     }
-    if (added == targets.length) {
-      older = Arrays.copyOf(older, 2 * added);
-      sources = Arrays.copyOf(sources, 2 * added);
-      targets = Arrays.copyOf(targets, 2 * added);
-      causes = Arrays.copyOf(causes, 2 * added);
-    }
-    older[added] = newest[source];
-    sources[added] = source;
-    targets[added] = target;
-    causes[added] = cause;
-    newest[source] = added++;
+    added.add(new Edge(source, target, cause, newest[source]));
+    newest[source] = added.getLast();
   }
 
   /**
@@ -158,7 +148,7 @@ final class DynamicTopologicalOrder {
     int size = 0;
     reached[from] = searches;
     cameFrom[from] = NOBODY;
-    cameBy[from] = NOBODY;
+    cameBy[from] = null;
     stack[size++] = from;
     while (size > 0) {
       int state = stack[--size];
@@ -168,17 +158,17 @@ final class DynamicTopologicalOrder {
       }
       int end = graph.start(view.node(state) + 1);
       for (int edge = graph.start(view.node(state)); edge < end; edge++) {
-        size = reach(view.step(state, edge), state, NOBODY, limit, size);
+        size = reach(view.step(state, edge), state, null, limit, size);
       }
-      size = reach(view.commit(state), state, NOBODY, limit, size);
-      for (int edge = newest[state]; edge != NOBODY; edge = older[edge]) {
-        size = reach(targets[edge], state, edge, limit, size);
+      size = reach(view.commit(state), state, null, limit, size);
+      for (Edge edge = newest[state]; edge != null; edge = edge.older) {
+        size = reach(edge.target, state, edge, limit, size);
       }
     }
     return false;
   }
 
-  private int reach(int next, int state, int edge, int limit, int size) {
+  private int reach(int next, int state, @Nullable Edge edge, int limit, int size) {
     if (next == FilteredDependencyGraph.NONE || reached[next] == searches || places[next] > limit) {
       return size;
     }

@@ -1,11 +1,9 @@
 package minos.history.read.event;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import minos.history.Op;
 
@@ -14,38 +12,10 @@ import minos.history.Op;
  * only: then any of these operations may have begun before any other ended.
  */
 final class EarlyCompletions {
-  private final List<Op> events = new ArrayList<>();
+  private EarlyCompletions() {}
 
-  boolean isEmpty() {
-    return events.isEmpty();
-  }
-
-  /**
-   * Stores an op if it is a completion.
-   *
-   * @return what the history lacks without it; empty if it was not kept
-   */
-  Optional<MissingEventKind> keep(Op event) {
-    if (event.type() == Op.Type.INVOKE) {
-      return Optional.empty();
-    }
-    events.add(event);
-    return Optional.of(
-        event.type() == Op.Type.FAIL ? MissingEventKind.NOTHING : MissingEventKind.ORPHAN);
-  }
-
-  void clear() {
-    events.clear();
-  }
-
-  /**
-   * Adds the operations to a history that has no others; all of them count as concurrent.
-   *
-   * @return whether there are any
-   */
-  boolean addTo(HistoryAssembler columns) {
-    List<Op> all = List.copyOf(events);
-    events.clear();
+  /** Adds the operations to a history that has no others; all of them count as concurrent. */
+  static void addTo(HistoryAssembler columns, List<Op> all) {
     int[] processes = processes(all);
     for (int i = 0; i < processes.length; i++) {
       add(columns, all.get(i), processes[i], Op.Type.INVOKE);
@@ -53,7 +23,6 @@ final class EarlyCompletions {
     for (int i = 0; i < processes.length; i++) {
       add(columns, all.get(i), processes[i], all.get(i).type());
     }
-    return !all.isEmpty();
   }
 
   /** A process for each operation, since one process has only one operation at a time. */

@@ -1,6 +1,8 @@
 package minos.history.read.event;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -29,7 +31,7 @@ public final class HistoryAssembler {
   private final Map<Integer, Integer> renamed = new HashMap<>();
 
   /** The completions before the first invocation; they are kept if no invocation follows. */
-  private final EarlyCompletions early = new EarlyCompletions();
+  private final List<Op> early = new ArrayList<>();
 
   /** The last rejected event; null if it was the nemesis's. */
   private @Nullable Op refused;
@@ -178,7 +180,12 @@ public final class HistoryAssembler {
    * @return what the history lacks if it has invocations, too; empty if the event was not kept
    */
   Optional<MissingEventKind> keepEarlyCompletion() {
-    return builder.columns().size() > 0 || refused == null ? Optional.empty() : early.keep(refused);
+    if (builder.columns().size() > 0 || refused == null || refused.type() == Op.Type.INVOKE) {
+      return Optional.empty();
+    }
+    early.add(refused);
+    return Optional.of(
+        refused.type() == Op.Type.FAIL ? MissingEventKind.NOTHING : MissingEventKind.ORPHAN);
   }
 
   /** Whether the rejected event is the first invocation, after completions. */
@@ -194,7 +201,10 @@ public final class HistoryAssembler {
 
   /** Adds the operations of a file that has completions only; returns whether it is one. */
   public boolean addEarlyCompletions() {
-    return early.addTo(this);
+    List<Op> all = List.copyOf(early);
+    early.clear();
+    EarlyCompletions.addTo(this, all);
+    return !all.isEmpty();
   }
 
   private int current(int by) {

@@ -144,26 +144,21 @@ public final class JsonDocumentReader {
         }
       }
     } catch (JsonEOFException e) {
-      endsEarly(e);
+      String what = "the file ends too early; its last event is skipped if it is incomplete";
+      problems.endsEarly(malformed(e, what), count > 0);
     } catch (JsonProcessingException e) {
-      JsonLocation at = e.getLocation();
       problems.report(
-          at == null ? 1 : at.getLineNr(),
-          at == null ? 1 : Math.max(1, at.getColumnNr()),
-          "not JSON: " + JsonOpParser.problem(e),
-          MissingEventKind.UNREADABLE);
+          malformed(e, "not JSON: " + JsonOpParser.problem(e)), MissingEventKind.UNREADABLE);
     }
   }
 
-  private void endsEarly(JsonEOFException e) throws MalformedHistoryException {
+  private MalformedHistoryException malformed(JsonProcessingException e, String what) {
     JsonLocation at = e.getLocation();
-    MalformedHistoryException malformed =
-        new MalformedHistoryException(
-            problems.file(),
-            at == null ? 1 : at.getLineNr(),
-            at == null ? 1 : Math.max(1, at.getColumnNr()),
-            "the file ends too early; its last event is skipped if it is incomplete");
-    problems.endsEarly(malformed, count > 0);
+    return new MalformedHistoryException(
+        problems.file(),
+        at == null ? 1 : at.getLineNr(),
+        at == null ? 1 : Math.max(1, at.getColumnNr()),
+        what);
   }
 
   private void readField(JsonParser json, String within)
@@ -188,8 +183,7 @@ public final class JsonDocumentReader {
     int depth = json.getParsingContext().getNestingDepth();
     boolean opens = json.currentToken().isStructStart();
     try {
-      if (json.currentToken() != JsonToken.START_OBJECT
-          && json.currentToken() != JsonToken.START_ARRAY) {
+      if (!opens) {
         throw new IllegalArgumentException("expected an object with the fields of an event");
       }
       element.read(json);

@@ -68,13 +68,7 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
     switch (isUsual ? plain.parse(bytes, from, length) : FastScanner.Outcome.NOT_PLAIN) {
       case ADDED -> {}
       case OUT_OF_PLACE -> problems.reportOutOfOrder(line, 1, columns);
-      case NOT_PLAIN -> {
-        try {
-          accept(bytes, from, length);
-        } catch (JsonProcessingException e) {
-          notJson(problems, line, e, MissingEventKind.of(text(bytes, from, length)));
-        }
-      }
+      case NOT_PLAIN -> accept(bytes, from, length, false);
     }
   }
 
@@ -82,17 +76,8 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
   public void last(byte[] bytes, int from, int length)
       throws IOException, MalformedHistoryException {
     line++;
-    if (LineReader.isBlank(bytes, from, length)) {
-      return;
-    }
-    try {
-      accept(bytes, from, length);
-    } catch (JsonProcessingException e) {
-      if (isCutShort(e, length)) {
-        problems.cutShort(line);
-      } else {
-        notJson(problems, line, e, MissingEventKind.of(text(bytes, from, length)));
-      }
+    if (!LineReader.isBlank(bytes, from, length)) {
+      accept(bytes, from, length, true);
     }
   }
 
@@ -104,12 +89,18 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
             && e.getLocation().getColumnNr() > length - LITERAL_MAX);
   }
 
-  private void accept(byte[] bytes, int from, int length)
+  private void accept(byte[] bytes, int from, int length, boolean isLast)
       throws IOException, MalformedHistoryException {
     try {
       events.hasValues |= plain.hasValues();
       Op op = parser.parse(bytes, from, length);
       problems.addOrReport(line, 1, op, columns);
+    } catch (JsonProcessingException e) {
+      if (isLast && isCutShort(e, length)) {
+        problems.cutShort(line);
+      } else {
+        notJson(problems, line, e, MissingEventKind.of(text(bytes, from, length)));
+      }
     } catch (IllegalArgumentException e) {
       problems.report(
           line,
