@@ -11,6 +11,7 @@ import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.calls.Calls;
 import minos.check.calls.CallsByObject;
+import minos.check.calls.CallsByObject.SearchInput;
 import minos.check.calls.RegisterCalls;
 import minos.check.proof.Certificate;
 import minos.check.refute.RefutationFinder;
@@ -38,20 +39,23 @@ import minos.model.OneValue;
 /**
  * Checks one object: with a fast algorithm if there is one for its operations, otherwise by search.
  *
+ * @param name of the verdict
  * @param key number of the object
  */
 record ObjectCheck(
-    CallsByObject layout, int key, SearchBudget budget, Linearizability.Options options) {
+    String name,
+    CallsByObject layout,
+    int key,
+    SearchBudget budget,
+    Linearizability.Options options) {
   private static final int SHORT = 256;
   private static final int STEPS_TO_EXPLAIN = 1_000;
 
-  /**
-   * @param name of the verdict
-   */
-  Verdict check(String name) {
+  Verdict check() {
     try {
-      Optional<Verdict> verdict = options.onlySearch() ? Optional.empty() : ofItsKind(name);
-      return verdict.isPresent() ? verdict.get() : bySearch(name);
+      Optional<Verdict> verdict =
+          options.onlySearch() ? Optional.empty() : bySpecializedAlgorithm();
+      return verdict.isPresent() ? verdict.get() : bySearch();
     } catch (IllegalArgumentException | ArithmeticException e) {
       return Verdict.unknown(name, "Not checked: %s.".formatted(e.getMessage()));
     }
@@ -61,36 +65,35 @@ record ObjectCheck(
    * Checks the object with a specialized algorithm; empty if there is none, or if the calls do not
    * meet its conditions.
    */
-  private Optional<Verdict> ofItsKind(String name) {
+  private Optional<Verdict> bySpecializedAlgorithm() {
     if (layout.model() instanceof OneValue) {
       Optional<RegisterCalls> values = layout.valueCalls(key);
       return values.isPresent()
-          ? Optional.of(byValues(name, values.get()))
-          : layout.textCalls(key).map(texts -> byTexts(name, texts));
+          ? Optional.of(byValues(values.get()))
+          : layout.textCalls(key).map(this::byTexts);
     }
     if (layout.model() instanceof Elements) {
       return ElementwiseSetSearch.of(layout.callsWithoutUnknown(key, "contains"))
-          .map(parts -> byElements(name, parts));
+          .map(this::byElements);
     }
     if (layout.model() instanceof EtcdStore) {
-      return Optional.of(byRevisions(name));
+      return Optional.of(byRevisions());
     }
     if (layout.model() instanceof FencedLock) {
-      return FencedLockAlgorithm.of(layout.callsWithoutUnknown(key, "read"))
-          .map(finder -> byLock(name, finder));
+      return FencedLockAlgorithm.of(layout.callsWithoutUnknown(key, "read")).map(this::byLock);
     }
-    return SpecializedAlgorithms.of(layout, key).map(special -> specially(name, special));
+    return SpecializedAlgorithms.of(layout, key).map(this::specially);
   }
 
   private boolean mustObserve() {
     return !options.acceptsUnread();
   }
 
-  private static Verdict invalid(String name) {
+  private Verdict invalid() {
     return Verdict.invalid(name, "No order explains it.");
   }
 
-  private Verdict invalid(String name, Counterexample bare) {
+  private Verdict invalid(Counterexample bare) {
     Columns columns = layout.columns();
     Counterexample found =
         bare.certificate() instanceof Certificate.Unfounded finding
@@ -105,43 +108,42 @@ record ObjectCheck(
             layout.model(), () -> layout.operations(key).mapToObj(columns::operation).toList()));
   }
 
-  private Verdict byValues(String name, RegisterCalls values) {
+  private Verdict byValues(RegisterCalls values) {
     if (mustObserve() && !values.observes()) {
-      return nothing(name);
+      return unobserved();
     }
     Optional<ZoneCheck> zones = ZoneCheck.of(values);
     return zones.isPresent()
-        ? byZones(name, values, zones.get())
+        ? byZones(values, zones.get())
         : RepeatedValueAlgorithm.of(values)
-            .map(finder -> byOrders(name, finder, values.searchInput()))
-            .orElseGet(() -> searched(name, values.searchInput()));
+            .map(finder -> byOrders(finder, values.searchInput()))
+            .orElseGet(() -> searched(values.searchInput()));
   }
 
-  private Verdict byLock(String name, OrderFinder finder) {
-    CallsByObject.SearchInput judged = layout.searchInput(key);
-    return mustObserve() && !judged.observes() ? nothing(name) : byOrders(name, finder, judged);
+  private Verdict byLock(OrderFinder finder) {
+    SearchInput input = layout.searchInput(key);
+    return mustObserve() && !input.observes() ? unobserved() : byOrders(finder, input);
   }
 
   /**
    * Checks an object with an algorithm that does not say why there is no order. In a short history
    * the search does; in a long one the algorithm finds the first event that shows it.
    */
-  private Verdict byOrders(String name, OrderFinder finder, CallsByObject.SearchInput judged) {
+  private Verdict byOrders(OrderFinder finder, SearchInput input) {
     int last = finder.calls().events().length - 1;
     if (finder.order(last).isPresent()) {
       return Verdict.valid(name);
     }
     if (options.brief()) {
-      return invalid(name);
+      return invalid();
     }
-    if (judged.calls().size() <= SHORT) {
-      return searched(name, judged);
+    if (input.calls().size() <= SHORT) {
+      return searched(input);
     }
     int event = FirstContradictionFinder.where(last, probe -> finder.order(probe).isEmpty());
     int op = finder.calls().op()[finder.calls().events()[event] >> 1];
-    int refused = Arrays.binarySearch(judged.calls().op(), op);
-    return invalid(
-        name, refutation(judged, new SearchResult.Refused(refused, List.of())).explain(budget));
+    int refused = Arrays.binarySearch(input.calls().op(), op);
+    return invalid(refutation(input, new SearchResult.Refused(refused, List.of())).explain(budget));
   }
 
   /**
@@ -149,68 +151,67 @@ record ObjectCheck(
    * explanation for people has to name appends, so the search looks for it; if that takes too long,
    * the verdict only names the operations.
    */
-  private Verdict byTexts(String name, RegisterCalls texts) {
+  private Verdict byTexts(RegisterCalls texts) {
     if (mustObserve() && !texts.observes()) {
-      return nothing(name);
+      return unobserved();
     }
     Optional<ZoneCheck> zones = ZoneCheck.of(texts);
-    CallsByObject.SearchInput judged = texts.searchInput();
+    SearchInput input = texts.searchInput();
     boolean isValid =
         zones.isPresent()
             ? zones.get().contradiction().isEmpty()
-            : LinearizationSearch.search(judged.calls(), judged.steps(), budget)
+            : LinearizationSearch.search(input.calls(), input.steps(), budget)
                 instanceof SearchResult.Explained;
     if (isValid) {
       return Verdict.valid(name);
     }
     if (zones.isEmpty()) {
-      return bySearch(name);
+      return bySearch();
     }
-    return explainedOr(name, judged.calls().size(), () -> ofTexts(judged, zones.get()));
+    return explainedOr(input.calls().size(), () -> ofTexts(input, zones.get()));
   }
 
-  private Counterexample ofTexts(CallsByObject.SearchInput judged, ZoneCheck zones) {
+  private Counterexample ofTexts(SearchInput input, ZoneCheck zones) {
     ZoneRefutation.Refuted found =
-        ZoneRefutation.refuted(judged, zones, zones.contradiction().orElseThrow(), budget);
+        ZoneRefutation.refuted(input, zones, zones.contradiction().orElseThrow(), budget);
     return noOrder(
-        judged.calls().operation(found.refused().call()),
+        input.calls().operation(found.refused().call()),
         "the texts that were read show the order of the appends",
-        judged.calls().operations(found.core()));
+        input.calls().operations(found.core()));
   }
 
   /** Searches with what the revisions tell. That decides, but only the plain search explains. */
-  private Verdict byRevisions(String name) {
+  private Verdict byRevisions() {
     Calls all = layout.searchInput(key).calls();
     Model<?> guided =
         new GuidedEtcdStore(
             Arrays.stream(all.op())
                 .mapToObj(op -> CallsByObject.call(layout.columns(), op))
                 .toList());
-    CallsByObject.SearchInput judged = new CallsByObject(guided, layout.columns()).searchInput(key);
-    return switch (LinearizationSearch.search(judged.calls(), judged.steps(), budget)) {
+    SearchInput input = new CallsByObject(guided, layout.columns()).searchInput(key);
+    return switch (LinearizationSearch.search(input.calls(), input.steps(), budget)) {
       case SearchResult.Explained() ->
-          mustObserve() && !judged.observes() ? nothing(name) : Verdict.valid(name);
+          mustObserve() && !input.observes() ? unobserved() : Verdict.valid(name);
       case SearchResult.Exhausted exhausted ->
-          Verdict.unknown(name, exhausted.reason(judged.calls(), budget));
+          Verdict.unknown(name, exhausted.reason(input.calls(), budget));
       case SearchResult.Refused refused ->
           explainedOr(
-              name,
               all.size(),
               () ->
                   noOrder(
-                      judged.calls().operation(refused.call()),
+                      input.calls().operation(refused.call()),
                       "the revisions show the order of the changes",
-                      List.of(judged.calls().operation(refused.call()))));
+                      List.of(input.calls().operation(refused.call()))));
     };
   }
 
   /** The verdict on an object that is not linearizable: that of the search, if it ends soon. */
-  private Verdict explainedOr(String name, int calls, Supplier<Counterexample> otherwise) {
+  private Verdict explainedOr(int calls, Supplier<Counterexample> otherwise) {
     if (options.brief()) {
-      return invalid(name);
+      return invalid();
     }
     SearchBudget attempt = budget.attempt(STEPS_TO_EXPLAIN + 2L * calls);
-    Verdict searched = new ObjectCheck(layout, key, attempt, options).bySearch(name);
+    Verdict searched = new ObjectCheck(name, layout, key, attempt, options).bySearch();
     return searched.validity() == Validity.INVALID
         ? searched
         : Verdict.invalid(name, otherwise.get());
@@ -232,21 +233,21 @@ record ObjectCheck(
         refused, List.of(), new Certificate.Told("no order", core, evidence, true));
   }
 
-  private Verdict byElements(String name, ElementwiseSetSearch parts) {
+  private Verdict byElements(ElementwiseSetSearch parts) {
     if (mustObserve() && !parts.observes()) {
-      return nothing(name);
+      return unobserved();
     }
     ElementwiseSetSearch.Answer answer = parts.check(budget);
     return answer
         .refuted()
-        .map(found -> invalid(name, found))
+        .map(this::invalid)
         .or(() -> answer.unknown().map(why -> Verdict.unknown(name, why)))
         .orElseGet(() -> Verdict.valid(name));
   }
 
-  private Verdict specially(String name, SpecializedAlgorithm special) {
+  private Verdict specially(SpecializedAlgorithm special) {
     if (mustObserve() && !special.observes()) {
-      return nothing(name);
+      return unobserved();
     }
     Calls calls = special.calls();
     Optional<SpecializedAlgorithm.Contradiction> clash =
@@ -255,14 +256,13 @@ record ObjectCheck(
       return Verdict.valid(name);
     }
     if (options.brief()) {
-      return invalid(name);
+      return invalid();
     }
     int event = firstEvent(calls, special, clash.get());
     SpecializedAlgorithm.Contradiction first = special.contradiction(event).orElseThrow();
     List<String> possible =
         List.of(ObjectStateText.after(layout.model(), calls, special.order(event - 1)));
     return invalid(
-        name,
         new Counterexample(
             calls.operation(calls.events()[event] >> 1), possible, first.certificate()));
   }
@@ -279,45 +279,42 @@ record ObjectCheck(
     return FirstContradictionFinder.where(contradicts.test(guess) ? guess : end, contradicts);
   }
 
-  private Verdict bySearch(String name) {
-    CallsByObject.SearchInput judged = layout.searchInput(key);
-    Verdict verdict = searched(name, judged);
-    boolean isEmpty = mustObserve() && verdict.validity() == Validity.VALID && !judged.observes();
-    return isEmpty ? nothing(name) : verdict;
+  private Verdict bySearch() {
+    SearchInput input = layout.searchInput(key);
+    Verdict verdict = searched(input);
+    boolean isEmpty = mustObserve() && verdict.validity() == Validity.VALID && !input.observes();
+    return isEmpty ? unobserved() : verdict;
   }
 
-  private static Verdict nothing(String name) {
+  private Verdict unobserved() {
     return Verdict.unknown(name, "Not checked: no completed operation observed the state.");
   }
 
-  private Verdict byZones(String name, RegisterCalls values, ZoneCheck zones) {
+  private Verdict byZones(RegisterCalls values, ZoneCheck zones) {
     Optional<BitSet> contradiction = zones.contradiction();
     if (contradiction.isEmpty()) {
       return Verdict.valid(name);
     }
     if (options.brief()) {
-      return invalid(name);
+      return invalid();
     }
-    CallsByObject.SearchInput judged = values.searchInput();
+    SearchInput input = values.searchInput();
     ZoneRefutation.Refuted found =
-        ZoneRefutation.refuted(judged, zones, contradiction.get(), budget);
-    return invalid(name, refutation(judged, found.refused()).explain(found.core()));
+        ZoneRefutation.refuted(input, zones, contradiction.get(), budget);
+    return invalid(refutation(input, found.refused()).explain(found.core()));
   }
 
-  private Verdict searched(String name, CallsByObject.SearchInput judged) {
-    return switch (LinearizationSearch.search(judged.calls(), judged.steps(), budget)) {
+  private Verdict searched(SearchInput input) {
+    return switch (LinearizationSearch.search(input.calls(), input.steps(), budget)) {
       case SearchResult.Explained() -> Verdict.valid(name);
       case SearchResult.Exhausted exhausted ->
-          Verdict.unknown(name, exhausted.reason(judged.calls(), budget));
+          Verdict.unknown(name, exhausted.reason(input.calls(), budget));
       case SearchResult.Refused refused ->
-          options.brief()
-              ? invalid(name)
-              : invalid(name, refutation(judged, refused).explain(budget));
+          options.brief() ? invalid() : invalid(refutation(input, refused).explain(budget));
     };
   }
 
-  private RefutationFinder refutation(
-      CallsByObject.SearchInput judged, SearchResult.Refused refused) {
-    return new RefutationFinder(layout.model(), judged.calls(), judged.steps(), refused);
+  private RefutationFinder refutation(SearchInput input, SearchResult.Refused refused) {
+    return new RefutationFinder(layout.model(), input.calls(), input.steps(), refused);
   }
 }

@@ -86,7 +86,7 @@ final class ObjectCheckScheduler {
     String name = key == null ? options.name() : options.name() + " key " + key;
     SearchBudget searchBudget = new SearchBudget(nanos, budget, bytes);
     try {
-      verdicts[object] = new ObjectCheck(layout, object, searchBudget, options).check(name);
+      verdicts[object] = new ObjectCheck(name, layout, object, searchBudget, options).check();
       isLate[object] =
           verdicts[object].validity() == Validity.UNKNOWN
               && (searchBudget.timeIsUp() || searchBudget.memoryIsUp());

@@ -1,10 +1,8 @@
 package minos.check.linear;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 import minos.check.calls.Calls;
 import minos.history.Columns;
 import minos.model.Counter;
@@ -30,17 +28,13 @@ final class ObjectStateText {
     for (int call : order) {
       int op = calls.op()[call];
       Object argument = columns.values().get(columns.argument(op));
-      switch (columns.fAt(columns.f(op))) {
-        case "dequeue" -> {
-          if (!held.isEmpty()) {
-            held.removeFirst();
-          }
-        }
+      switch (calls.f(call)) {
+        case "dequeue" -> held.pollFirst();
         case "pop" -> held.pollLast();
         case "read" -> {}
         default -> {
           if (model instanceof Counter) {
-            count += Counter.added(columns.fAt(columns.f(op)), argument).orElse(0L);
+            count += Counter.added(calls.f(call), argument).orElse(0L);
           } else if (argument != null) {
             held.addLast(argument);
           }
@@ -51,11 +45,8 @@ final class ObjectStateText {
   }
 
   private static String named(Model<?> model, ArrayDeque<Object> held) {
-    List<String> names = new ArrayList<>(held.stream().map(String::valueOf).toList());
-    if (model instanceof GrowOnlySet) {
-      Set<String> sorted = new TreeSet<>(names);
-      names = new ArrayList<>(sorted);
-    }
+    Stream<String> all = held.stream().map(String::valueOf);
+    List<String> names = (model instanceof GrowOnlySet ? all.distinct().sorted() : all).toList();
     int more = names.size() - NAMED_MAX;
     if (more <= 0) {
       return names.toString();

@@ -99,7 +99,6 @@ final class CertificateExplainer {
   }
 
   private static List<String> takenTwice(Certificate.TakenTwice it) {
-    List<String> lines = new ArrayList<>();
     if (it.receivers().getLast().f().equals("acquire")) {
       return List.of(
           "The lock was acquired %d times: %s."
@@ -108,53 +107,43 @@ final class CertificateExplainer {
               ? "Nobody ever released it."
               : "It was released less often in between: %s.".formatted(list(it.sources())));
     }
-    int there = it.receivers().size() - 1;
-    lines.add(
-        "%s was there %s%s."
-            .formatted(
-                value(it.value()),
-                times(there),
-                it.sources().isEmpty() ? "" : ": " + list(it.sources())));
-    lines.add(
+    String sources = it.sources().isEmpty() ? "" : ": " + list(it.sources());
+    return List.of(
+        "%s was there %s%s.".formatted(value(it.value()), times(it.times()), sources),
         "But %d operations took it: %s.".formatted(it.receivers().size(), list(it.receivers())));
-    return lines;
   }
 
   private static List<String> overtaken(Certificate.Overtaken it) {
-    List<String> lines = new ArrayList<>();
-    lines.add(
+    String ahead;
+    if (it.later().isPresent()) {
+      ahead =
+          "the value ahead was still in the queue, and came out only when "
+              + phrase(it.later().get());
+    } else if (it.open().isEmpty()) {
+      ahead = "nobody had dequeued the value ahead";
+    } else {
+      ahead =
+          "at most %d of the %d values ahead can have been dequeued: %s"
+              .formatted(it.open().size(), it.ahead().size(), list(it.open()));
+    }
+    return List.of(
         "Acknowledged first: %s. Only then did another enqueue begin: %s."
-            .formatted(list(it.ahead()), phrase(it.enqueue())));
-    lines.add(
+            .formatted(list(it.ahead()), phrase(it.enqueue())),
         "But %s. By then, at index %d, %s."
-            .formatted(
-                phrase(it.dequeue()),
-                ended(it.dequeue()),
-                it.later()
-                    .map(later ->
-                        "the value ahead was still in the queue, and came out only when "
-                            + phrase(later))
-                    .orElse(
-                        it.open().isEmpty()
-                            ? "nobody had dequeued the value ahead"
-                            : "at most %d of the %d values ahead can have been dequeued: %s"
-                                .formatted(it.open().size(), it.ahead().size(), list(it.open())))));
-    return lines;
+            .formatted(phrase(it.dequeue()), ended(it.dequeue()), ahead));
   }
 
   private static List<String> neverEmpty(Certificate.NeverEmpty it) {
-    List<String> lines = new ArrayList<>();
-    lines.add(
+    Operation take = it.dequeue();
+    return List.of(
         "%s, so the %s must have been empty at some moment between index %d and %d."
             .formatted(
-                capital(phrase(it.dequeue())),
-                OperationFormatter.container(it.dequeue()),
-                began(it.dequeue()),
-                ended(it.dequeue())));
-    lines.add(
+                capital(phrase(take)),
+                OperationFormatter.container(take),
+                began(take),
+                ended(take)),
         "But it always held some value that had been put in before and was taken out later or never: %s."
             .formatted(list(it.inside())));
-    return lines;
   }
 
   private static List<String> poppedFromBelow(Certificate.PoppedFromBelow it) {

@@ -2,6 +2,7 @@ package minos.check.search;
 
 import static minos.check.calls.RegisterTransitions.ANY;
 
+import java.util.Arrays;
 import minos.check.calls.Calls;
 import minos.check.calls.RegisterTransitions;
 import minos.check.calls.StateTransitions;
@@ -16,6 +17,7 @@ import minos.check.calls.StateTransitions;
  */
 final class ChoiceOrder {
   private static final int LOOK_AHEAD = 64;
+  private static final int FAR = Integer.MAX_VALUE;
 
   private final Calls calls;
   private final StateTransitions steps;
@@ -23,7 +25,14 @@ final class ChoiceOrder {
   private final OpenCalls open;
   private final BacktrackStack branches;
   private final Style style;
-  private final GoalDistance goals;
+
+  /** The register value that the search needs next; {@code ANY} if it needs no particular one. */
+  private int goal = ANY;
+
+  /** For each value, the number of calls of unknown outcome needed to get from it to the goal. */
+  private final int[] distance;
+
+  private boolean isMeasured;
 
   /** Whether compare-and-sets are offered before anything that overwrites the value they find. */
   private final boolean isFrugal;
@@ -46,7 +55,7 @@ final class ChoiceOrder {
     open = moves.open();
     this.branches = branches;
     this.style = style;
-    goals = new GoalDistance(steps, moves);
+    distance = new int[steps instanceof RegisterTransitions values ? values.values() : 0];
     isFrugal = style == Style.IN_TIME && steps instanceof RegisterTransitions;
   }
 
@@ -61,8 +70,8 @@ final class ChoiceOrder {
    */
   void offer(long[] configuration, int position) {
     int call = calls.events()[position] >> 1;
-    goals.aim(
-        style == Style.AS_FOUND ? wanted(configuration, position) : found(calls.kind()[call]));
+    goal = style == Style.AS_FOUND ? wanted(configuration, position) : found(calls.kind()[call]);
+    isMeasured = false;
     boolean returns = moves.mayReturn(configuration);
     boolean returnsFirst = isFrugal ? !isWorthDoing(configuration) : returnsFirst();
     if (returns && returnsFirst) {
@@ -81,7 +90,7 @@ final class ChoiceOrder {
   }
 
   private boolean returnsFirst() {
-    return style == Style.AS_FOUND && !goals.leads(open.kind(0));
+    return style == Style.AS_FOUND && !leads(open.kind(0));
   }
 
   /**
@@ -158,7 +167,7 @@ final class ChoiceOrder {
   private void offerOpen(long[] configuration, boolean direct) {
     for (int i = 0; i < open.size(); i++) {
       int kind = open.kind(i);
-      boolean leads = goals.leads(kind) || (i == 0 && goals.isOpen());
+      boolean leads = leads(kind) || (i == 0 && goal == ANY);
       boolean isOffered = isFrugal && found(kind) != ANY;
       if (leads == direct
           && !isOffered
@@ -175,13 +184,50 @@ final class ChoiceOrder {
     CrashedCalls crashed = moves.crashed();
     for (int i = 0; i < crashed.worthTrying(); i++) {
       int kind = crashed.worthTrying(i);
-      if (goals.leads(kind) == direct
+      if (leads(kind) == direct
           && steps.step(SearchMoves.state(configuration), kind) != StateTransitions.ILLEGAL
           && moves.isNextCrashed(configuration, kind)) {
-        if (goals.isNearer(SearchMoves.state(configuration), kind)) {
+        if (isNearer(SearchMoves.state(configuration), kind)) {
           branches.offer(kind, BacktrackStack.CRASHED);
         } else {
           leftOut = true;
+        }
+      }
+    }
+  }
+
+  /** Whether a call of this kind leaves the value that the search needs. */
+  private boolean leads(int kind) {
+    return goal != ANY && left(kind) == goal;
+  }
+
+  /**
+   * Whether a call of this kind brings a register nearer to the value that the search needs; always
+   * true for other objects.
+   */
+  private boolean isNearer(int state, int kind) {
+    if (goal == ANY) {
+      return !(steps instanceof RegisterTransitions);
+    }
+    if (!isMeasured) {
+      measure(moves.crashed());
+      isMeasured = true;
+    }
+    return distance[left(kind)] < distance[state];
+  }
+
+  private void measure(CrashedCalls crashed) {
+    Arrays.fill(distance, FAR);
+    distance[goal] = 0;
+    for (boolean more = true; more; ) {
+      more = false;
+      for (int i = 0; i < crashed.worthTrying(); i++) {
+        int kind = crashed.worthTrying(i);
+        int found = found(kind);
+        int rest = distance[left(kind)];
+        if (found != ANY && rest != FAR && rest + 1 < distance[found]) {
+          distance[found] = rest + 1;
+          more = true;
         }
       }
     }

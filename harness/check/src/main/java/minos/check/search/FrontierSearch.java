@@ -3,6 +3,7 @@ package minos.check.search;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import minos.check.calls.Calls;
@@ -70,12 +71,7 @@ final class FrontierSearch {
         instanceof SearchResult.Explained)) {
       return Optional.empty();
     }
-    int entry = 0;
-    while (!search.frontier.has(entry)) {
-      entry++;
-    }
-    search.frontier.copyTo(entry, search.current);
-    return Optional.of(search.moves.order(search.current));
+    return search.frontier.stream().findFirst().map(search.moves::order);
   }
 
   /**
@@ -86,14 +82,7 @@ final class FrontierSearch {
     SearchMoves moves = new SearchMoves(calls, steps, null, SearchOptimizations.ALL, true);
     FrontierSearch search = new FrontierSearch(budget, moves);
     SearchResult finding = search.follow(starts);
-    List<ResumeState> ends = new ArrayList<>();
-    for (int entry = 0; entry < search.frontier.end(); entry++) {
-      if (search.frontier.has(entry)) {
-        search.frontier.copyTo(entry, search.current);
-        ends.add(moves.standing(search.current));
-      }
-    }
-    return new SegmentSearchResult(finding, ends);
+    return new SegmentSearchResult(finding, search.frontier.stream().map(moves::standing).toList());
   }
 
   /**
@@ -119,7 +108,8 @@ final class FrontierSearch {
         return new Window(at + 1, Optional.empty(), false);
       }
     }
-    return new Window(to, Optional.of(search.leastUsed()), false);
+    return new Window(
+        to, search.frontier.stream().min(Comparator.comparingInt(moves::useCount)), false);
   }
 
   /**
@@ -132,21 +122,6 @@ final class FrontierSearch {
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Window(int position, Optional<long[]> end, boolean isCut) {}
-
-  private long[] leastUsed() {
-    long[] best = current;
-    int least = Integer.MAX_VALUE;
-    for (int entry = 0; entry < frontier.end(); entry++) {
-      if (frontier.has(entry)) {
-        frontier.copyTo(entry, successor);
-        if (moves.useCount(successor) < least) {
-          least = moves.useCount(successor);
-          best = successor.clone();
-        }
-      }
-    }
-    return best;
-  }
 
   private SearchResult follow(List<ResumeState> starts) {
     for (ResumeState start : starts) {

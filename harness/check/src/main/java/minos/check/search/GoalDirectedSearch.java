@@ -10,6 +10,7 @@ import minos.check.calls.Calls;
 import minos.check.calls.RegisterTransitions;
 import minos.check.calls.StateTransitions;
 import minos.check.search.ChoiceOrder.Style;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Searches depth-first for one order that explains all calls; {@link ChoiceOrder} says which
@@ -46,7 +47,7 @@ final class GoalDirectedSearch {
   private final long[] current;
   private final SearchConfigurationSet seen;
   private final BacktrackStack branches;
-  private final Optional<ValueReachabilityCheck> sources;
+  private final @Nullable ValueReachabilityCheck sources;
   private final ChoiceOrder order;
   private final SplittableRandom random = new SplittableRandom(1);
   private int position;
@@ -89,7 +90,10 @@ final class GoalDirectedSearch {
     current = start;
     seen = moves.configurations();
     branches = new BacktrackStack(current.length);
-    sources = ValueReachabilityCheck.of(calls, steps, moves);
+    sources =
+        steps instanceof RegisterTransitions values
+            ? new ValueReachabilityCheck(calls, values, moves)
+            : null;
     order = new ChoiceOrder(moves, branches, style);
   }
 
@@ -283,7 +287,7 @@ final class GoalDirectedSearch {
     if (position == furthest) {
       statesThere.set(SearchMoves.state(current));
     }
-    if (sources.isPresent() && !sources.get().suffice(current, calls.returned()[call])) {
+    if (sources != null && !sources.suffice(current, calls.returned()[call])) {
       cut = true;
       return;
     }

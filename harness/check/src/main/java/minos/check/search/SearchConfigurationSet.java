@@ -1,6 +1,8 @@
 package minos.check.search;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A set of search configurations; leaves out those that another one makes unnecessary.
@@ -62,6 +64,13 @@ final class SearchConfigurationSet {
 
   void copyTo(int entry, long[] target) {
     System.arraycopy(cells, entry * stride, target, 0, stride);
+  }
+
+  /** Copies of all configurations, in the order in which they were added. */
+  Stream<long[]> stream() {
+    return IntStream.range(0, end)
+        .filter(this::has)
+        .mapToObj(entry -> Arrays.copyOfRange(cells, entry * stride, (entry + 1) * stride));
   }
 
   long bytes() {

@@ -1,11 +1,9 @@
 package minos.check.search;
 
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import minos.check.calls.Calls;
 import minos.check.calls.RegisterTransitions;
-import minos.check.calls.StateTransitions;
 import minos.history.Indices;
 
 /**
@@ -35,14 +33,6 @@ final class ValueReachabilityCheck {
     begins = IntStream.of(leavers.members()).map(call -> calls.invoked()[call]).toArray();
     starts = leavers.starts();
     atHand = new int[values.values()];
-  }
-
-  /** Creates the check; empty unless the object holds one value. */
-  static Optional<ValueReachabilityCheck> of(
-      Calls calls, StateTransitions steps, SearchMoves moves) {
-    return steps instanceof RegisterTransitions values
-        ? Optional.of(new ValueReachabilityCheck(calls, values, moves))
-        : Optional.empty();
   }
 
   /**

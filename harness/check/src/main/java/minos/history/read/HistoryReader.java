@@ -66,28 +66,17 @@ public final class HistoryReader {
     return new Reading(history, problems.warnings());
   }
 
-  /** Reads a file as ops. */
-  public static Reading read(Path file) throws IOException, MalformedHistoryException {
-    try (InputStream in =
-        MemoryLimitedInputStream.of(
-            Files.newInputStream(file), file.toString(), Files.size(file))) {
-      return read(in, file.toString());
-    }
-  }
-
   /**
-   * Reads a stream to its end as ops, without closing it.
+   * Reads a file as ops.
    *
-   * @param name for messages
    * @throws HistoryTooLongException if it does not fit in memory
    */
-  public static Reading read(InputStream in, String name)
-      throws IOException, MalformedHistoryException {
-    LoadedHistory loaded = load(in, name, false, FieldNames.USUAL);
+  public static Reading read(Path file) throws IOException, MalformedHistoryException {
+    LoadedHistory loaded = load(file);
     try {
       return new Reading(loaded.columns().history(), loaded.warnings());
     } catch (OutOfMemoryError e) {
-      throw new HistoryTooLongException(name, e);
+      throw new HistoryTooLongException(file.toString(), e);
     }
   }
 

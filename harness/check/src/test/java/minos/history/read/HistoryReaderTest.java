@@ -128,7 +128,11 @@ class HistoryReaderTest {
 
     assertEquals(
         WRITE,
-        HistoryReader.read(new ByteArrayInputStream(packed.toByteArray()), "h").history().ops());
+        HistoryReader.load(
+                new ByteArrayInputStream(packed.toByteArray()), "h", false, FieldNames.USUAL)
+            .columns()
+            .history()
+            .ops());
   }
 
   @Test
@@ -353,13 +357,19 @@ class HistoryReaderTest {
     MalformedHistoryException refused =
         assertThrows(
             MalformedHistoryException.class,
-            () -> HistoryReader.read(new ByteArrayInputStream(bytes), "h"));
+            () ->
+                HistoryReader.load(new ByteArrayInputStream(bytes), "h", false, FieldNames.USUAL));
 
     assertEquals("h:1:5: not UTF-8, expected text", refused.getMessage());
   }
 
   private static List<Op> read(String text) throws IOException, MalformedHistoryException {
-    return HistoryReader.read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "h")
+    return HistoryReader.load(
+            new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
+            "h",
+            false,
+            FieldNames.USUAL)
+        .columns()
         .history()
         .ops();
   }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import minos.history.History;
 import minos.history.Op;
+import minos.history.format.FieldNames;
 import minos.history.format.MalformedHistoryException;
 import minos.history.write.HistoryWriter;
 import minos.history.write.JsonLines;
@@ -89,7 +90,11 @@ class JsonLinesTest {
     byte[] written = text(List.of(op)).getBytes(StandardCharsets.UTF_8);
 
     assertEquals(
-        List.of(op), HistoryReader.read(new ByteArrayInputStream(written), "h").history().ops());
+        List.of(op),
+        HistoryReader.load(new ByteArrayInputStream(written), "h", false, FieldNames.USUAL)
+            .columns()
+            .history()
+            .ops());
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import minos.history.Op;
+import minos.history.format.FieldNames;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.HistoryReader;
 import org.junit.jupiter.api.DisplayName;
@@ -124,7 +125,12 @@ class CsvHistoryReaderTest {
   }
 
   private static List<Op> read(String text) throws IOException, MalformedHistoryException {
-    return HistoryReader.read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "h")
+    return HistoryReader.load(
+            new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
+            "h",
+            false,
+            FieldNames.USUAL)
+        .columns()
         .history()
         .ops();
   }
