@@ -1,10 +1,14 @@
 package minos.history;
 
 import java.util.Arrays;
+import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
-/** Sorts and groups the numbers that stand for calls, steps or edges, without creating objects. */
+/**
+ * Selects, sorts and groups the numbers that stand for calls, steps or edges, without creating
+ * objects.
+ */
 public final class Indices {
   private Indices() {}
 
@@ -37,15 +41,31 @@ public final class Indices {
     }
   }
 
-  /** Sorts indices by a key, and in ascending order if keys are equal. */
-  public static int[] sorted(IntStream some, IntUnaryOperator key) {
-    long[] keys = some.mapToLong(index -> (long) key.applyAsInt(index) << 32 | index).toArray();
-    Arrays.sort(keys);
-    return Arrays.stream(keys).mapToInt(both -> (int) both).toArray();
+  /** The indices from 0 on that pass a test; much faster than a stream. */
+  public static int[] where(int indices, IntPredicate test) {
+    int[] found = new int[indices];
+    int size = 0;
+    for (int index = 0; index < indices; index++) {
+      if (test.test(index)) {
+        found[size++] = index;
+      }
+    }
+    return Arrays.copyOf(found, size);
   }
 
+  /** Sorts indices by a key, and in ascending order if keys are equal. */
   public static int[] sorted(int[] some, IntUnaryOperator key) {
-    return sorted(IntStream.of(some), key);
+    long[] keys = new long[some.length];
+    Arrays.setAll(keys, at -> (long) key.applyAsInt(some[at]) << 32 | some[at]);
+    Arrays.sort(keys);
+    int[] sorted = new int[keys.length];
+    Arrays.setAll(sorted, at -> (int) keys[at]);
+    return sorted;
+  }
+
+  /** Sorts the indices from 0 on. */
+  public static int[] sorted(int indices, IntUnaryOperator key) {
+    return sorted(where(indices, index -> true), key);
   }
 
   /**

@@ -2,7 +2,6 @@ package minos.check.linear;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 import minos.check.Budget;
 import minos.check.Validity;
 import minos.check.Verdict;
@@ -56,7 +55,7 @@ final class ObjectCheckScheduler {
    * time that is left.
    */
   List<Verdict> check() {
-    int[] all = Indices.sorted(IntStream.range(0, columns.keys()), layout::events);
+    int[] all = Indices.sorted(columns.keys(), layout::events);
 
     ParallelLoop.each(
         all.length,

@@ -69,8 +69,10 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
       judge();
     }
     if (bytes > limits.memoryBytes()) {
-      String why = "the check would have to keep more than %,d operations in memory";
-      unjudged = Optional.of(notChecked(op.index(), why.formatted(kept.size() / 2)));
+      String why =
+          "the check would have to keep more than %,d operations in memory"
+              .formatted(kept.size() / 2);
+      unjudged = Optional.of(notChecked(op.index(), why));
       kept = List.of();
     }
   }

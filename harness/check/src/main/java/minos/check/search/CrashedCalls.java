@@ -2,7 +2,6 @@ package minos.check.search;
 
 import java.util.Arrays;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 import minos.check.calls.Calls;
 import minos.check.calls.RegisterTransitions;
 import minos.check.calls.StateTransitions;
@@ -65,10 +64,8 @@ final class CrashedCalls {
     chosenIn = new int[kinds];
     wantedIn = new int[steps instanceof RegisterTransitions values ? values.values() : 0];
     retiresAt = lastUse;
-    retiring =
-        Indices.sorted(
-            IntStream.range(0, kinds).filter(kind -> firstBit[kind] < firstBit[kind + 1]),
-            kind -> lastUse[kind]);
+    int[] withBits = Indices.where(kinds, kind -> firstBit[kind] < firstBit[kind + 1]);
+    retiring = Indices.sorted(withBits, kind -> lastUse[kind]);
     retired = new long[(callOf.length + 63) >> 6];
   }
 

@@ -167,6 +167,9 @@ final class SearchMoves {
   List<long[]> at(ResumeState standing) {
     long[] first = initial();
     first[0] = standing.state();
+    if (standing.settled().isEmpty() && standing.used().isEmpty()) {
+      return List.of(first); // as for each whole history, of which there may be very many
+    }
     List<long[]> all = new ArrayList<>(List.of(first));
     standing.settled().stream().filter(call -> !calls.isCrashed(call)).forEach(open::prepareSlot);
     for (int call : standing.used().stream().toArray()) {

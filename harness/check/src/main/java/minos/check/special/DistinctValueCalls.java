@@ -10,6 +10,7 @@ import minos.check.proof.Certificate;
 import minos.check.special.SpecializedAlgorithm.Contradiction;
 import minos.history.Columns;
 import minos.history.DenseNumbering;
+import minos.history.Indices;
 import minos.history.Operation;
 import minos.history.Values;
 
@@ -68,9 +69,7 @@ public record DistinctValueCalls(Calls calls, int[] value, int[] put, BitSet put
 
   /** The calls that may have taken any value, since their outcome is unknown. */
   public int[] unknownTakes() {
-    return IntStream.range(0, value.length)
-        .filter(call -> !puts.get(call) && calls.isCrashed(call))
-        .toArray();
+    return Indices.where(value.length, call -> !puts.get(call) && calls.isCrashed(call));
   }
 
   /**

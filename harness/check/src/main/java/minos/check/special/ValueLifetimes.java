@@ -3,9 +3,11 @@ package minos.check.special;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import minos.check.calls.Calls;
 import minos.check.special.SpecializedAlgorithm.Contradiction;
+import minos.history.Indices;
 
 /**
  * When each value of a queue or stack was put in and taken out, as far as the events up to a given
@@ -88,11 +90,10 @@ public final class ValueLifetimes {
     return Math.min(limit, calls.events().length - 1) + 1;
   }
 
-  /** The values of which at least the first event is visible. */
-  public int[] values() {
-    return IntStream.range(0, take.length)
-        .filter(value -> all.put()[value] != NONE && putBegan(value) <= limit)
-        .toArray();
+  /** The values that pass a test, of those of which at least the first event is visible. */
+  public int[] values(IntPredicate test) {
+    return Indices.where(
+        take.length, value -> put(value) != NONE && putBegan(value) <= limit && test.test(value));
   }
 
   public int put(int value) {
@@ -125,16 +126,20 @@ public final class ValueLifetimes {
     return Math.max(putBegan(value), takeBegan(value));
   }
 
-  /** For each moment up to {@link #end}, how many of some values were certainly inside. */
+  /**
+   * For each moment up to {@link #end}, how many of some values were certainly inside.
+   *
+   * @param some each {@link #isCertainlyInside}
+   */
   public int[] inside(int[] some) {
     int[] changes = new int[end() + 1];
     for (int value : some) {
-      if (isCertainlyInside(value)) {
-        changes[putEnded(value)]++;
-        changes[Math.min(end(), takeBegan(value))]--;
-      }
+      changes[putEnded(value)]++;
+      changes[Math.min(end(), takeBegan(value))]--;
     }
-    Arrays.parallelPrefix(changes, Integer::sum);
+    for (int moment = 1; moment < changes.length; moment++) {
+      changes[moment] += changes[moment - 1];
+    }
     return changes;
   }
 
@@ -150,10 +155,8 @@ public final class ValueLifetimes {
 
   /** The calls that certainly found nothing to take. */
   public int[] emptyTakes() {
-    return IntStream.range(0, all.value().length)
-        .filter(call -> all.value()[call] == NONE && !all.puts().get(call))
-        .filter(call -> ended(call) != Calls.NEVER)
-        .toArray();
+    return Indices.where(
+        calls.size(), call -> all.value()[call] == NONE && ended(call) != Calls.NEVER);
   }
 
   /**
@@ -196,9 +199,7 @@ public final class ValueLifetimes {
 
   /** The values that were certainly put in, but that no call is known to have taken. */
   public int[] neverTaken() {
-    return IntStream.of(values())
-        .filter(value -> take[value] == NONE && putEnded(value) != Calls.NEVER)
-        .toArray();
+    return values(value -> take[value] == NONE && putEnded(value) != Calls.NEVER);
   }
 
   /** Assumes that a call of unknown outcome took a value. */

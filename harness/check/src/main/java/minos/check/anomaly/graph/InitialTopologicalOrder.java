@@ -1,7 +1,6 @@
 package minos.check.anomaly.graph;
 
 import java.util.Arrays;
-import java.util.stream.IntStream;
 import minos.history.Indices;
 
 /**
@@ -50,7 +49,7 @@ public final class InitialTopologicalOrder {
   }
 
   public int[] states() {
-    for (int transaction : Indices.sorted(IntStream.range(0, wish.length), one -> wish[one])) {
+    for (int transaction : Indices.sorted(wish.length, one -> wish[one])) {
       place(view.end(transaction));
     }
     for (int state = 0; state < seen.length; state++) {

@@ -95,7 +95,8 @@ final class DynamicTopologicalOrder {
       if (graph.isTransaction(node) && !transactions.contains(node)) {
         transactions.add(node);
       }
-      if (cameBy[state] instanceof Edge edge) {
+      Edge edge = cameBy[state];
+      if (edge != null) {
         others.add(edge.cause);
       }
     }

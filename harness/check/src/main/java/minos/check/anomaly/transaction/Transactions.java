@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import minos.history.Columns;
 import minos.history.DenseNumbering;
 import minos.history.Indices;
@@ -145,7 +144,7 @@ public final class Transactions {
 
   /** The committed transactions in order of completion. */
   public int[] byCompletion() {
-    return Indices.sorted(IntStream.range(0, size()).filter(this::isCommitted), this::completed);
+    return Indices.sorted(Indices.where(size(), this::isCommitted), this::completed);
   }
 
   /** All transactions as objects, which need much memory. */

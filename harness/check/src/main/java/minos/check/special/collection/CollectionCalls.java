@@ -76,9 +76,8 @@ record CollectionCalls(Calls calls, int[] element, int[][] read, int[] reads, in
 
   /** The reads that returned before an event, the shortest result first. */
   int[] shortestFirst(int limit) {
-    return Indices.sorted(
-        IntStream.of(reads).filter(call -> calls.returned()[call] <= limit),
-        call -> read[call].length);
+    int[] returned = IntStream.of(reads).filter(call -> calls.returned()[call] <= limit).toArray();
+    return Indices.sorted(returned, call -> read[call].length);
   }
 
   /**
@@ -111,14 +110,12 @@ record CollectionCalls(Calls calls, int[] element, int[][] read, int[] reads, in
 
   /** The reads that returned before an event, but without a result. */
   int[] silentReads(int last) {
-    BitSet silent = new BitSet();
-    for (int call = 0; call < element.length; call++) {
-      silent.set(call, element[call] == NONE && calls.returned()[call] <= last);
-    }
-    for (int call : reads) {
-      silent.clear(call);
-    }
-    return silent.stream().toArray();
+    return Indices.where(
+        element.length,
+        call ->
+            element[call] == NONE
+                && calls.returned()[call] <= last
+                && Arrays.binarySearch(reads, call) < 0);
   }
 
   /**

@@ -3,7 +3,6 @@ package minos.check.special.collection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import minos.check.Counterexample;
 import minos.check.calls.Calls;
 import minos.check.calls.CallsByObject;
@@ -36,7 +35,9 @@ public final class ElementwiseSetSearch {
   private final Calls calls;
   private final int[] kind;
 
-  /** For each element, the ranks of its events. */
+  /** For each element, its calls and the ranks of their events. */
+  private final int[][] callsOf;
+
   private final int[][] ranks;
 
   private final int[] inPart;
@@ -45,6 +46,7 @@ public final class ElementwiseSetSearch {
     this.calls = calls;
     this.kind = kind;
     inPart = new int[calls.size()];
+    callsOf = Indices.grouped(element.length, elements, call -> element[call]).split();
     int[] events = calls.events();
     ranks = Indices.grouped(events.length, elements, rank -> element[events[rank] >> 1]).split();
   }
@@ -164,7 +166,7 @@ public final class ElementwiseSetSearch {
     List<Integer> done = new ArrayList<>();
     List<Long> moments = new ArrayList<>();
     for (int part = 0; part < ranks.length; part++) {
-      int[] members = members(part);
+      int[] members = callsOf[part];
       CallsByObject.SearchInput judged = judged(part);
       Optional<int[]> order = LinearizationSearch.order(judged.calls(), judged.steps(), budget);
       if (order.isEmpty()) {
@@ -181,20 +183,12 @@ public final class ElementwiseSetSearch {
         moments.stream().sorted().mapToInt(moment -> done.get((int) (long) moment)).toArray());
   }
 
-  private int[] members(int part) {
-    return IntStream.of(ranks[part])
-        .map(rank -> calls.events()[rank])
-        .filter(event -> (event & 1) == 0)
-        .map(event -> event >> 1)
-        .toArray();
-  }
-
   private static long returned(Counterexample found) {
     return found.refused().completion().orElseThrow().index();
   }
 
   private CallsByObject.SearchInput judged(int part) {
-    int[] members = members(part);
+    int[] members = callsOf[part];
     int[] op = new int[members.length];
     int[] kinds = new int[members.length];
     for (int at = 0; at < members.length; at++) {

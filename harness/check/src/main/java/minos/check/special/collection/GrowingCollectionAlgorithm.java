@@ -101,7 +101,7 @@ public record GrowingCollectionAlgorithm(Calls calls, CollectionCalls readings, 
     }
     int[] others = again.build().toArray();
     int[] after = IntStream.of(others).map(this::firstAdder).toArray();
-    int[] order = Indices.sorted(placed.build(), call -> place[call]);
+    int[] order = Indices.sorted(placed.build().toArray(), call -> place[call]);
     return CallSorting.insert(
         calls, CallSorting.insert(calls, order, others, after), readings.silentReads(last));
   }

@@ -1,6 +1,6 @@
 /**
  * Checks sets, and lists that only grow. Read {@link
- * minos.check.special.collection.AppendOnlyListAlgorithm} first.
+ * minos.check.special.collection.GrowingCollectionAlgorithm} first.
  */
 @NullMarked
 package minos.check.special.collection;

@@ -49,10 +49,9 @@ record DiscardableFifoCalls(Calls calls, ValueLifetimes lives, int[] unseen, int
 
   /** The values whose enqueue and dequeue are both over before a moment. */
   private int[] takenBefore(int moment) {
-    return IntStream.of(lives.values())
-        .filter(value -> lives.takeEnded(value) < moment)
-        .filter(value -> lives.putEnded(value) < moment || lives.putEnded(value) == Calls.NEVER)
-        .toArray();
+    return lives.values(value ->
+        lives.takeEnded(value) < moment
+            && (lives.putEnded(value) < moment || lives.putEnded(value) == Calls.NEVER));
   }
 
   /** Returns how many values can no longer be dequeued, since later values have overtaken them. */

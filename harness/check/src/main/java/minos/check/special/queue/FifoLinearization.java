@@ -41,8 +41,7 @@ final class FifoLinearization {
   int[] order() {
     int[] lastFree = match.lastFree();
     IntUnaryOperator emptyAt = call -> lastFree[lives.ended(call) - 1];
-    int[] values =
-        sorted(IntStream.of(lives.values()).filter(lives::isCertain), lives::earliestTake);
+    int[] values = sorted(lives.values(lives::isCertain), lives::earliestTake);
     int next = 0;
     for (int empty : sorted(lives.emptyTakes(), emptyAt)) {
       int moment = emptyAt.applyAsInt(empty);

@@ -33,16 +33,20 @@ record FifoMatch(
     ValueLifetimes lives = new ValueLifetimes(all, last);
     int[] unseen = Indices.sorted(lives.neverTaken(), lives::putEnded);
     int[] pending =
-        IntStream.range(0, calls.size())
-            .filter(call ->
-                !all.puts().get(call)
+        Indices.where(
+            calls.size(),
+            call ->
+                lives.ended(call) == Calls.NEVER
                     && calls.invoked()[call] <= last
-                    && lives.ended(call) == Calls.NEVER)
-            .toArray();
+                    && !all.puts().get(call));
     for (int i = 0; i < Math.min(unseen.length, pending.length); i++) {
       lives.assume(unseen[i], pending[i]);
     }
     return new FifoMatch(calls, all, lives, unseen, pending);
+  }
+
+  FifoMatch upTo(int last) {
+    return last + 1 == lives.end() ? this : of(all, last);
   }
 
   Optional<Contradiction> contradiction() {
@@ -54,7 +58,7 @@ record FifoMatch(
    * been empty.
    */
   int[] lastFree() {
-    int[] inside = lives.inside(lives.values());
+    int[] inside = lives.inside(lives.values(lives::isCertainlyInside));
     int[] lastFree = new int[inside.length];
     int free = NONE;
     for (int moment = 0; moment < inside.length; moment++) {
@@ -157,9 +161,8 @@ record FifoMatch(
 
   /** The value that is in the queue at a moment and stays longest. */
   private int longestInside(int moment) {
-    return IntStream.range(0, all.put().length)
-        .filter(value -> lives.put(value) != NONE && lives.putEnded(value) <= moment)
-        .filter(lives::isCertainlyInside)
-        .reduce(NONE, this::slower);
+    int[] inside =
+        lives.values(value -> lives.putEnded(value) <= moment && lives.isCertainlyInside(value));
+    return IntStream.of(inside).reduce(NONE, this::slower);
   }
 }

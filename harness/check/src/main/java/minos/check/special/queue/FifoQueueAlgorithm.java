@@ -30,40 +30,43 @@ import minos.check.special.SpecializedAlgorithm;
  * one before. The same match is best for the order of dequeues, since a value must be taken before
  * the first return of a dequeue that overtook it, and of two values the one enqueued first has the
  * earlier deadline.
+ *
+ * @param whole the match for all events
  */
-public record FifoQueueAlgorithm(DistinctValueCalls all) implements SpecializedAlgorithm {
+public record FifoQueueAlgorithm(FifoMatch whole) implements SpecializedAlgorithm {
   /**
    * Creates the algorithm; empty if some value is enqueued twice, or if some call does not belong
    * to a queue.
    */
   public static Optional<SpecializedAlgorithm> of(Calls calls) {
-    return DistinctValueCalls.of(calls, "enqueue", "dequeue").map(FifoQueueAlgorithm::new);
+    return DistinctValueCalls.of(calls, "enqueue", "dequeue")
+        .map(all -> new FifoQueueAlgorithm(FifoMatch.of(all, calls.events().length - 1)));
   }
 
   @Override
   public Calls calls() {
-    return all.calls();
+    return whole.calls();
   }
 
   @Override
   public boolean observes() {
-    return all.observes();
+    return whole.all().observes();
   }
 
   @Override
   public Optional<Contradiction> contradiction(int last) {
-    return FifoMatch.of(all, last).contradiction();
+    return whole.upTo(last).contradiction();
   }
 
   @Override
   public Forgettable forgettable(int rank) {
-    FifoMatch match = FifoMatch.of(all, calls().events().length - 1);
-    return new Forgettable(new DiscardableFifoCalls(match).before(rank), Optional.empty());
+
+    return new Forgettable(new DiscardableFifoCalls(whole).before(rank), Optional.empty());
   }
 
   @Override
   public int[] order(int last) {
-    FifoMatch match = FifoMatch.of(all, last);
+    FifoMatch match = whole.upTo(last);
     if (match.contradiction().isPresent()) {
       throw new IllegalStateException("contradictory calls have no order");
     }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 import minos.check.calls.Calls;
 import minos.check.calls.RegisterTransitions;
 import minos.check.special.CallSorting;
@@ -55,9 +54,8 @@ final class ChainLinearization {
         call -> left[call] == RegisterTransitions.ANY && calls.returned()[call] <= limit;
     finders = Indices.grouped(found.length, values, call -> reads.test(call) ? found[call] : -1);
     silent =
-        IntStream.range(0, found.length)
-            .filter(call -> reads.test(call) && found[call] == RegisterTransitions.ANY)
-            .toArray();
+        Indices.where(
+            found.length, call -> reads.test(call) && found[call] == RegisterTransitions.ANY);
   }
 
   void begin(int first, int last) {
@@ -81,7 +79,7 @@ final class ChainLinearization {
   }
 
   int[] order() {
-    int[] byPlace = Indices.sorted(IntStream.range(0, runs.size()), run -> runs.get(run).place());
+    int[] byPlace = Indices.sorted(runs.size(), run -> runs.get(run).place());
     int[] order =
         Arrays.stream(byPlace)
             .mapToObj(runs::get)

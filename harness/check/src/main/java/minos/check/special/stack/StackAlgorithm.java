@@ -5,7 +5,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 import minos.check.calls.Calls;
 import minos.check.proof.Certificate;
 import minos.check.special.DistinctValueCalls;
@@ -90,8 +89,7 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
     boolean isWhole = withUnknown || unknownTakes.length == 0;
     IntPredicate isNested =
         value -> lives.isCertainlyInside(value) && (isWhole || lives.take(value) != NO_CALL);
-    return new StackNesting(
-        lives, IntStream.of(lives.values()).filter(isNested).toArray(), all.put().length);
+    return new StackNesting(lives, lives.values(isNested), all.put().length);
   }
 
   /**
@@ -106,10 +104,7 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
       emptied.add(calls().invoked()[pop], calls().returned()[pop]);
     }
     SuffixMinimum popped = new SuffixMinimum(lives.end());
-    int[] below =
-        IntStream.of(lives.values())
-            .filter(value -> lives.takeEnded(value) != Calls.NEVER)
-            .toArray();
+    int[] below = lives.values(value -> lives.takeEnded(value) != Calls.NEVER);
     int[] byPush = Indices.sorted(below, lives::putEnded);
     int next = 0;
     for (int value : Indices.sorted(lives.neverTaken(), lives::putBegan)) {
@@ -165,8 +160,8 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
       return OrderAttempt.failed(values, lives.lastTaken(values));
     }
     nesting.addTo(order);
-    for (int value : lives.values()) {
-      if (!lives.isCertainlyInside(value) && lives.isCertain(value)) {
+    for (int value : lives.values(lives::isCertain)) {
+      if (!lives.isCertainlyInside(value)) {
         order.instant(lives.put(value), lives.take(value), lives.earliestTake(value));
       }
     }
