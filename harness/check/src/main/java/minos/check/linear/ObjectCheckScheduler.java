@@ -9,6 +9,7 @@ import minos.check.calls.CallsByObject;
 import minos.check.search.ParallelLoop;
 import minos.check.search.SearchBudget;
 import minos.history.Columns;
+import minos.history.Indices;
 
 /**
  * Checks all objects of a history, several at the same time, within one time limit. The number of
@@ -54,7 +55,7 @@ final class ObjectCheckScheduler {
    * time that is left.
    */
   List<Verdict> check() {
-    int[] all = shortFirst();
+    int[] all = Indices.sorted(columns.keys(), layout::events);
 
     ParallelLoop.each(
         all.length,
@@ -75,19 +76,6 @@ final class ObjectCheckScheduler {
     return Arrays.asList(verdicts);
   }
 
-  private int[] shortFirst() {
-    long[] keys = new long[columns.keys()];
-    for (int object = 0; object < keys.length; object++) {
-      keys[object] = (long) layout.events(object) << 32 | object;
-    }
-    Arrays.sort(keys);
-    int[] objects = new int[keys.length];
-    for (int at = 0; at < objects.length; at++) {
-      objects[at] = (int) keys[at];
-    }
-    return objects;
-  }
-
   private long left() {
     return Math.max(0, budget.time().toNanos() - (budget.nanoClock().getAsLong() - begun));
   }
@@ -97,7 +85,7 @@ final class ObjectCheckScheduler {
     String name = key == null ? options.name() : options.name() + " key " + key;
     SearchBudget searchBudget = new SearchBudget(nanos, budget, bytes);
     try {
-      verdicts[object] = new ObjectCheck(layout, object, searchBudget, options).check(name);
+      verdicts[object] = new ObjectCheck(name, layout, object, searchBudget, options).check();
       isLate[object] =
           verdicts[object].validity() == Validity.UNKNOWN
               && (searchBudget.timeIsUp() || searchBudget.memoryIsUp());

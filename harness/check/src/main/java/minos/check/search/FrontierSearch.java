@@ -3,6 +3,7 @@ package minos.check.search;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import minos.check.calls.Calls;
@@ -41,23 +42,22 @@ final class FrontierSearch {
     next = moves.configurations();
   }
 
+  /**
+   * Searches from these states to the end of the history.
+   *
+   * @param most configurations to look at
+   */
   static SearchResult search(
-      Calls calls, StateTransitions steps, SearchBudget budget, SearchOptimizations reductions) {
-    return new FrontierSearch(budget, new SearchMoves(calls, steps, null, reductions)).run();
-  }
-
-  /** Tries a few configurations only; empty if they are not enough for a result. */
-  static Optional<SearchResult> quickSearch(
       Calls calls,
       StateTransitions steps,
       SearchBudget budget,
       SearchOptimizations reductions,
+      List<ResumeState> starts,
       long most) {
     FrontierSearch search =
         new FrontierSearch(budget, new SearchMoves(calls, steps, null, reductions));
     search.left = most;
-    SearchResult found = search.run();
-    return found instanceof SearchResult.Exhausted ? Optional.empty() : Optional.of(found);
+    return search.follow(starts);
   }
 
   /**
@@ -67,15 +67,11 @@ final class FrontierSearch {
     FrontierSearch search =
         new FrontierSearch(
             budget, new SearchMoves(calls, steps, new SearchPaths(), SearchOptimizations.ALL));
-    if (!(search.run() instanceof SearchResult.Explained)) {
+    if (!(search.follow(List.of(ResumeState.idle(steps.initial())))
+        instanceof SearchResult.Explained)) {
       return Optional.empty();
     }
-    int entry = 0;
-    while (!search.frontier.has(entry)) {
-      entry++;
-    }
-    search.frontier.copyTo(entry, search.current);
-    return Optional.of(search.moves.order(search.current));
+    return search.frontier.stream().findFirst().map(search.moves::order);
   }
 
   /**
@@ -86,31 +82,7 @@ final class FrontierSearch {
     SearchMoves moves = new SearchMoves(calls, steps, null, SearchOptimizations.ALL, true);
     FrontierSearch search = new FrontierSearch(budget, moves);
     SearchResult finding = search.follow(starts);
-    List<ResumeState> ends = new ArrayList<>();
-    for (int entry = 0; entry < search.frontier.end(); entry++) {
-      if (search.frontier.has(entry)) {
-        search.frontier.copyTo(entry, search.current);
-        ends.add(moves.standing(search.current));
-      }
-    }
-    return new SegmentSearchResult(finding, ends);
-  }
-
-  /**
-   * Searches from these configurations to the end of the history.
-   *
-   * @param most configurations to look at
-   */
-  static SearchResult last(
-      Calls calls,
-      StateTransitions steps,
-      SearchBudget budget,
-      List<ResumeState> starts,
-      long most) {
-    FrontierSearch search =
-        new FrontierSearch(budget, new SearchMoves(calls, steps, null, SearchOptimizations.ALL));
-    search.left = most;
-    return search.follow(starts);
+    return new SegmentSearchResult(finding, search.frontier.stream().map(moves::standing).toList());
   }
 
   /**
@@ -136,7 +108,8 @@ final class FrontierSearch {
         return new Window(at + 1, Optional.empty(), false);
       }
     }
-    return new Window(to, Optional.of(search.leastUsed()), false);
+    return new Window(
+        to, search.frontier.stream().min(Comparator.comparingInt(moves::useCount)), false);
   }
 
   /**
@@ -150,34 +123,11 @@ final class FrontierSearch {
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Window(int position, Optional<long[]> end, boolean isCut) {}
 
-  private long[] leastUsed() {
-    long[] best = current;
-    int least = Integer.MAX_VALUE;
-    for (int entry = 0; entry < frontier.end(); entry++) {
-      if (frontier.has(entry)) {
-        frontier.copyTo(entry, successor);
-        if (moves.useCount(successor) < least) {
-          least = moves.useCount(successor);
-          best = successor.clone();
-        }
-      }
-    }
-    return best;
-  }
-
-  private SearchResult run() {
-    frontier.add(current);
-    return follow();
-  }
-
   private SearchResult follow(List<ResumeState> starts) {
     for (ResumeState start : starts) {
       moves.at(start).forEach(frontier::add);
     }
-    return follow();
-  }
 
-  private SearchResult follow() {
     int returned = 0;
     for (int event : calls.events()) {
       int call = event >> 1;

@@ -5,8 +5,9 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.stream.IntStream;
-import minos.check.special.CallSorting;
 import minos.check.special.SpecializedAlgorithm;
+import minos.check.special.ValueLifetimes;
+import minos.history.Indices;
 
 /**
  * Decides when each value of a priority queue was enqueued and dequeued. {@link
@@ -66,7 +67,7 @@ final class PriorityQueueSchedule {
 
   /** The first moment at which the value can have been dequeued, if no other one is in the way. */
   int earliest(int value) {
-    return Math.min(end, Math.max(lives.putBegan(value), lives.takeBegan(value)));
+    return Math.min(end, lives.earliestTake(value));
   }
 
   /** The first moment from a given one on at which no scheduled value is in the queue. */
@@ -82,7 +83,7 @@ final class PriorityQueueSchedule {
   /** The scheduled values that were certainly in the queue, one of them at each moment; or none. */
   int[] covering(int from, int to) {
     int[] smaller = Arrays.copyOf(sorted, scheduled);
-    return lives.covering(CallSorting.sorted(smaller, lives::putEnded), from, to);
+    return lives.covering(Indices.sorted(smaller, lives::putEnded), from, to);
   }
 
   /**

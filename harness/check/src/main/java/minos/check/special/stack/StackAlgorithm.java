@@ -5,12 +5,12 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 import minos.check.calls.Calls;
 import minos.check.proof.Certificate;
-import minos.check.special.CallSorting;
 import minos.check.special.DistinctValueCalls;
 import minos.check.special.SpecializedAlgorithm;
+import minos.check.special.ValueLifetimes;
+import minos.history.Indices;
 import minos.history.Operation;
 
 /**
@@ -64,7 +64,7 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
 
   @Override
   public Optional<Contradiction> contradiction(int last) {
-    ValueLifetimes lives = new ValueLifetimes(all, last);
+    ValueLifetimes lives = new ValueLifetimes(all, last).withLaterTakes();
     if (lives.contradiction().isPresent()) {
       return lives.contradiction();
     }
@@ -89,8 +89,7 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
     boolean isWhole = withUnknown || unknownTakes.length == 0;
     IntPredicate isNested =
         value -> lives.isCertainlyInside(value) && (isWhole || lives.take(value) != NO_CALL);
-    return new StackNesting(
-        lives, IntStream.of(lives.values()).filter(isNested).toArray(), all.put().length);
+    return new StackNesting(lives, lives.values(isNested), all.put().length);
   }
 
   /**
@@ -105,13 +104,10 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
       emptied.add(calls().invoked()[pop], calls().returned()[pop]);
     }
     SuffixMinimum popped = new SuffixMinimum(lives.end());
-    int[] below =
-        IntStream.of(lives.values())
-            .filter(value -> lives.takeEnded(value) != Calls.NEVER)
-            .toArray();
-    int[] byPush = CallSorting.sorted(below, lives::putEnded);
+    int[] below = lives.values(value -> lives.takeEnded(value) != Calls.NEVER);
+    int[] byPush = Indices.sorted(below, lives::putEnded);
     int next = 0;
-    for (int value : CallSorting.sorted(lives.neverTaken(), lives::putBegan)) {
+    for (int value : Indices.sorted(lives.neverTaken(), lives::putBegan)) {
       for (; next < byPush.length && lives.putEnded(byPush[next]) < lives.putBegan(value); next++) {
         popped.add(lives.takeBegan(byPush[next]), lives.takeEnded(byPush[next]));
       }
@@ -164,7 +160,11 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
       return OrderAttempt.failed(values, lives.lastTaken(values));
     }
     nesting.addTo(order);
-    lives.addInstant(order);
+    for (int value : lives.values(lives::isCertain)) {
+      if (!lives.isCertainlyInside(value)) {
+        order.instant(lives.put(value), lives.take(value), lives.earliestTake(value));
+      }
+    }
     return new OrderAttempt(Optional.of(order.order()), new int[0], 0);
   }
 }

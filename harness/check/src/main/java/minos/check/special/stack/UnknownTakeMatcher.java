@@ -1,13 +1,11 @@
 package minos.check.special.stack;
 
 import java.util.BitSet;
-import java.util.List;
 import java.util.Optional;
 import minos.check.calls.Calls;
-import minos.check.proof.Certificate;
-import minos.check.special.CallSorting;
 import minos.check.special.SpecializedAlgorithm.Contradiction;
-import minos.history.Operation;
+import minos.check.special.ValueLifetimes;
+import minos.history.Indices;
 
 /**
  * Matches calls of unknown outcome, each of which may have taken any value out of a queue or stack,
@@ -45,7 +43,7 @@ final class UnknownTakeMatcher {
     this.calls = calls;
     this.takes = takes;
     this.deadlines = deadlines;
-    values = CallSorting.sorted(lives.neverTaken(), value -> deadlines[value]);
+    values = Indices.sorted(lives.neverTaken(), value -> deadlines[value]);
   }
 
   /** Assumes which call took which value; returns false if that is not possible. */
@@ -78,7 +76,7 @@ final class UnknownTakeMatcher {
       return false;
     }
     deadlines[last] = Math.min(event, lives.takeBegan(last) - 1);
-    values = CallSorting.sorted(values, value -> deadlines[value]);
+    values = Indices.sorted(values, value -> deadlines[value]);
     return true;
   }
 
@@ -110,9 +108,7 @@ final class UnknownTakeMatcher {
         core.set(takes[i]);
       }
     }
-    List<Operation> operations = calls.operations(core);
-    Operation refused = calls.operation(needing(values[last]));
-    return new Contradiction(core, new Certificate.NoOrder(operations, refused, List.of(), false));
+    return Contradiction.noOrder(calls, core, needing(values[last]));
   }
 
   /** Returns the call whose result proves that the value had been taken out. */
