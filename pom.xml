@@ -51,6 +51,7 @@
     <test.timeout>10m</test.timeout>
     <!-- Without the second compiler and parallel garbage collection, the tests need 40 % less processor time. -->
     <test.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.options>
+    <containers.phase>integration-test</containers.phase>
     <documentation.phase>install</documentation.phase>
 
     <archunit.version>1.5.0</archunit.version>
@@ -337,7 +338,7 @@
           <execution>
             <!-- Needs the packaged jars, and an engine: they skip themselves where none answers. -->
             <id>docker</id>
-            <phase>integration-test</phase>
+            <phase>${containers.phase}</phase>
             <goals>
               <goal>test</goal>
             </goals>
@@ -377,10 +378,10 @@
 
   <profiles>
     <profile>
-      <!-- The tests that mvn verify leaves out, and those that it skips without an engine. -->
+      <!-- In place of the quick tests: those that mvn verify leaves out, and those with containers. -->
       <id>long</id>
       <properties>
-        <long.groups>long | docker</long.groups>
+        <long.groups>long | docker | load</long.groups>
         <long.skipped>nightly</long.skipped>
       </properties>
       <build>
@@ -410,7 +411,7 @@
       <!-- With long: no test is left out, random tests try ten times as many cases, and the jars of Javadoc are built. -->
       <id>nightly</id>
       <properties>
-        <long.groups>long | docker | random</long.groups>
+        <long.groups>long | docker | load | random</long.groups>
         <long.skipped>none-such</long.skipped>
         <!-- They compute for minutes: here the second compiler pays. -->
         <test.options>-Dminos.long=true</test.options>

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import javax.tools.ToolProvider;
 import minos.time.Polling;
+import minos.whole.PackagedMinos;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("docker") // needs the packaged jar
 @Tag("long")
 @DisplayName("What users are told to type")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -191,18 +193,10 @@ class DocPagesTest {
     return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
   }
 
-  /** As the launcher and the jar would, but of the classes that are being tested. */
-  private List<String> words(String command) {
-    List<String> words =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Dminos.results=" + folder.resolve("results"),
-                "-Dminos.suites=" + Path.of("suites").toAbsolutePath(),
-                "-cp",
-                classPath() + File.pathSeparator + folder.resolve("mine")));
+  /** As the launcher and the jar would. */
+  private List<String> words(String command) throws IOException {
+    List<String> words = PackagedMinos.java(folder.resolve("results"));
+    words.addAll(List.of("-cp", PackagedMinos.JAR + File.pathSeparator + folder.resolve("mine")));
     String arguments;
     if (command.startsWith(LAUNCHER)) {
       words.add("minos.cli.Main");

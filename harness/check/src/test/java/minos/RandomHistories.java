@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 
 /**
  * Tests that compare algorithms on random histories: a tenth of them in each {@code mvn verify},
- * all with {@code -Plong}, as many as you like with {@code -Dhistories=1000000}.
+ * all with {@code -Plong,nightly}, as many as you like with {@code -Dhistories=1000000}.
  */
 @NullMarked
 @Tag("random")
@@ -21,7 +21,7 @@ public @interface RandomHistories {
     private Count() {}
 
     /**
-     * @param all the number with {@code -Plong}
+     * @param all the number with {@code -Plong,nightly}
      */
     public static int of(int all) {
       return Integer.getInteger("histories", Boolean.getBoolean("minos.long") ? all : all / 10);

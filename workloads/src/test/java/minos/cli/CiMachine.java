@@ -35,7 +35,7 @@ record CiMachine(Path checkout, Path release) {
     Path program = bin.resolve("minos");
     Files.writeString(
         program,
-        "#!/bin/sh\nexec '%s/bin/java' -Dminos.suites='%s' -cp '%s' minos.cli.Main \"$@\"\n"
+        "#!/bin/sh\nexec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dminos.suites='%s' -cp '%s' minos.cli.Main \"$@\"\n"
             .formatted(
                 System.getProperty("java.home"), Path.of("suites").toAbsolutePath(), classPath()));
     if (!program.toFile().setExecutable(true)) {

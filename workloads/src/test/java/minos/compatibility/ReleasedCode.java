@@ -54,6 +54,8 @@ record ReleasedCode(Path classes) {
         new ArrayList<>(
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-Dminos.results=" + folder.resolve("results"),
                 "-cp",
                 classPath() + File.pathSeparator + classes,

@@ -33,6 +33,7 @@ class GradleExampleTest {
   private static final Path EXAMPLE = Path.of("..", "docs", "example");
   private static final Pattern DEPENDENCY = Pattern.compile("test\\w+\\((\"[^\"]+\")\\)");
   private static final long SECONDS_MAX = 240;
+  private static final String QUICK_START = "-XX:TieredStopAtLevel=1";
 
   private static final String LAUNCH =
       """
@@ -86,7 +87,8 @@ class GradleExampleTest {
         resolved.lines().filter(line -> line.startsWith("path=")).findFirst().orElseThrow();
     String classes = path.substring("path=".length()) + File.pathSeparator + folder.resolve("out");
     List<String> compile =
-        new ArrayList<>(List.of(jdk("javac"), "-d", folder.resolve("out").toString()));
+        new ArrayList<>(
+            List.of(jdk("javac"), "-J" + QUICK_START, "-d", folder.resolve("out").toString()));
     compile.addAll(List.of("-cp", classes));
     compile.addAll(
         sources.stream().map(name -> Path.of(name).toAbsolutePath().toString()).toList());
@@ -94,6 +96,7 @@ class GradleExampleTest {
     String tests =
         run(
             jdk("java"),
+            QUICK_START,
             "-cp",
             classes,
             launch.toString(),
@@ -122,6 +125,7 @@ class GradleExampleTest {
     builder
         .environment()
         .remove("JAVA_HOME"); // Gradle starts on the Java that it was installed for
+    builder.environment().put("GRADLE_OPTS", QUICK_START);
     Process process = builder.start();
     boolean ended = process.waitFor(SECONDS_MAX, TimeUnit.SECONDS);
     process.destroyForcibly().waitFor();

@@ -17,83 +17,67 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Alone, since each run that another test starts would clear the leftovers away. */
 @NeedsEngine
 @Tag("long")
+@Tag("alone")
 @DisplayName("A run in containers whose Minos is killed")
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class KilledRunTest {
   @Test
-  void can_still_be_judged_and_is_cleared_away_by_the_next_run(@TempDir Path folder)
+  void can_still_be_judged_and_is_cleared_away_by_the_next_run(@TempDir Path results)
       throws Exception {
-    untilNoOtherTestInterferes(
-        folder,
-        results -> {
-          try (MinosProcess killed = killed(results);
-              MinosProcess check =
-                  MinosProcess.start(results, "check", killed.folder().toString());
-              MinosProcess next = next(Files.createDirectory(results.resolve("next")))) {
-            int checked = check.exit();
-            int exit = next.exit();
+    try (MinosProcess killed = killed(results);
+        MinosProcess check = MinosProcess.start(results, "check", killed.folder().toString());
+        MinosProcess next = next(Files.createDirectory(results.resolve("next")))) {
+      int checked = check.exit();
+      int exit = next.exit();
 
-            assertEquals(2, checked, check.said());
-            assertTrue(check.said().contains("was aborted before its verdict"), check.said());
-            assertEquals(0, exit, next.said());
-            assertTrue(
-                next.said().contains(killed.run() + ": 3 containers, 3 volumes, 1 network"),
-                next.said());
-            assertEquals(List.of(), InEngine.of(killed.run()));
-          }
-        });
+      assertEquals(2, checked, check.said());
+      assertTrue(check.said().contains("was aborted before its verdict"), check.said());
+      assertEquals(0, exit, next.said());
+      assertTrue(
+          next.said().contains(killed.run() + ": 3 containers, 3 volumes, 1 network"), next.said());
+      assertEquals(List.of(), InEngine.of(killed.run()));
+    }
   }
 
   @Test
-  void is_cleared_away_by_the_doctor(@TempDir Path folder) throws Exception {
-    untilNoOtherTestInterferes(
-        folder,
-        results -> {
-          try (MinosProcess killed = killed(results);
-              MinosProcess doctor = MinosProcess.start(results, "doctor")) {
-            int exit = doctor.exit();
+  void is_cleared_away_by_the_doctor(@TempDir Path results) throws Exception {
+    try (MinosProcess killed = killed(results);
+        MinosProcess doctor = MinosProcess.start(results, "doctor")) {
+      int exit = doctor.exit();
 
-            assertEquals(0, exit, doctor.said());
-            assertTrue(
-                doctor.said().contains(killed.run() + ": 3 containers, 3 volumes, 1 network"),
-                doctor.said());
-            assertEquals(List.of(), InEngine.of(killed.run()));
-          }
-        });
+      assertEquals(0, exit, doctor.said());
+      assertTrue(
+          doctor.said().contains(killed.run() + ": 3 containers, 3 volumes, 1 network"),
+          doctor.said());
+      assertEquals(List.of(), InEngine.of(killed.run()));
+    }
   }
 
   @Test
-  void while_faults_are_in_force_is_healed_by_the_next_start_which_says_so(@TempDir Path folder)
+  void while_faults_are_in_force_is_healed_by_the_next_start_which_says_so(@TempDir Path results)
       throws Exception {
-    untilNoOtherTestInterferes(
-        folder,
-        results -> {
-          try (MinosProcess killed = killedUnderFaults(results);
-              MinosProcess doctor = MinosProcess.start(results, "doctor")) {
-            int exit = doctor.exit();
-            String again = doctorAgain(results);
+    try (MinosProcess killed = killedUnderFaults(results);
+        MinosProcess doctor = MinosProcess.start(results, "doctor")) {
+      int exit = doctor.exit();
+      String again = doctorAgain(results);
 
-            assertEquals(0, exit, doctor.said());
-            assertTrue(
-                doctor
-                    .said()
-                    .lines()
-                    .filter(
-                        line -> line.contains(killed.run() + " was killed with active faults: "))
-                    .anyMatch(
-                        line -> line.contains("partition-leader") && line.contains("pause-one")),
-                doctor.said());
-            assertTrue(
-                doctor
-                    .said()
-                    .contains(killed.run() + ": verified that none of its faults is active"),
-                doctor.said());
-            assertEquals(List.of(), InEngine.of(killed.run()));
-            assertFalse(again.contains(killed.run()), again);
-          }
-        });
+      assertEquals(0, exit, doctor.said());
+      assertTrue(
+          doctor
+              .said()
+              .lines()
+              .filter(line -> line.contains(killed.run() + " was killed with active faults: "))
+              .anyMatch(line -> line.contains("partition-leader") && line.contains("pause-one")),
+          doctor.said());
+      assertTrue(
+          doctor.said().contains(killed.run() + ": verified that none of its faults is active"),
+          doctor.said());
+      assertEquals(List.of(), InEngine.of(killed.run()));
+      assertFalse(again.contains(killed.run()), again);
+    }
   }
 
   @Test
@@ -205,24 +189,5 @@ class KilledRunTest {
   private static MinosProcess next(Path results) throws Exception {
     return MinosProcess.start(
         results, "run", "--in", "docker", "--nodes", "1", "--faults", "none", "--time", "1s");
-  }
-
-  private interface Scenario {
-    void in(Path results) throws Exception;
-  }
-
-  /**
-   * Tests in other processes share the engine, and each run that they start clears leftovers away.
-   */
-  private static void untilNoOtherTestInterferes(Path folder, Scenario scenario) throws Exception {
-    for (int attempt = 1; attempt < 5; attempt++) {
-      try {
-        scenario.in(Files.createTempDirectory(folder, "results"));
-        return;
-      } catch (AssertionError e) {
-        // A real defect fails the last attempt, too.
-      }
-    }
-    scenario.in(Files.createTempDirectory(folder, "results"));
   }
 }

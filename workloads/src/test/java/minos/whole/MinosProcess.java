@@ -26,7 +26,7 @@ import minos.time.Polling;
  * @param transcript all that it says, on both of its outputs
  */
 record MinosProcess(Process process, Path results, Path transcript) implements AutoCloseable {
-  private static final Path JAR = Path.of("target", "minos.jar");
+
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final long RUN_SECONDS_MAX = 300;
 
@@ -45,20 +45,14 @@ record MinosProcess(Process process, Path results, Path transcript) implements A
   static MinosProcess start(
       List<String> entrance, Path results, Map<String, String> environment, String... words)
       throws IOException {
-    assertTrue(Files.exists(JAR), JAR.toAbsolutePath() + " is missing: mvn package makes it");
+
     List<String> command = new ArrayList<>(entrance);
     if (System.getProperty("os.name").equals("Linux")) {
       // What a background job starts ignores SIGINT, and so would be deaf to interrupt().
       command.addAll(List.of("env", "--default-signal=INT"));
     }
-    command.addAll(
-        List.of(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1", // as the launcher does for runs of servers
-            "-XX:+UseSerialGC",
-            "-Dminos.results=" + results,
-            "-jar",
-            JAR.toString()));
+    command.addAll(PackagedMinos.java(results));
+    command.addAll(List.of("-jar", PackagedMinos.JAR.toString()));
     command.addAll(List.of(words));
     Path transcript = Files.createTempFile("minos-transcript-", ".txt");
     ProcessBuilder builder =

@@ -39,15 +39,11 @@ class CourseCommandTest {
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
 
+  @Tag("alone")
   @Tag("long")
   @Test
   void finds_the_reference_right_and_scores_it() throws IOException {
     int code = run(Cs3700Programs.reference());
-    for (int more = 0; more < 2 && code == ExitCode.UNKNOWN; more++) {
-      out.getBuffer().setLength(0);
-      code =
-          run(Cs3700Programs.reference()); // a machine that is too busy for elections shows nothing
-    }
 
     assertEquals(ExitCode.VALID, code, this::said);
     assertTrue(out.toString().contains("mine.json            3  LINEARIZABLE"), this::said);

@@ -58,23 +58,23 @@ class UnsyncedDataTest {
       Content content = names.get(name);
       int choice = random.nextInt(12);
       if (choice == 0) {
-        data.record(new FileCall(Effect.FSYNC, folder, folder, 0));
+        data.record(new FileCall(Effect.FSYNC, folder, folder, 0, Path.of("/")));
         unsyncedNames.clear();
       } else if (content == null || choice < 5) {
-        data.record(new FileCall(Effect.OPEN, file, file, FileCall.CREATE));
+        data.record(new FileCall(Effect.OPEN, file, file, FileCall.CREATE, Path.of("/")));
         String text = String.valueOf(random.nextInt(1000));
         Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         names.computeIfAbsent(name, any -> new Content()).written += text;
       } else if (choice < 9) {
-        data.record(new FileCall(Effect.FSYNC, file, file, 0));
+        data.record(new FileCall(Effect.FSYNC, file, file, 0, Path.of("/")));
         content.synced = content.written;
       } else if (choice < 11) {
         String other = NAMES.get((NAMES.indexOf(name) + 1) % 3);
-        data.record(new FileCall(Effect.RENAME, file, folder.resolve(other), 0));
+        data.record(new FileCall(Effect.RENAME, file, folder.resolve(other), 0, Path.of("/")));
         Files.move(file, folder.resolve(other), StandardCopyOption.ATOMIC_MOVE);
         names.put(other, names.remove(name));
       } else {
-        data.record(new FileCall(Effect.UNLINK, file, file, 0));
+        data.record(new FileCall(Effect.UNLINK, file, file, 0, Path.of("/")));
         Files.delete(file);
         names.remove(name);
       }
@@ -149,12 +149,12 @@ class UnsyncedDataTest {
     Trial trial = new Trial(root);
     for (String name : List.of("a", "b")) {
       Path file = Files.writeString(trial.folder.resolve(name), "old");
-      trial.data.record(new FileCall(Effect.OPEN, file, file, 1));
+      trial.data.record(new FileCall(Effect.OPEN, file, file, 1, Path.of("/")));
     }
     trial.data.copyRecentFiles(FileTime.fromMillis(0));
     Files.writeString(trial.folder.resolve("a"), "new", StandardOpenOption.WRITE);
     Path synced = Files.writeString(trial.folder.resolve("b"), "new", StandardOpenOption.WRITE);
-    trial.data.record(new FileCall(Effect.FSYNC, synced, synced, 0));
+    trial.data.record(new FileCall(Effect.FSYNC, synced, synced, 0, Path.of("/")));
 
     assertEquals(3, trial.data.lose(Optional.empty()).bytes());
     assertEquals(

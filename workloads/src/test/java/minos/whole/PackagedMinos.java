@@ -1,0 +1,67 @@
+package minos.whole;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The packaged application, which starts as fast as the launcher makes it. */
+public final class PackagedMinos {
+  public static final Path JAR = Path.of("target", "minos.jar").toAbsolutePath();
+  private static final Path CLASSES = JAR.resolveSibling("minos-tests.jsa");
+
+  private PackagedMinos() {}
+
+  /** Java with its options, up to those that name the code. */
+  public static List<String> java(Path results) throws IOException {
+    assertTrue(Files.exists(JAR), JAR + " is missing: mvn package makes it");
+    archiveClasses();
+    return words(
+        "-XX:SharedArchiveFile=" + CLASSES,
+        "-Dminos.results=" + results,
+        "-Dminos.suites=" + Path.of("suites").toAbsolutePath());
+  }
+
+  private static List<String> words(String... options) {
+    List<String> words = new ArrayList<>();
+    words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    words.addAll(
+        List.of(
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            "-Xlog:disable",
+            "--enable-native-access=ALL-UNNAMED"));
+    words.addAll(List.of(options));
+    return words;
+  }
+
+  /**
+   * Once for all processes of the tests. Java ignores an archive that an earlier build has left.
+   */
+  private static synchronized void archiveClasses() throws IOException {
+    try (FileChannel lock =
+        FileChannel.open(
+            JAR.resolveSibling("minos-tests.lock"),
+            StandardOpenOption.CREATE,
+            StandardOpenOption.WRITE)) {
+      FileLock unused = lock.lock();
+      if (CLASSES.toFile().lastModified() < JAR.toFile().lastModified()) {
+        List<String> training = words("-XX:ArchiveClassesAtExit=" + CLASSES, "-cp", JAR.toString());
+        training.addAll(
+            List.of("minos.cli.StartupTraining", "target/training", "../docs/histories"));
+        new ProcessBuilder(training)
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .start()
+            .onExit()
+            .join();
+      }
+    }
+  }
+}
