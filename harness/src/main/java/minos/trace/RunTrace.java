@@ -1,6 +1,5 @@
 package minos.trace;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -38,13 +37,7 @@ public record RunTrace(
 
   /** The events that nodes reported, ordered by time. */
   public List<TracedNodeEvent> nodeEvents() {
-    List<TracedNodeEvent> notes = new ArrayList<>();
-    for (Traced event : events) {
-      if (event instanceof Traced.Noted noted) {
-        notes.add(TracedNodeEvent.of(noted));
-      }
-    }
-    return notes;
+    return TracedNodeEvent.in(events);
   }
 
   /** The type of a message, without its outer layers. */

@@ -2,8 +2,6 @@ package minos.trace;
 
 import static minos.json.JsonTrees.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Comparator;
 import java.util.function.Supplier;
@@ -11,6 +9,7 @@ import java.util.stream.Stream;
 import minos.cluster.Traced;
 import minos.history.Op;
 import minos.history.write.JsonLines;
+import minos.json.JsonTrees;
 
 /**
  * Writes a trace as JSON lines {@code {"time":...,"what":...}}, ordered by time. {@code what} is
@@ -44,24 +43,18 @@ public final class TraceJsonLines {
       case Traced.Dropped dropped ->
           line(dropped, "drop").put("message", dropped.message()).put("why", dropped.why());
       case Traced.Noted noted ->
-          line(noted, "event").put("node", noted.node()).set("says", parsed(noted.line()));
+          line(noted, "event")
+              .put("node", noted.node())
+              .set("says", JsonTrees.parseOwn(noted.line()));
     };
   }
 
   private static ObjectNode node(Op op) {
     ObjectNode node = JSON.createObjectNode().put("time", op.time()).put("what", "op");
-    return node.set("op", parsed(JsonLines.line(op)));
+    return node.set("op", JsonTrees.parseOwn(JsonLines.line(op)));
   }
 
   private static ObjectNode line(Traced event, String what) {
     return JSON.createObjectNode().put("time", event.nanos()).put("what", what);
-  }
-
-  static JsonNode parsed(String json) {
-    try {
-      return JSON.readTree(json);
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException("not JSON: " + json, e);
-    }
   }
 }

@@ -1,7 +1,11 @@
 package minos.trace;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
 import minos.cluster.Traced;
+import minos.json.JsonTrees;
 
 /**
  * An event that a node reported, such as a won election.
@@ -12,8 +16,17 @@ import minos.cluster.Traced;
 public record TracedNodeEvent(
     long nanos, String node, String event, long term, long index, String line) {
 
-  static TracedNodeEvent of(Traced.Noted noted) {
-    JsonNode says = TraceJsonLines.parsed(noted.line());
+  /** The events of nodes among all events, ordered by time. */
+  public static List<TracedNodeEvent> in(List<Traced> events) {
+    return events.stream()
+        .flatMap(
+            event -> event instanceof Traced.Noted noted ? Stream.of(of(noted)) : Stream.empty())
+        .sorted(Comparator.comparingLong(TracedNodeEvent::nanos))
+        .toList();
+  }
+
+  private static TracedNodeEvent of(Traced.Noted noted) {
+    JsonNode says = JsonTrees.parseOwn(noted.line());
     return new TracedNodeEvent(
         noted.nanos(),
         noted.node(),

@@ -13,7 +13,7 @@ import minos.cluster.LogLines;
 import minos.history.History;
 import minos.report.run.SampleReports;
 import minos.results.RunFolder;
-import minos.results.logs.NodeLogMerger;
+import minos.results.logs.NodeLogs;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -38,7 +38,7 @@ class LogLineCheckTest {
     "snapshot: panic, INVALID, n2 logged \"snapshot: panic\""
   })
   void decide_the_verdict(String line, Validity expected, String reason) {
-    Verdict verdict = CHECK.check(List.of(new NodeLogMerger.Line(1, "n2", line)));
+    Verdict verdict = CHECK.check(List.of(new NodeLogs.Line(1, "n2", line)));
 
     assertEquals(expected, verdict.validity());
     assertTrue(String.join("", verdict.reasons()).contains(reason), verdict::toString);
@@ -55,9 +55,7 @@ class LogLineCheckTest {
     Verdict verdict =
         CHECK.extend(
             Verdict.valid("run"),
-            new RunFolder(folder),
-            SampleReports.INFO,
-            new History(List.of()));
+            NodeLogs.of(new RunFolder(folder), SampleReports.INFO, new History(List.of())));
 
     assertEquals(Validity.INVALID, verdict.validity());
     assertTrue(

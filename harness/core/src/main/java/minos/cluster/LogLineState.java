@@ -1,6 +1,5 @@
 package minos.cluster;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.Map;
@@ -52,19 +51,16 @@ public final class LogLineState {
   }
 
   private static void addFields(ServerLogFormat format, String json, Map<String, String> state) {
-    try {
-      JsonNode root = JsonTrees.parse(json);
-      format
-          .fields()
-          .forEach((name, path) -> {
-            JsonNode value = root.at(path.startsWith("/") ? path : "/" + path);
-            if (value.isValueNode() && !value.isNull()) {
-              state.put(name, value.asText());
-            }
-          });
-    } catch (JsonProcessingException e) {
-      // Other lines of the log, and the last one of a killed server, are no JSON.
-    }
+    // Other lines of the log, and the last one of a killed server, are no JSON.
+    JsonNode root = JsonTrees.tryParse(json).orElseGet(JsonTrees::object);
+    format
+        .fields()
+        .forEach((name, path) -> {
+          JsonNode value = root.at(path.startsWith("/") ? path : "/" + path);
+          if (value.isValueNode() && !value.isNull()) {
+            state.put(name, value.asText());
+          }
+        });
   }
 
   /** A part of the state that is a number. */

@@ -1,12 +1,20 @@
 package minos.execution;
 
+import static java.util.stream.Collectors.toSet;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import minos.check.Checker;
+import minos.check.Counterexamples;
+import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.knossos.SecondOpinionChecker;
+import minos.cluster.KnownBug;
+import minos.cluster.ObservedViolation;
 import minos.cluster.ServerLogFormat;
+import minos.fault.FaultRecord;
 import minos.history.History;
 import minos.history.format.HistoryTooLongException;
 import minos.history.format.MalformedHistoryException;
@@ -19,6 +27,7 @@ import minos.results.RunInfo;
 import minos.results.RunOutcome;
 import minos.results.RunVerdicts;
 import minos.results.VerdictJson;
+import minos.results.logs.NodeLogs;
 import minos.run.TimedCheck;
 
 /** Checks the recorded history of a run, and stores the verdict. */
@@ -59,7 +68,11 @@ final class CheckPhase {
     folder.write(
         "verdict.json", VerdictJson.of(verdict, checked.nanos(), ended.coverage(), ended.faults()));
     LOG.info("{} {}", verdict.validity(), verdict.reasons());
-    RunInfo info = KnownBugRecorder.record(folder, ended, verdict, request);
+    Optional<KnownBug> known = knownBug(verdict, ended.faults());
+    RunInfo info = known.map(ended.info()::withKnownBug).orElse(ended.info());
+    if (known.isPresent()) {
+      info.writeTo(folder);
+    }
     return new RunOutcome(
         folder,
         info,
@@ -70,13 +83,32 @@ final class CheckPhase {
         checked.nanos());
   }
 
+  /**
+   * The known bug of the store that explains the verdict; empty if the run is valid or found
+   * something new.
+   */
+  private Optional<KnownBug> knownBug(Verdict verdict, List<FaultRecord> faults) {
+    if (verdict.validity() == Validity.VALID) {
+      return Optional.empty();
+    }
+    Set<String> anomalies =
+        Counterexamples.in(verdict).map(found -> found.certificate().rule()).collect(toSet());
+    Set<String> injected =
+        faults.stream().filter(FaultRecord::proven).map(it -> it.fault().label()).collect(toSet());
+    String workload = request.test().clients().workload();
+    return request
+        .system()
+        .explain(new ObservedViolation(workload, anomalies, verdict.reasons(), injected));
+  }
+
   /** The verdict on the run itself, with those on the servers' logs and on a repetition. */
   private Verdict ofRun(RunFolder folder, LoadPhase.Result ended, TimedCheck.CheckedHistory checked)
       throws FileAccessException {
     Optional<ServerLogFormat> format = request.system().logFormat();
+    NodeLogs logs = NodeLogs.of(folder, ended.info(), checked.history());
     Verdict ofRun =
         new LogLineCheck(request.system().logLines(), ended.faults())
-            .extend(ended.runVerdict(), folder, ended.info(), checked.history());
+            .extend(ended.runVerdict(), logs);
     if (request.runsTwice()
         && !stopAsked
         && !checked.history().ops().isEmpty()
@@ -88,8 +120,7 @@ final class CheckPhase {
     }
     return format.isEmpty()
         ? ofRun
-        : ServerLogCheck.extend(
-            ofRun, format.get(), folder, ended.info(), checked.history(), ended.faults());
+        : ServerLogCheck.extend(ofRun, format.get(), logs, ended.faults());
   }
 
   /**

@@ -24,7 +24,6 @@ import minos.history.Op;
 import minos.log.MinosLog;
 import minos.results.RunInfo;
 import minos.results.RunVerdicts;
-import minos.results.logs.NodeEventReader;
 import minos.run.BallastLimits;
 import minos.run.Coverage;
 import minos.run.DescribedStore;
@@ -282,6 +281,6 @@ final class LoadPhase {
    */
   private RunInfo withStartTime(RunInfo info, ClusterRun active) {
     Instant began = WallClock.system().now().minusNanos(active.nanos());
-    return request.test().isSimulated() ? info : info.with(NodeEventReader.BEGAN, began.toString());
+    return request.test().isSimulated() ? info : info.with(RunInfo.BEGAN, began.toString());
   }
 }

@@ -14,13 +14,9 @@ import minos.cluster.LogLines;
 import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
-import minos.history.History;
 import minos.results.FileAccessException;
-import minos.results.RunFolder;
-import minos.results.RunInfo;
 import minos.results.RunVerdicts;
-import minos.results.logs.ClockOffsetCorrection;
-import minos.results.logs.NodeLogMerger;
+import minos.results.logs.NodeLogs;
 import minos.text.KeywordFilter;
 
 /**
@@ -33,24 +29,19 @@ record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
   private static final String NAME = LogLines.CHECK;
 
   /** Adds the verdict on the lines to the verdict on the run. */
-  Verdict extend(Verdict ofRun, RunFolder folder, RunInfo info, History history)
-      throws FileAccessException {
+  Verdict extend(Verdict ofRun, NodeLogs logs) throws FileAccessException {
     List<Pattern> all =
         Stream.concat(rules.forbidden().stream(), rules.required().stream()).toList();
     if (all.isEmpty()) {
       return ofRun;
     }
-    List<List<NodeLogMerger.Line>> logs =
-        NodeLogMerger.wholeLogs(
-            folder,
-            info,
-            ClockOffsetCorrection.of(history),
-            new NodeLogMerger.Selection(KeywordFilter.before(all), decisiveLines()));
-    return RunVerdicts.and(ofRun, check(logs.stream().flatMap(List::stream).toList()));
+    var wanted = new NodeLogs.Selection(KeywordFilter.before(all), decisiveLines());
+    return RunVerdicts.and(
+        ofRun, check(logs.wholeLogs(wanted).stream().flatMap(List::stream).toList()));
   }
 
   /** Keeps only the lines that may change the verdict, since millions may match. */
-  private Predicate<NodeLogMerger.Line> decisiveLines() {
+  private Predicate<NodeLogs.Line> decisiveLines() {
     List<Pattern> missing = new ArrayList<>(rules.required());
     AtomicLong earliest = new AtomicLong(Long.MAX_VALUE);
     return line -> {
@@ -63,15 +54,15 @@ record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
     };
   }
 
-  private boolean isForbidden(NodeLogMerger.Line line) {
+  private boolean isForbidden(NodeLogs.Line line) {
     return rules.forbidden().stream().anyMatch(pattern -> has(line, pattern)) && !isExcused(line);
   }
 
-  Verdict check(List<NodeLogMerger.Line> lines) {
-    Optional<NodeLogMerger.Line> forbidden =
+  Verdict check(List<NodeLogs.Line> lines) {
+    Optional<NodeLogs.Line> forbidden =
         lines.stream()
             .filter(this::isForbidden)
-            .min(Comparator.comparingLong(NodeLogMerger.Line::nanos));
+            .min(Comparator.comparingLong(NodeLogs.Line::nanos));
     if (forbidden.isPresent()) {
       return Verdict.invalid(
           NAME,
@@ -89,12 +80,12 @@ record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
         : new Verdict(Validity.UNKNOWN, NAME, missing, List.of());
   }
 
-  private static boolean has(NodeLogMerger.Line line, Pattern pattern) {
+  private static boolean has(NodeLogs.Line line, Pattern pattern) {
     return pattern.matcher(line.text()).find();
   }
 
   /** A server is right to panic once its files were damaged, or its disk has failed. */
-  private boolean isExcused(NodeLogMerger.Line line) {
+  private boolean isExcused(NodeLogs.Line line) {
     return faults.stream()
         .filter(fault ->
             fault.fault().family() == Fault.Family.DISK

@@ -15,13 +15,9 @@ import minos.cluster.Roles;
 import minos.cluster.ServerLogFormat;
 import minos.fault.FamilyTrait;
 import minos.fault.FaultRecord;
-import minos.history.History;
 import minos.results.FileAccessException;
-import minos.results.RunFolder;
-import minos.results.RunInfo;
 import minos.results.RunVerdicts;
-import minos.results.logs.ClockOffsetCorrection;
-import minos.results.logs.NodeLogMerger;
+import minos.results.logs.NodeLogs;
 import minos.text.KeywordFilter;
 
 /**
@@ -37,11 +33,11 @@ final class ServerLogCheck {
   private final ServerLogFormat format;
   private final List<FaultRecord> faults;
   private final boolean mayRestart;
-  private final Map<Long, NodeLogMerger.Line> leaders = new HashMap<>();
+  private final Map<Long, NodeLogs.Line> leaders = new HashMap<>();
   private final Map<String, Commit> commits = new HashMap<>();
 
   /** A commit index, and the line that states it. */
-  private record Commit(long index, NodeLogMerger.Line line) {}
+  private record Commit(long index, NodeLogs.Line line) {}
 
   /**
    * @param faults of the run: after a restart, the commit index may be lower
@@ -55,14 +51,9 @@ final class ServerLogCheck {
 
   /** Adds the verdict on the servers' logs to the verdict on the run. */
   static Verdict extend(
-      Verdict ofRun,
-      ServerLogFormat format,
-      RunFolder folder,
-      RunInfo info,
-      History history,
-      List<FaultRecord> faults)
+      Verdict ofRun, ServerLogFormat format, NodeLogs logs, List<FaultRecord> faults)
       throws FileAccessException {
-    Roles roles = info.test().deployment().roles();
+    Roles roles = logs.info().test().deployment().roles();
     // Each role counts its own terms.
     Predicate<String> isOfClientRole =
         node ->
@@ -74,27 +65,24 @@ final class ServerLogCheck {
                     .nodes()
                     .contains(node);
     ServerLogCheck check = new ServerLogCheck(format, faults, StoreFailure.in(ofRun).isPresent());
-    NodeLogMerger.Selection wanted =
-        new NodeLogMerger.Selection(
+    NodeLogs.Selection wanted =
+        new NodeLogs.Selection(
             KeywordFilter.before(format.lines())
                 .or(text -> LogLineState.mayHaveField(format, text)),
             line ->
                 isOfClientRole.test(line.node())
                     && !LogLineState.of(format, line.text()).isEmpty());
-    return RunVerdicts.and(
-        ofRun,
-        check.check(
-            NodeLogMerger.wholeLogs(folder, info, ClockOffsetCorrection.of(history), wanted)));
+    return RunVerdicts.and(ofRun, check.check(logs.wholeLogs(wanted)));
   }
 
   /**
    * @param logs of all servers; each has its lines in the order in which they were written
    */
-  Verdict check(List<List<NodeLogMerger.Line>> logs) {
+  Verdict check(List<List<NodeLogs.Line>> logs) {
     boolean isEmpty = true;
-    for (List<NodeLogMerger.Line> log : logs) {
+    for (List<NodeLogs.Line> log : logs) {
       commits.clear(); // another log of the same server may begin earlier
-      for (NodeLogMerger.Line line : log) {
+      for (NodeLogs.Line line : log) {
         Map<String, String> state = LogLineState.of(format, line.text());
         isEmpty &= state.isEmpty();
         Optional<String> violation = twoLeaders(line, state).or(() -> decrease(line, state));
@@ -108,14 +96,14 @@ final class ServerLogCheck {
         : Verdict.valid(NAME);
   }
 
-  private Optional<String> twoLeaders(NodeLogMerger.Line line, Map<String, String> state) {
+  private Optional<String> twoLeaders(NodeLogs.Line line, Map<String, String> state) {
     Optional<Long> term = LogLineState.number(state, ServerLogFormat.TERM);
     String role = state.getOrDefault(ServerLogFormat.ROLE, "");
     if (term.isEmpty() || !format.leader().matcher(role).find()) {
       return Optional.empty();
     }
-    NodeLogMerger.Line own = new NodeLogMerger.Line(line.nanos(), node(line, state), line.text());
-    NodeLogMerger.Line other = leaders.putIfAbsent(term.get(), own);
+    NodeLogs.Line own = new NodeLogs.Line(line.nanos(), node(line, state), line.text());
+    NodeLogs.Line other = leaders.putIfAbsent(term.get(), own);
     return other == null || other.node().equals(own.node())
         ? Optional.empty()
         : Optional.of(
@@ -123,7 +111,7 @@ final class ServerLogCheck {
                 .formatted(term.get(), quoted(other), quoted(own)));
   }
 
-  private Optional<String> decrease(NodeLogMerger.Line line, Map<String, String> state) {
+  private Optional<String> decrease(NodeLogs.Line line, Map<String, String> state) {
     Optional<Long> index = LogLineState.number(state, ServerLogFormat.COMMIT);
     if (index.isEmpty()) {
       return Optional.empty();
@@ -140,7 +128,7 @@ final class ServerLogCheck {
                 .formatted(node, before.index(), index.get(), quoted(before.line()), quoted(line)));
   }
 
-  private static String node(NodeLogMerger.Line line, Map<String, String> state) {
+  private static String node(NodeLogs.Line line, Map<String, String> state) {
     return state.getOrDefault(ServerLogFormat.NODE, line.node());
   }
 
@@ -156,7 +144,7 @@ final class ServerLogCheck {
         });
   }
 
-  static String quoted(NodeLogMerger.Line line) {
+  static String quoted(NodeLogs.Line line) {
     String text = line.text().strip();
     boolean hasTime = line.nanos() > -Duration.ofDays(1).toNanos();
     return "%s logged \"%s\""

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes JSON trees. */
@@ -63,5 +64,21 @@ public final class JsonTrees {
   /** The whole number in a field; null if the field is missing or null. */
   public static @Nullable Long longOrNull(JsonNode node, String field) {
     return node.hasNonNull(field) ? node.path(field).asLong() : null;
+  }
+
+  /**
+   * Parses a line of a file that a killed process may have left incomplete; empty if it is no JSON.
+   */
+  public static Optional<JsonNode> tryParse(String text) {
+    try {
+      return Optional.of(JSON.readTree(text));
+    } catch (JsonProcessingException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Parses what Minos itself has written. */
+  public static JsonNode parseOwn(String text) {
+    return tryParse(text).orElseThrow(() -> new IllegalArgumentException("not JSON: " + text));
   }
 }

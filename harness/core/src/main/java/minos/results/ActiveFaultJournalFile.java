@@ -1,6 +1,5 @@
 package minos.results;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -168,17 +167,11 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
   /** Reads the complete lines; the fault in an incomplete line was never injected. */
   private static List<JsonNode> lines(Path file) throws FileAccessException {
     try {
-      return Files.readAllLines(file).stream().flatMap(line -> parsed(line).stream()).toList();
+      return Files.readAllLines(file).stream()
+          .flatMap(line -> JsonTrees.tryParse(line).stream())
+          .toList();
     } catch (IOException e) {
       throw FileAccessException.reading(file, e);
-    }
-  }
-
-  private static Optional<JsonNode> parsed(String line) {
-    try {
-      return line.isBlank() ? Optional.empty() : Optional.of(JsonTrees.parse(line));
-    } catch (JsonProcessingException e) {
-      return Optional.empty();
     }
   }
 }

@@ -76,13 +76,6 @@ final class FaultScriptJson {
   /**
    * @throws IllegalArgumentException naming the fault by its number, from 1
    */
-  static FaultScript read(JsonNode array, String source, Collection<String> nodes) {
-    return new FaultScript(source, entries(array, nodes));
-  }
-
-  /**
-   * @throws IllegalArgumentException naming the fault by its number, from 1
-   */
   static List<FaultScript.Entry> entries(Iterable<JsonNode> array, Collection<String> nodes) {
     List<FaultScript.Entry> entries = new ArrayList<>();
     int number = 0;

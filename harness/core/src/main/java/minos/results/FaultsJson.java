@@ -2,10 +2,8 @@ package minos.results;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +15,6 @@ import minos.fault.FaultValue;
 import minos.fault.schedule.FaultScript;
 import minos.json.JsonTrees;
 import minos.schema.StoredJsonFormat;
-import minos.schema.UnreadableJsonException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +44,8 @@ public final class FaultsJson {
     return read(
         file,
         faults -> {
-          FaultScript script = FaultScriptJson.read(faults, file.toString(), nodes);
+          FaultScript script =
+              new FaultScript(file.toString(), FaultScriptJson.entries(faults, nodes));
           Optional<String> objection = script.conflict();
           if (objection.isPresent() && !isRecorded(faults)) {
             throw new IllegalArgumentException(objection.get());
@@ -85,15 +83,13 @@ public final class FaultsJson {
     return Files.exists(folder.faults())
         ? read(
             folder.faults(),
-            faults -> {
-              List<FaultRecord> records = new ArrayList<>();
-              for (JsonNode fault : faults) {
-                Fault.recorded(fault.path("fault").asText())
-                    .ifPresent(known -> records.add(record(fault, known)));
-              }
-              return records;
-            })
+            faults -> faults.valueStream().flatMap(fault -> record(fault).stream()).toList())
         : List.of();
+  }
+
+  /** Empty for a fault that this version does not know. */
+  private static Optional<FaultRecord> record(JsonNode node) {
+    return Fault.recorded(node.path("fault").asText()).map(fault -> record(node, fault));
   }
 
   private static FaultRecord record(JsonNode node, Fault fault) {
@@ -127,16 +123,8 @@ public final class FaultsJson {
   }
 
   private static <T> T read(Path file, Function<JsonNode, T> reader) throws FileAccessException {
-    try {
-      JsonNode root = StoredJsonFormat.FAULTS.read(file.toString(), Files.readString(file));
-      return reader.apply(root.path(FAULTS));
-    } catch (UnreadableJsonException e) {
-      throw new FileAccessException(String.valueOf(e.getMessage()));
-    } catch (IOException e) {
-      throw FileAccessException.reading(file, e);
-    } catch (IllegalArgumentException e) {
-      throw new FileAccessException(file + ": " + e.getMessage());
-    }
+    return RunFolder.readJson(
+        file, StoredJsonFormat.FAULTS, ": ", root -> reader.apply(root.path(FAULTS)));
   }
 
   private static void fill(ObjectNode node, FaultRecord fault) {

@@ -1,6 +1,5 @@
 package minos.results;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
@@ -8,8 +7,6 @@ import java.util.TreeMap;
 import minos.fault.schedule.FaultScript;
 import minos.history.History;
 import minos.history.Op;
-import minos.history.format.MalformedHistoryException;
-import minos.history.read.HistoryReader;
 import minos.run.Test;
 import minos.run.WorkloadSettings;
 
@@ -33,14 +30,8 @@ public record RecordedRun(
               + " has no history, because --runs keeps none for valid runs; to get it, run "
               + info.repeatCommand(folder.path().toString()));
     }
-    try {
-      return new RecordedRun(
-          folder, info, HistoryReader.readOwn(folder.history()).history(), faults(folder, info));
-    } catch (IOException e) {
-      throw FileAccessException.reading(folder.history(), e);
-    } catch (MalformedHistoryException e) {
-      throw new FileAccessException(String.valueOf(e.getMessage()));
-    }
+    return new RecordedRun(
+        folder, info, RunFolder.readHistory(folder.history()), faults(folder, info));
   }
 
   /** Its test, without ballast if the run ended before that began. */

@@ -1,5 +1,6 @@
 package minos.results;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AtomicMoveNotSupportedException;
@@ -15,11 +16,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import minos.check.Validity;
+import minos.history.History;
+import minos.history.format.MalformedHistoryException;
+import minos.history.read.HistoryReader;
 import minos.local.Folders;
+import minos.schema.StoredJsonFormat;
+import minos.schema.UnreadableJsonException;
 
 /**
  * The folder of one run: {@code results/<test>/<time in UTC>/}. The history and logs grow during
@@ -34,9 +40,7 @@ public record RunFolder(Path path) {
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS").withZone(ZoneOffset.UTC);
 
-  /** Excludes folders that a user has named, such as {@code golden}. */
-  private static final Predicate<String> NAMED_BY_TIME =
-      Pattern.compile("\\d{8}T\\d{6}\\.\\d{3}").asMatchPredicate();
+  /**/ private static final Pattern STAMP_FORM = Pattern.compile("\\d{8}T\\d{6}\\.\\d{3}");
 
   private static final Set<String> SUMMARY =
       Set.of("run.json", "verdict.json", "faults.json", "figures.json");
@@ -101,6 +105,13 @@ public record RunFolder(Path path) {
     return run.equals(LATEST) || run.equals(LATEST_FAILED);
   }
 
+  /**
+   * Whether a folder is named by a time, as runs are, and not by a user, such as {@code golden}.
+   */
+  public static boolean isRun(Path folder) {
+    return STAMP_FORM.matcher(folder.getFileName().toString()).matches();
+  }
+
   public Path history() {
     return path.resolve("history.jsonl");
   }
@@ -139,6 +150,46 @@ public record RunFolder(Path path) {
       return Files.readString(source);
     } catch (IOException e) {
       throw FileAccessException.reading(source, e);
+    }
+  }
+
+  /** Reads a stored JSON file; empty if there is none. */
+  public <T> Optional<T> readJson(StoredJsonFormat format, Function<JsonNode, T> reader)
+      throws FileAccessException {
+    Path file = path.resolve(format.file());
+    return Files.exists(file) ? Optional.of(readJson(file, format, reader)) : Optional.empty();
+  }
+
+  static <T> T readJson(Path file, StoredJsonFormat format, Function<JsonNode, T> reader)
+      throws FileAccessException {
+    return readJson(file, format, " is invalid: ", reader);
+  }
+
+  /**
+   * @param separator stands between the file and the message of an exception of the reader
+   */
+  static <T> T readJson(
+      Path file, StoredJsonFormat format, String separator, Function<JsonNode, T> reader)
+      throws FileAccessException {
+    try {
+      return reader.apply(format.read(file.toString(), Files.readString(file)));
+    } catch (IOException e) {
+      throw FileAccessException.reading(file, e);
+    } catch (UnreadableJsonException e) {
+      throw new FileAccessException(String.valueOf(e.getMessage()));
+    } catch (RuntimeException e) {
+      throw new FileAccessException(file + separator + e.getMessage());
+    }
+  }
+
+  /** Reads a history that Minos has written. */
+  public static History readHistory(Path file) throws FileAccessException {
+    try {
+      return HistoryReader.readOwn(file).history();
+    } catch (IOException e) {
+      throw FileAccessException.reading(file, e);
+    } catch (MalformedHistoryException e) {
+      throw new FileAccessException(String.valueOf(e.getMessage()));
     }
   }
 
@@ -191,7 +242,7 @@ public record RunFolder(Path path) {
       return folders
           .filter(folder -> Files.exists(folder.resolve("run.json")))
           .filter(folder -> !Files.isSymbolicLink(folder))
-          .filter(folder -> NAMED_BY_TIME.test(folder.getFileName().toString()))
+          .filter(RunFolder::isRun)
           .sorted(Comparator.comparing(Path::getFileName).reversed())
           .map(RunFolder::new)
           .toList();

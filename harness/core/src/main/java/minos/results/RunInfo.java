@@ -16,7 +16,6 @@ import minos.cluster.KnownBug;
 import minos.json.JsonTrees;
 import minos.run.Test;
 import minos.schema.StoredJsonFormat;
-import minos.schema.UnreadableJsonException;
 
 /**
  * The content of {@code run.json}: everything that is needed to repeat a run and to check it again.
@@ -34,6 +33,9 @@ public record RunInfo(
     SoftwareVersions versions,
     Map<String, String> cluster,
     Optional<KnownBug> knownBug) {
+  /** The entry in the description of the cluster with the time at which the load began. */
+  public static final String BEGAN = "began";
+
   private static final String FAIL_FAST = "failFast";
   private static final String MESSAGES = "messages between nodes";
   private static final String FLAW_DEVIATIONS = "times the flaw was reached";
@@ -43,8 +45,6 @@ public record RunInfo(
   private static final String CHECK_MILLIS = "checkMillis";
   private static final String CHECK_BYTES = "checkBytes";
   private static final String KNOWN_BUG = "knownBug";
-  private static final String VIOLATION = "violation";
-  private static final String REPORT = "report";
 
   /** A run notices the end of its time with its next task, which comes within this. */
   private static final Duration LOAD_PRECISION = Duration.ofMillis(100);
@@ -123,6 +123,16 @@ public record RunInfo(
     return nanos.isEmpty() ? test : test.withTime(Duration.ofNanos(nanos.getAsLong()));
   }
 
+  /**
+   * When the load began; empty if that is unknown. For simulated runs the epoch, since their
+   * timestamps are relative to the start.
+   */
+  public Optional<Instant> loadBegan() {
+    return test.isSimulated()
+        ? Optional.of(Instant.EPOCH)
+        : Optional.ofNullable(cluster.get(BEGAN)).map(Instant::parse);
+  }
+
   private RunInfo withNumber(String name, OptionalLong number) {
     return number.isEmpty() ? this : with(name, Long.toString(number.getAsLong()));
   }
@@ -182,14 +192,9 @@ public record RunInfo(
         .put(FAIL_FAST, failFast)
         .put(CHECK_MILLIS, limits.time().toMillis())
         .put(CHECK_BYTES, limits.memoryBytes());
-    root.putObject("versions")
-        .put("minos", versions.minos())
-        .put("java", versions.java())
-        .put("os", versions.os());
-    ObjectNode description = root.putObject("cluster");
-    cluster.forEach(description::put);
-    knownBug.ifPresent(
-        bug -> root.putObject(KNOWN_BUG).put(VIOLATION, bug.violation()).put(REPORT, bug.report()));
+    root.set("versions", JsonTrees.tree(versions));
+    root.set("cluster", JsonTrees.tree(cluster));
+    knownBug.ifPresent(bug -> root.set(KNOWN_BUG, JsonTrees.tree(bug)));
     return JsonTrees.text(root);
   }
 
@@ -199,28 +204,24 @@ public record RunInfo(
    * @throws FileAccessException naming the folder and what is wrong with its run.json
    */
   public static RunInfo read(RunFolder folder) throws FileAccessException {
-    try {
-      JsonNode root =
-          StoredJsonFormat.RUN.read(folder.runJson().toString(), folder.read("run.json"));
-      JsonNode versions = root.path("versions");
-      return new RunInfo(
-          TestJson.read(root.path("test")),
-          root.path("test").path(FAIL_FAST).asBoolean(),
-          limits(root.path("test")),
-          Instant.parse(requiredText(root, "started")),
-          new SoftwareVersions(
-              requiredText(versions, "minos"),
-              requiredText(versions, "java"),
-              requiredText(versions, "os")),
-          textFields(root.path("cluster")),
-          Optional.of(root.path(KNOWN_BUG))
-              .filter(JsonNode::isObject)
-              .map(bug -> new KnownBug(requiredText(bug, VIOLATION), requiredText(bug, REPORT))));
-    } catch (UnreadableJsonException e) {
-      throw new FileAccessException(String.valueOf(e.getMessage()));
-    } catch (RuntimeException e) {
-      throw new FileAccessException(folder.runJson() + " is invalid: " + e.getMessage());
-    }
+    return RunFolder.readJson(folder.runJson(), StoredJsonFormat.RUN, RunInfo::read);
+  }
+
+  private static RunInfo read(JsonNode root) {
+    JsonNode versions = root.path("versions");
+    return new RunInfo(
+        TestJson.read(root.path("test")),
+        root.path("test").path(FAIL_FAST).asBoolean(),
+        limits(root.path("test")),
+        Instant.parse(requiredText(root, "started")),
+        new SoftwareVersions(
+            requiredText(versions, "minos"),
+            requiredText(versions, "java"),
+            requiredText(versions, "os")),
+        textFields(root.path("cluster")),
+        Optional.of(root.path(KNOWN_BUG))
+            .filter(JsonNode::isObject)
+            .map(bug -> new KnownBug(requiredText(bug, "violation"), requiredText(bug, "report"))));
   }
 
   /** Reads the limits of the check; older runs did not record them and get the defaults. */

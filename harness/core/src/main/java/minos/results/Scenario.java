@@ -2,8 +2,6 @@ package minos.results;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +11,6 @@ import minos.run.RunDescription;
 import minos.run.RunOptions;
 import minos.run.Test;
 import minos.schema.StoredJsonFormat;
-import minos.schema.UnreadableJsonException;
 
 /**
  * The content of {@code scenario.json}: a shrunk test to keep as a regression test, and how often
@@ -33,27 +30,19 @@ public record Scenario(List<String> about, Test test, int failed, int runs) {
 
   /** Reads a file; empty if it is another kind of JSON file, such as a plain fault script. */
   public static Optional<Scenario> in(Path file) throws FileAccessException {
-    try {
-      JsonNode root = StoredJsonFormat.SCENARIO.read(file.toString(), Files.readString(file));
-      if (root.path("failed").asInt() < 0
-          || root.path("failed").asInt() > root.path("runs").asInt()) {
-        throw new IllegalArgumentException("'failed' must be from 0 to 'runs'");
-      }
-      return root.has("test") && root.has("runs")
-          ? Optional.of(
-              new Scenario(
-                  JsonTrees.texts(root.path("about")),
-                  TestJson.read(root.get("test")),
-                  root.path("failed").asInt(),
-                  root.path("runs").asInt()))
-          : Optional.empty();
-    } catch (UnreadableJsonException e) {
-      throw new FileAccessException(String.valueOf(e.getMessage()));
-    } catch (IOException e) {
-      throw FileAccessException.reading(file, e);
-    } catch (IllegalArgumentException e) {
-      throw new FileAccessException(file + " is invalid: " + e.getMessage());
+    return RunFolder.readJson(file, StoredJsonFormat.SCENARIO, Scenario::read);
+  }
+
+  private static Optional<Scenario> read(JsonNode root) {
+    int failed = root.path("failed").asInt();
+    int runs = root.path("runs").asInt();
+    if (failed < 0 || failed > runs) {
+      throw new IllegalArgumentException("'failed' must be from 0 to 'runs'");
     }
+    List<String> about = JsonTrees.texts(root.path("about"));
+    return root.has("test") && root.has("runs")
+        ? Optional.of(new Scenario(about, TestJson.read(root.get("test")), failed, runs))
+        : Optional.empty();
   }
 
   /**

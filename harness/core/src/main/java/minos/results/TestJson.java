@@ -16,10 +16,15 @@ import static minos.run.RunOptions.VAR;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import minos.check.anomaly.Isolation;
@@ -28,7 +33,13 @@ import minos.cluster.Mishap;
 import minos.cluster.NodeRole;
 import minos.cluster.Roles;
 import minos.fault.schedule.FaultScript;
+import minos.history.Op;
+import minos.history.format.MalformedHistoryException;
+import minos.history.read.HistoryReader;
+import minos.history.write.JsonLines;
+import minos.json.JsonTrees;
 import minos.run.ClientPlan;
+import minos.run.OpScript;
 import minos.run.PartSeeds;
 import minos.run.RunDescription;
 import minos.run.RunOption;
@@ -46,6 +57,8 @@ final class TestJson {
 
   private static final String SCRIPT = "script";
   private static final String OPS = "ops";
+  private static final String LOAD = "load";
+  private static final String FINALS = "finals";
   private static final String SETTINGS = "settings";
   private static final String PART_SEEDS = "partSeeds";
   private static final String FIRST_NODE = "firstNode";
@@ -77,7 +90,7 @@ final class TestJson {
         .settings()
         .values()
         .forEach((name, value) -> fields.withObject(SETTINGS).put(name, value));
-    test.clients().ops().ifPresent(ops -> OpScriptJson.write(ops, fields.putObject(OPS)));
+    test.clients().ops().ifPresent(ops -> put(ops, fields.putObject(OPS)));
   }
 
   private static void write(Deployment deployment, ObjectNode fields) {
@@ -133,10 +146,11 @@ final class TestJson {
     Test test = Test.of(options);
     Deployment deployment = deployment(test.deployment(), fields);
     ClientPlan clients = test.clients().promising(isolation(fields.path(ISOLATION).asText()));
+    JsonNode ops = fields.path(OPS);
     return test.with(deployment)
         .with(
-            fields.path(OPS).isObject()
-                ? clients.doing(OpScriptJson.read(fields.path(OPS)))
+            ops.isObject()
+                ? clients.doing(new OpScript(ops(ops.path(LOAD)), ops(ops.path(FINALS))))
                 : clients)
         .with(test.faults().scripted(script(fields, deployment)).of(texts(fields.path("faults"))));
   }
@@ -200,5 +214,27 @@ final class TestJson {
                 requiredText(fields, SCRIPT_SOURCE),
                 FaultScriptJson.entries(script, deployment.nodeNames()),
                 fields.path(SCRIPT_REPEATS).asBoolean()));
+  }
+
+  /** Writes operations in the format of the history. */
+  private static void put(OpScript script, ObjectNode fields) {
+    Function<List<Op>, List<JsonNode>> trees =
+        ops -> ops.stream().map(JsonLines::line).map(JsonTrees::parseOwn).toList();
+    fields.putArray(LOAD).addAll(trees.apply(script.load()));
+    fields.putArray(FINALS).addAll(trees.apply(script.finals()));
+  }
+
+  /** Reads each operation by itself, because a script has no completions. */
+  private static List<Op> ops(JsonNode array) {
+    List<Op> ops = new ArrayList<>();
+    for (JsonNode each : array) {
+      byte[] line = each.toString().getBytes(StandardCharsets.UTF_8);
+      try {
+        ops.addAll(HistoryReader.readOwn(new ByteArrayInputStream(line), "ops").history().ops());
+      } catch (IOException | MalformedHistoryException e) {
+        throw new IllegalArgumentException("not an operation: " + each + ": " + e.getMessage(), e);
+      }
+    }
+    return ops;
   }
 }

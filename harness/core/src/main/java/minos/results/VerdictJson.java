@@ -4,13 +4,10 @@ import static minos.json.JsonTrees.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import minos.check.Counterexample;
 import minos.check.StoreFailure;
@@ -25,7 +22,6 @@ import minos.json.JsonTrees;
 import minos.run.Coverage;
 import minos.run.Depth;
 import minos.schema.StoredJsonFormat;
-import minos.schema.UnreadableJsonException;
 import minos.untested.NotTestedJson;
 import minos.untested.NotTestedText;
 
@@ -33,8 +29,6 @@ import minos.untested.NotTestedText;
 public final class VerdictJson {
   /** The field with the {@linkplain StoreFailure#label label} of a failure of the store. */
   public static final String FAILURE = "failure";
-
-  private static final String FILE = "verdict.json";
 
   private VerdictJson() {}
 
@@ -47,9 +41,8 @@ public final class VerdictJson {
       Verdict verdict, long checkNanos, Coverage coverage, List<FaultRecord> faults) {
     ObjectNode root = tree(verdict, checkNanos);
     ObjectNode tested = root.putObject("tested");
-    fill(tested, coverage.total());
-    ObjectNode nodes = tested.putObject("nodes");
-    coverage.nodes().forEach((node, successes) -> fill(nodes.putObject(node), successes));
+    tested.setAll((ObjectNode) JsonTrees.tree(coverage.total()));
+    tested.set("nodes", JsonTrees.tree(coverage.nodes()));
     coverage.leaderChanges().ifPresent(changes -> tested.put("leaderChanges", changes));
     var array = tested.putArray("faults");
     faults.forEach(
@@ -168,33 +161,14 @@ public final class VerdictJson {
 
   /** The indices of the operations that fit no order, one for each object that failed. */
   public static Set<Long> refused(RunFolder folder) throws FileAccessException {
-    return read(
-            folder,
-            root ->
-                root.findValues("refused").stream()
-                    .map(JsonNode::asLong)
-                    .collect(Collectors.toSet()))
-        .orElse(Set.of());
+    return folder.readJson(StoredJsonFormat.VERDICT, root -> root.findValues("refused")).stream()
+        .flatMap(List::stream)
+        .map(JsonNode::asLong)
+        .collect(Collectors.toSet());
   }
 
   private static Optional<Verdict> whole(RunFolder folder) throws FileAccessException {
-    return read(folder, VerdictJson::read);
-  }
-
-  private static <T> Optional<T> read(RunFolder folder, Function<JsonNode, T> reader)
-      throws FileAccessException {
-    Path file = folder.path().resolve(FILE);
-    if (!Files.exists(file)) {
-      return Optional.empty();
-    }
-    try {
-      return Optional.of(
-          reader.apply(StoredJsonFormat.VERDICT.read(file.toString(), folder.read(FILE))));
-    } catch (UnreadableJsonException e) {
-      throw new FileAccessException(String.valueOf(e.getMessage()));
-    } catch (IllegalArgumentException e) {
-      throw new FileAccessException(file + " is invalid: " + e.getMessage());
-    }
+    return folder.readJson(StoredJsonFormat.VERDICT, VerdictJson::read);
   }
 
   private static void fill(ObjectNode tested, Depth depth) {
@@ -209,10 +183,6 @@ public final class VerdictJson {
       tested.set("kindsOfCalls", JSON.valueToTree(depth.calls()));
     }
     depth.agreeing().forEach(node -> tested.withArrayProperty("agreeing").add(node));
-  }
-
-  private static void fill(ObjectNode node, Coverage.Successes successes) {
-    node.put("reads", successes.reads()).put("changes", successes.changes());
   }
 
   private static void fill(ObjectNode node, Verdict verdict) {

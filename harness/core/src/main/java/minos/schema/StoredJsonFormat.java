@@ -70,37 +70,23 @@ public enum StoredJsonFormat {
       if (!root.isObject()) {
         throw UnreadableJsonException.damaged(source, "is not a JSON object");
       }
-      requireKnown(source, root.path(VERSION));
+      JsonNode found = root.path(VERSION);
+      if (!found.isMissingNode() && !(found.isInt() && found.intValue() == version)) {
+        throw UnreadableJsonException.unknownVersion(source, found.toString(), version);
+      }
       return root;
     } catch (JsonProcessingException e) {
-      throw unreadable(source, e);
-    }
-  }
-
-  /**
-   * Rejects an unknown schema version in a file that is parsed as a stream.
-   *
-   * @param found what stands under {@link #isVersionField its field}
-   * @throws UnreadableJsonException if this build does not know that version
-   */
-  public void requireKnown(String source, JsonNode found) {
-    if (!found.isMissingNode() && !(found.isInt() && found.intValue() == version)) {
-      throw UnreadableJsonException.unknownVersion(source, found.toString(), version);
+      int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
+      String what = e.getOriginalMessage().lines().findFirst().orElse("");
+      throw UnreadableJsonException.damaged(
+          source,
+          what.startsWith(CUT_OFF)
+              ? "is cut off in line " + line
+              : "is not valid JSON in line " + line + ": " + what);
     }
   }
 
   public static boolean isVersionField(String field) {
     return field.equals(VERSION);
-  }
-
-  /** Describes the error in a file that is parsed as a stream. */
-  public static UnreadableJsonException unreadable(String source, JsonProcessingException e) {
-    int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
-    String what = e.getOriginalMessage().lines().findFirst().orElse("");
-    return UnreadableJsonException.damaged(
-        source,
-        what.startsWith(CUT_OFF)
-            ? "is cut off in line " + line
-            : "is not valid JSON in line " + line + ": " + what);
   }
 }

@@ -13,7 +13,7 @@ import minos.cluster.ServerLogFormat;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
 import minos.fault.StoredFaults;
-import minos.results.logs.NodeLogMerger;
+import minos.results.logs.NodeLogs;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
@@ -39,19 +39,19 @@ class ServerLogCheckTest {
           Pattern.compile("leader"));
 
   /** A log whose lines are ten seconds apart. */
-  private static List<NodeLogMerger.Line> log(String node, String... lines) {
+  private static List<NodeLogs.Line> log(String node, String... lines) {
     return Arrays.stream(lines)
-        .map(line ->
-            new NodeLogMerger.Line(10 * SECOND * (1 + List.of(lines).indexOf(line)), node, line))
+        .map(
+            line -> new NodeLogs.Line(10 * SECOND * (1 + List.of(lines).indexOf(line)), node, line))
         .toList();
   }
 
-  private static Verdict check(ServerLogFormat format, List<NodeLogMerger.Line> log) {
+  private static Verdict check(ServerLogFormat format, List<NodeLogs.Line> log) {
     return check(format, log, List.of());
   }
 
   private static Verdict check(
-      ServerLogFormat format, List<NodeLogMerger.Line> one, List<NodeLogMerger.Line> other) {
+      ServerLogFormat format, List<NodeLogs.Line> one, List<NodeLogs.Line> other) {
     return new ServerLogCheck(format, List.of(), false).check(List.of(one, other));
   }
 
@@ -96,7 +96,7 @@ class ServerLogCheckTest {
 
   @Test
   void may_begin_with_a_lower_commit_index_after_a_restart_but_not_after_a_pause() {
-    List<List<NodeLogMerger.Line>> logs = List.of(log("n1", "committed 9", "committed 0"));
+    List<List<NodeLogs.Line>> logs = List.of(log("n1", "committed 9", "committed 0"));
 
     assertEquals(
         Validity.VALID,

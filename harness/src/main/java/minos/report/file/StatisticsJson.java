@@ -3,7 +3,6 @@ package minos.report.file;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.nio.file.Files;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import minos.json.JsonTrees;
@@ -16,7 +15,6 @@ import minos.report.statistics.ReplicationStatistics;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import minos.schema.StoredJsonFormat;
-import minos.schema.UnreadableJsonException;
 
 /** Writes {@code figures.json}: the statistics of a run. */
 final class StatisticsJson {
@@ -91,15 +89,9 @@ final class StatisticsJson {
 
   /** Reads the sentence about the contradiction; empty without one, and before version 0.4.0. */
   static Optional<String> sentence(RunFolder folder) throws FileAccessException {
-    if (!Files.exists(folder.path().resolve(FILE))) {
-      return Optional.empty();
-    }
-    try {
-      JsonNode root = StoredJsonFormat.FIGURES.read(FILE, folder.read(FILE));
-      return Optional.ofNullable(root.path(CONTRADICTION).path(SENTENCE).textValue());
-    } catch (UnreadableJsonException e) {
-      throw new FileAccessException(String.valueOf(e.getMessage()));
-    }
+    return folder
+        .readJson(StoredJsonFormat.FIGURES, root -> root.path(CONTRADICTION).path(SENTENCE))
+        .map(JsonNode::textValue);
   }
 
   private static void put(ObjectNode node, OptionalDouble availability) {

@@ -15,8 +15,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import minos.cluster.Traced;
-import minos.history.format.MalformedHistoryException;
-import minos.history.read.HistoryReader;
 import minos.report.html.trace.TraceFocus;
 import minos.report.html.trace.TracePage;
 import minos.report.picture.OperationSpan;
@@ -26,10 +24,8 @@ import minos.results.FileAccessException;
 import minos.results.RecordedRun;
 import minos.results.RunFolder;
 import minos.results.VerdictJson;
-import minos.results.logs.ClockOffsetCorrection;
 import minos.results.logs.LeadershipReader;
-import minos.results.logs.NodeEventReader;
-import minos.results.logs.NodeLogMerger;
+import minos.results.logs.NodeLogs;
 import minos.trace.MessageLogReader;
 import minos.trace.RunTrace;
 import minos.trace.TraceJsonLines;
@@ -49,14 +45,7 @@ public final class TraceWriter {
   public static RunTrace recorded(RecordedRun run, TraceWindow window) throws FileAccessException {
     RunFolder folder = run.folder();
     List<String> nodes = run.info().test().nodeNames();
-    List<Traced> events =
-        new ArrayList<>(
-            NodeEventReader.of(
-                folder,
-                run.info(),
-                ClockOffsetCorrection.of(run.history()),
-                line -> true,
-                window::keeps));
+    List<Traced> events = new ArrayList<>(logs(run).events(line -> true, window::keeps));
     if (events.isEmpty()) {
       events.addAll(LeadershipReader.of(folder, run.info(), run.history()));
     }
@@ -65,7 +54,7 @@ public final class TraceWriter {
       try (Stream<String> lines = Files.lines(log)) {
         RunTrace messages =
             MessageLogReader.of(
-                nodes, run.history(), NodeEventReader.began(run.info()), lines.iterator(), window);
+                nodes, run.history(), run.info().loadBegan(), lines.iterator(), window);
         events.addAll(messages.events());
         nodes = messages.nodes();
       } catch (IOException e) {
@@ -118,15 +107,17 @@ public final class TraceWriter {
     Set<Long> refused = new HashSet<>(VerdictJson.refused(folder));
     refused.retainAll(core.stream().map(OperationSpan::index).toList()); // not of other objects
     TraceFocus focus = new TraceFocus(reasons(folder), core, refused, from, to);
-    List<NodeLogMerger.Line> all =
-        NodeLogMerger.between(
-            folder, run.info(), ClockOffsetCorrection.of(run.history()), from, to);
-    List<NodeLogMerger.Line> shown = NodeActivity.nearest(all, moments(trace, focus));
+    List<NodeLogs.Line> all = logs(run).between(from, to);
+    List<NodeLogs.Line> shown = NodeActivity.nearest(all, moments(trace, focus));
     folder.write(
         PAGE,
         TracePage.of(
             run.info().test().name() + ": trace", trace, focus, shown, all.size() - shown.size()));
     return all.size() - shown.size();
+  }
+
+  private static NodeLogs logs(RecordedRun run) {
+    return NodeLogs.of(run.folder(), run.info(), run.history());
   }
 
   /** The sentence about the contradiction; without one, the first reasons for the verdict. */
@@ -155,15 +146,6 @@ public final class TraceWriter {
   /** The operations of the counterexample in the run's folder. */
   private static List<OperationSpan> core(RunFolder folder) throws FileAccessException {
     Path file = folder.path().resolve("counterexample.jsonl");
-    if (!Files.exists(file)) {
-      return List.of();
-    }
-    try {
-      return OperationSpan.of(HistoryReader.readOwn(file).history());
-    } catch (IOException e) {
-      throw FileAccessException.reading(file, e);
-    } catch (MalformedHistoryException e) {
-      throw new FileAccessException(String.valueOf(e.getMessage()));
-    }
+    return Files.exists(file) ? OperationSpan.of(RunFolder.readHistory(file)) : List.of();
   }
 }

@@ -3,7 +3,7 @@ package minos.report.html;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.run.NodeActivity;
 import minos.report.run.RunReport;
-import minos.results.logs.NodeLogMerger;
+import minos.results.logs.NodeLogs;
 
 /** Shows the log lines of all nodes around the contradiction or the end of the run. */
 final class LogSection {
@@ -36,7 +36,7 @@ final class LogSection {
         .close();
     markup.open("div", "class", "log", "tabindex", 0).open("table", "id", "log");
     boolean marked = false;
-    for (NodeLogMerger.Line line : inside.log()) {
+    for (NodeLogs.Line line : inside.log()) {
       if (!marked && line.nanos() > moment) {
         marked = true;
         markup.open("tr", "class", "moment");

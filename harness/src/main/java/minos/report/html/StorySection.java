@@ -7,7 +7,7 @@ import minos.report.picture.ChartFrame;
 import minos.report.picture.Contradiction;
 import minos.report.run.RunReport;
 import minos.report.run.Story;
-import minos.results.logs.NodeLogMerger;
+import minos.results.logs.NodeLogs;
 
 /**
  * Shows what led to the contradiction, with a column for each node: its state, and what it logged
@@ -69,7 +69,7 @@ final class StorySection {
     List<String> lines =
         run.surroundings().nodeActivity().log().stream()
             .filter(line -> line.node().equals(node) && line.nanos() >= from && line.nanos() < to)
-            .map(NodeLogMerger.Line::text)
+            .map(NodeLogs.Line::text)
             .toList();
     lines.stream()
         .limit(LINES_MAX)

@@ -3,7 +3,7 @@ package minos.report.run;
 import java.util.List;
 import minos.results.FileAccessException;
 import minos.results.RunOutcome;
-import minos.results.runs.EarlierRuns;
+import minos.results.runs.RunIndex;
 import minos.results.runs.RunSummary;
 
 /**
@@ -25,7 +25,7 @@ public record EarlierOccurrences(int examined, List<RunSummary> matching) {
     }
     String rule = run.contradiction().get().rule();
     String flaws = String.join(",", run.test().deployment().flaws());
-    List<RunSummary> earlier = EarlierRuns.before(outcome.folder(), RUNS_MAX);
+    List<RunSummary> earlier = RunIndex.before(outcome.folder(), RUNS_MAX);
     return new EarlierOccurrences(
         earlier.size(),
         earlier.stream()

@@ -8,17 +8,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.check.Validity;
 import minos.fault.FaultRecord;
-import minos.history.History;
 import minos.report.picture.Contradiction;
 import minos.report.picture.OperationSpan;
 import minos.results.FileAccessException;
-import minos.results.RunFolder;
-import minos.results.RunInfo;
 import minos.results.RunOutcome;
-import minos.results.logs.ClockOffsetCorrection;
 import minos.results.logs.LeadershipReader;
-import minos.results.logs.NodeLogMerger;
-import minos.trace.RunTrace;
+import minos.results.logs.NodeLogs;
+import minos.trace.TracedNodeEvent;
 
 /**
  * States and log lines of the nodes in a run.
@@ -28,7 +24,7 @@ import minos.trace.RunTrace;
  *     to fail, or around the end of the run
  * @param omittedLines number of lines in that period that were left out
  */
-public record NodeActivity(List<NodeStates> nodes, List<NodeLogMerger.Line> log, int omittedLines) {
+public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int omittedLines) {
   static final NodeActivity NONE = new NodeActivity(List.of(), List.of(), 0);
 
   private static final long AROUND_NANOS = 2_000_000_000L;
@@ -40,24 +36,23 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogMerger.Line> log,
    */
   public static NodeActivity of(RunOutcome outcome, RunReport run) throws FileAccessException {
     List<String> names = run.test().nodeNames();
-    RunTrace timeline =
-        new RunTrace(
-            names,
-            new History(List.of()),
-            outcome.faults(),
+    List<TracedNodeEvent> leadership =
+        TracedNodeEvent.in(
             LeadershipReader.of(outcome.folder(), outcome.info(), outcome.history()));
     List<NodeStates> nodes =
-        NodeStates.of(names, outcome.faults(), timeline.nodeEvents(), run.spans(), run.end());
+        NodeStates.of(names, outcome.faults(), leadership, run.spans(), run.end());
     if (run.verdict().validity() == Validity.VALID) {
       return new NodeActivity(nodes, List.of(), 0);
     }
     OptionalLong failure = StoreFailureTrace.startNanos(run);
     long seen = run.contradiction().map(Contradiction::seenNanos).orElse(run.end());
     long from = run.contradiction().map(Story::start).orElse(run.end());
-    List<NodeLogMerger.Line> lines =
+    NodeLogs logs = NodeLogs.of(outcome.folder(), outcome.info(), outcome.history());
+    List<NodeLogs.Line> lines =
         failure.isPresent()
-            ? linesBetween(outcome, failure.getAsLong(), run.end())
-            : linesAround(outcome.folder(), outcome.info(), outcome.history(), from, seen);
+            ? logs.between(failure.getAsLong() - AROUND_NANOS, run.end() + AROUND_NANOS)
+            : logs.between(
+                Math.max(from - AROUND_NANOS, seen - BEFORE_MAX_NANOS), seen + AROUND_NANOS);
     List<Long> moments =
         failure.isPresent()
             ? List.of(failure.getAsLong())
@@ -66,35 +61,8 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogMerger.Line> log,
                 run.contradiction().map(Contradiction::core).orElse(List.of()),
                 from,
                 seen);
-    List<NodeLogMerger.Line> shown = nearest(lines, moments);
+    List<NodeLogs.Line> shown = nearest(lines, moments);
     return new NodeActivity(nodes, shown, lines.size() - shown.size());
-  }
-
-  private static List<NodeLogMerger.Line> linesBetween(RunOutcome outcome, long from, long to)
-      throws FileAccessException {
-    return NodeLogMerger.between(
-        outcome.folder(),
-        outcome.info(),
-        ClockOffsetCorrection.of(outcome.history()),
-        from - AROUND_NANOS,
-        to + AROUND_NANOS);
-  }
-
-  /**
-   * The log lines of all nodes around a contradiction.
-   *
-   * @param from when its first operation began
-   * @param seen when its last operation had returned
-   */
-  private static List<NodeLogMerger.Line> linesAround(
-      RunFolder folder, RunInfo info, History history, long from, long seen)
-      throws FileAccessException {
-    return NodeLogMerger.between(
-        folder,
-        info,
-        ClockOffsetCorrection.of(history),
-        Math.max(from - AROUND_NANOS, seen - BEFORE_MAX_NANOS),
-        seen + AROUND_NANOS);
   }
 
   /** The end of a period, and within it those of operations, and where faults began and ended. */
@@ -112,8 +80,7 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogMerger.Line> log,
   }
 
   /** The lines around some moments, as many around each. */
-  public static List<NodeLogMerger.Line> nearest(
-      List<NodeLogMerger.Line> lines, List<Long> moments) {
+  public static List<NodeLogs.Line> nearest(List<NodeLogs.Line> lines, List<Long> moments) {
     int[] places =
         moments.stream()
             .mapToInt(moment -> (int) lines.stream().filter(line -> line.nanos() <= moment).count())

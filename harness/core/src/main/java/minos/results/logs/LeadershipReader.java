@@ -78,13 +78,12 @@ public final class LeadershipReader {
    */
   public static List<Traced> of(RunFolder folder, RunInfo info, History history)
       throws FileAccessException {
-    ClockOffsetCorrection clocks = ClockOffsetCorrection.of(history);
-    List<Traced> events =
-        NodeEventReader.of(folder, info, clocks, line -> EVENT.matcher(line).find(), event -> true);
+    NodeLogs logs = NodeLogs.of(folder, info, history);
+    List<Traced> events = logs.events(line -> EVENT.matcher(line).find(), event -> true);
     if (events.isEmpty()) {
       events = answers(history);
     }
-    return events.isEmpty() ? fromLogs(folder, info, clocks) : events;
+    return events.isEmpty() ? fromLogs(logs) : events;
   }
 
   private static List<Traced> answers(History history) {
@@ -110,13 +109,12 @@ public final class LeadershipReader {
     return events;
   }
 
-  private static List<Traced> fromLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection clocks)
-      throws FileAccessException {
-    List<String> nodes = info.test().nodeNames();
+  private static List<Traced> fromLogs(NodeLogs logs) throws FileAccessException {
+    List<String> nodes = logs.info().test().nodeNames();
     List<Traced> events = new ArrayList<>();
-    NodeLogMerger.Selection wanted =
-        new NodeLogMerger.Selection(CANDIDATES, line -> isAboutItself(line, nodes));
-    for (NodeLogMerger.Line line : NodeLogMerger.lines(folder, info, clocks, wanted)) {
+    NodeLogs.Selection wanted =
+        new NodeLogs.Selection(CANDIDATES, line -> isAboutItself(line, nodes));
+    for (NodeLogs.Line line : logs.lines(wanted)) {
       Matcher term = TERM.matcher(line.text());
       events.add(
           event(
@@ -132,7 +130,7 @@ public final class LeadershipReader {
    * Whether a log line is about the leadership of its own node; lines about other leaders contain
    * their names.
    */
-  private static boolean isAboutItself(NodeLogMerger.Line line, List<String> nodes) {
+  private static boolean isAboutItself(NodeLogs.Line line, List<String> nodes) {
     String text = line.text();
     return (BEGINS.matcher(text).find() || ENDS.matcher(text).find())
         && nodes.stream()

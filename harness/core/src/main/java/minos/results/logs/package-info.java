@@ -1,6 +1,6 @@
 /**
  * Reads the logs and events of nodes, in the time of their run. Read {@link
- * minos.results.logs.NodeLogMerger} first.
+ * minos.results.logs.NodeLogs} first.
  */
 @NullMarked
 package minos.results.logs;

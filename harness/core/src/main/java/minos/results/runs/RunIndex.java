@@ -13,15 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
 import minos.results.FileAccessException;
+import minos.results.RunFolder;
 
 /**
  * Lists all runs of a results folder. Summaries are cached in {@code .runs.tsv}, which may be
  * deleted; an entry is valid until a file is added to the run's folder or removed from it.
  */
 public final class RunIndex {
-  private static final Pattern RUN = Pattern.compile("\\d{8}T\\d{6}\\.\\d{3}");
 
   private final Path results;
   private Map<String, RunSummary> known = new HashMap<>();
@@ -100,16 +99,11 @@ public final class RunIndex {
     return found;
   }
 
-  /** Whether the folder is named by a time, as runs are. */
-  static boolean isRun(Path folder) {
-    return RUN.matcher(folder.getFileName().toString()).matches();
-  }
-
   private void addAll(Path test, List<Found> found) throws IOException {
     String parent = test.getFileName() + "/";
     try (DirectoryStream<Path> runs = Files.newDirectoryStream(test)) {
       for (Path run : runs) {
-        if (isRun(run)) {
+        if (RunFolder.isRun(run)) {
           add(parent, run, found);
         }
       }
@@ -122,5 +116,23 @@ public final class RunIndex {
     if (attributes.isDirectory()) {
       found.add(new Found(parent + run.getFileName(), attributes.lastModifiedTime().toMillis()));
     }
+  }
+
+  /**
+   * The latest runs of the same test that began before this one, the newest first.
+   *
+   * @param most maximum number
+   */
+  public static List<RunSummary> before(RunFolder run, int most) throws FileAccessException {
+    Path folder = run.path().toAbsolutePath();
+    Path test = Optional.ofNullable(folder.getParent()).orElse(folder);
+    String own = folder.getFileName().toString();
+    return RunFolder.foldersIn(test).reversed().stream()
+        .filter(
+            other -> RunFolder.isRun(other) && other.getFileName().toString().compareTo(own) < 0)
+        .limit(most)
+        .map(other -> RunSummaryReader.of(test, other.getFileName().toString(), 0))
+        .flatMap(Optional::stream)
+        .toList();
   }
 }

@@ -79,7 +79,7 @@ public record RunPruner(Path results, Instant now) {
   /** Runs that are too old come first: they are removed anyway. */
   private List<RunSummary> inOrder(List<RunSummary> candidates, Limits limits) {
     return candidates.stream()
-        .filter(run -> RunIndex.isRun(results.resolve(run.path())))
+        .filter(run -> RunFolder.isRun(results.resolve(run.path())))
         .filter(run -> !mayBeActive(run))
         .sorted(
             Comparator.comparing((RunSummary run) -> !isTooOld(run, limits))

@@ -18,22 +18,33 @@ import org.jspecify.annotations.Nullable;
  * @param descending whether the largest come first
  */
 public record RunQuery(List<String> words, String sort, boolean descending) {
-  /** The names of the fields to sort by. */
-  static final List<String> SORTS =
+  /** A field to sort by; runs without a value come last. */
+  private record Sort<T extends Comparable<T>>(
+      String name, Function<RunSummary, ? extends @Nullable T> value) {
+    Comparator<RunSummary> comparator(boolean descending) {
+      Comparator<T> order = descending ? Comparator.reverseOrder() : Comparator.naturalOrder();
+      return Comparator.comparing(value, Comparator.nullsLast(order));
+    }
+  }
+
+  private static final Map<String, Integer> WORST_FIRST =
+      Map.of("invalid", 0, "unknown", 1, RunSummary.UNFINISHED, 2, "valid", 3);
+
+  private static final List<Sort<?>> SORTS =
       List.of(
-          "started",
-          "verdict",
-          "test",
-          "in",
-          "seed",
-          "faults",
-          "flaws",
-          "ops",
-          "availability",
-          "p99",
-          "recovery",
-          "seen",
-          "rule");
+          new Sort<String>("started", RunSummary::started),
+          new Sort<Integer>("verdict", run -> WORST_FIRST.getOrDefault(run.outcome().verdict(), 1)),
+          new Sort<String>("test", run -> run.tested().name()),
+          new Sort<String>("in", run -> run.tested().world()),
+          new Sort<Long>("seed", run -> run.tested().seed()),
+          new Sort<String>("faults", run -> run.tested().faults()),
+          new Sort<String>("flaws", run -> run.tested().flaws()),
+          new Sort<Long>("ops", run -> run.figures().ops()),
+          new Sort<Double>("availability", run -> run.figures().availability()),
+          new Sort<Long>("p99", run -> run.figures().p99Nanos()),
+          new Sort<Long>("recovery", run -> run.figures().recoveryNanos()),
+          new Sort<Long>("seen", run -> run.figures().seenNanos()),
+          new Sort<String>("rule", run -> run.outcome().rule()));
 
   private static final Map<String, Function<RunSummary, String>> FIELDS =
       Map.of(
@@ -53,8 +64,6 @@ public record RunQuery(List<String> words, String sort, boolean descending) {
           "seed", run -> Long.toString(run.tested().seed()));
 
   private static final String SINCE = "since";
-  private static final Map<String, Integer> WORST_FIRST =
-      Map.of("invalid", 0, "unknown", 1, RunSummary.UNFINISHED, 2, "valid", 3);
 
   /**
    * @param text words between spaces
@@ -72,9 +81,10 @@ public record RunQuery(List<String> words, String sort, boolean descending) {
     }
     String asked = order.isEmpty() ? "-started" : order;
     String sort = asked.startsWith("-") ? asked.substring(1) : asked;
-    if (!SORTS.contains(sort)) {
+    List<String> sorts = SORTS.stream().map(Sort::name).toList();
+    if (!sorts.contains(sort)) {
       throw new IllegalArgumentException(
-          "cannot sort by '" + sort + "'; use one of " + String.join(", ", SORTS));
+          "cannot sort by '" + sort + "'; use one of " + String.join(", ", sorts));
     }
     return new RunQuery(List.copyOf(words), sort, asked.startsWith("-"));
   }
@@ -86,9 +96,8 @@ public record RunQuery(List<String> words, String sort, boolean descending) {
   public List<RunSummary> of(List<RunSummary> runs) {
     Predicate<RunSummary> all =
         words.stream().map(RunQuery::predicate).reduce(run -> true, Predicate::and);
-    List<RunSummary> fitting = new ArrayList<>(runs.stream().filter(all).toList());
-    fitting.sort(comparator());
-    return fitting;
+    Sort<?> field = SORTS.stream().filter(it -> it.name().equals(sort)).findFirst().orElseThrow();
+    return runs.stream().filter(all).sorted(field.comparator(descending)).toList();
   }
 
   private static Predicate<RunSummary> predicate(String word) {
@@ -137,30 +146,5 @@ public record RunQuery(List<String> words, String sort, boolean descending) {
             run.outcome().rule(),
             run.outcome().why())
         .toLowerCase(Locale.ROOT);
-  }
-
-  private Comparator<RunSummary> comparator() {
-    return switch (sort) {
-      case "started" -> by(RunSummary::started);
-      case "verdict" -> by(run -> WORST_FIRST.getOrDefault(run.outcome().verdict(), 1));
-      case "test" -> by(run -> run.tested().name());
-      case "in" -> by(run -> run.tested().world());
-      case "seed" -> by(run -> run.tested().seed());
-      case "faults" -> by(run -> run.tested().faults());
-      case "flaws" -> by(run -> run.tested().flaws());
-      case "ops" -> by(run -> run.figures().ops());
-      case "availability" -> by(run -> run.figures().availability());
-      case "p99" -> by(run -> run.figures().p99Nanos());
-      case "recovery" -> by(run -> run.figures().recoveryNanos());
-      case "seen" -> by(run -> run.figures().seenNanos());
-      case "rule" -> by(run -> run.outcome().rule());
-      default -> throw new IllegalStateException("not parsed: " + sort);
-    };
-  }
-
-  private <T extends Comparable<T>> Comparator<RunSummary> by(
-      Function<RunSummary, ? extends @Nullable T> value) {
-    Comparator<T> order = descending ? Comparator.reverseOrder() : Comparator.naturalOrder();
-    return Comparator.comparing(value, Comparator.nullsLast(order));
   }
 }

@@ -3,6 +3,7 @@ package minos.results.runs;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import minos.results.RunFolder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,7 +95,7 @@ public record RunSummary(
 
   /** When a run or a suite began, from the name of its folder: {@code 2026-12-22T00:18:33.916Z}. */
   public static String startOf(String folder) {
-    return RunIndex.isRun(Path.of(folder))
+    return RunFolder.isRun(Path.of(folder))
         ? folder.replaceFirst("(....)(..)(..T..)(..)(..\\....)", "$1-$2-$3:$4:$5Z")
         : "";
   }

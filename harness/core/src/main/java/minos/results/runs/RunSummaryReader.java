@@ -1,10 +1,8 @@
 package minos.results.runs;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static minos.json.JsonTrees.JSON;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,9 +20,6 @@ final class RunSummaryReader {
 
   private RunSummaryReader() {}
 
-  /** The start of a verdict, without its parts, of which there can be many. */
-  private record Head(String verdict, String failure, String why, long checkMillis) {}
-
   /**
    * @param path of the folder, relative to the results
    * @return empty if the folder has no {@code run.json}
@@ -32,21 +27,13 @@ final class RunSummaryReader {
   static Optional<RunSummary> of(Path results, String path, long modified) {
     Path folder = results.resolve(path);
     try {
-      JsonNode run = read(StoredJsonFormat.RUN, folder.resolve("run.json"));
+      JsonNode run = read(StoredJsonFormat.RUN, folder);
       if (!run.path("test").isObject()) {
         return Optional.empty();
       }
-      Path verdict = folder.resolve("verdict.json");
-      Path figures = folder.resolve("figures.json");
+      JsonNode verdict = read(StoredJsonFormat.VERDICT, folder);
       return Optional.of(
-          summary(
-              path,
-              modified,
-              run,
-              Files.exists(verdict) ? head(verdict) : new Head(RunSummary.UNFINISHED, "", "", 0),
-              Files.exists(figures)
-                  ? read(StoredJsonFormat.FIGURES, figures)
-                  : JSON.createObjectNode()));
+          summary(path, modified, run, verdict, read(StoredJsonFormat.FIGURES, folder)));
     } catch (UnreadableJsonException e) {
       return Optional.of(RunSummary.unreadable(path, modified, why(e)));
     } catch (IOException e) {
@@ -54,8 +41,12 @@ final class RunSummaryReader {
     }
   }
 
-  private static JsonNode read(StoredJsonFormat kind, Path file) throws IOException {
-    return kind.read(file.getFileName().toString(), Files.readString(file));
+  /** A missing node if there is no such file. */
+  private static JsonNode read(StoredJsonFormat format, Path folder) throws IOException {
+    Path file = folder.resolve(format.file());
+    return Files.exists(file)
+        ? format.read(format.file(), new String(Files.readAllBytes(file), UTF_8))
+        : JSON.missingNode();
   }
 
   private static String why(UnreadableJsonException e) {
@@ -65,9 +56,11 @@ final class RunSummaryReader {
   }
 
   private static RunSummary summary(
-      String path, long modified, JsonNode run, Head verdict, JsonNode figures) {
+      String path, long modified, JsonNode run, JsonNode verdict, JsonNode figures) {
     JsonNode test = run.path("test");
     JsonNode contradiction = figures.path("contradiction");
+    String why = verdict.path("reasons").path(0).asText();
+    String failure = verdict.path(VerdictJson.FAILURE).asText().replace('-', ' ');
     return new RunSummary(
         path,
         modified,
@@ -82,14 +75,16 @@ final class RunSummaryReader {
             test.path("seed").asLong(),
             run.path("versions").path("minos").asText()),
         new RunSummary.Outcome(
-            verdict.verdict(), verdict.why(), contradiction.path("rule").asText(verdict.failure())),
+            verdict.isMissingNode() ? RunSummary.UNFINISHED : verdict.path("verdict").asText(),
+            why.length() <= WHY_MAX ? why : why.substring(0, WHY_MAX) + "…",
+            contradiction.path("rule").asText(failure)),
         new RunSummary.Figures(
             figures.path("ops").asLong(),
             figures.hasNonNull("availability") ? figures.path("availability").asDouble() : null,
             JsonTrees.longOrNull(figures, "p99Nanos"),
             recovery(figures.path("faults")),
             JsonTrees.longOrNull(contradiction, "seenNanos"),
-            verdict.checkMillis()));
+            verdict.path("checkMillis").asLong()));
   }
 
   private static @Nullable Long recovery(JsonNode faults) {
@@ -102,46 +97,5 @@ final class RunSummaryReader {
       longest = longest == null ? nanos : Math.max(longest, nanos);
     }
     return longest;
-  }
-
-  private static Head head(Path file) throws IOException {
-    String name = file.getFileName().toString();
-    String verdict = "";
-    String failure = "";
-    String why = "";
-    long millis = 0;
-    try (JsonParser in = JSON.getFactory().createParser(file.toFile())) {
-      in.nextToken();
-      while (in.nextToken() == JsonToken.FIELD_NAME) {
-        String field = in.currentName();
-        JsonToken value = in.nextToken();
-        if (StoredJsonFormat.isVersionField(field)) {
-          StoredJsonFormat.VERDICT.requireKnown(name, JSON.readTree(in));
-          continue;
-        }
-        switch (field) {
-          case VerdictJson.FAILURE -> failure = in.getText().replace('-', ' ');
-          case "verdict" -> verdict = in.getText();
-          case "checkMillis" -> millis = in.getLongValue();
-          case "reasons" -> why = first(in);
-          default -> {
-            if (value.isStructStart()) {
-              in.skipChildren();
-            }
-          }
-        }
-      }
-    } catch (JsonProcessingException e) {
-      throw StoredJsonFormat.unreadable(name, e);
-    }
-    return new Head(verdict, failure, why, millis);
-  }
-
-  private static String first(JsonParser array) throws IOException {
-    String first = "";
-    while (array.nextToken() != JsonToken.END_ARRAY) {
-      first = first.isEmpty() ? array.getText() : first;
-    }
-    return first.length() <= WHY_MAX ? first : first.substring(0, WHY_MAX) + "…";
   }
 }

@@ -3,6 +3,7 @@ package minos.results.runs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import minos.results.RunFolder;
 
 /** Writes run folders with the files that summaries are read from. */
 public final class SampleRunFolders {
@@ -17,7 +18,7 @@ public final class SampleRunFolders {
       throws IOException {
     Path folder = Files.createDirectories(results.resolve(path));
     String name = folder.getFileName().toString();
-    String stamp = RunIndex.isRun(folder) ? name : "20261101";
+    String stamp = RunFolder.isRun(folder) ? name : "20261101";
     Files.writeString(
         folder.resolve("run.json"),
         """

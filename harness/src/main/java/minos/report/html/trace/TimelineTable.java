@@ -8,7 +8,7 @@ import minos.report.FaultPeriod;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.picture.OperationSpan;
 import minos.report.run.RunReport;
-import minos.results.logs.NodeLogMerger;
+import minos.results.logs.NodeLogs;
 import minos.trace.RunTrace;
 import minos.trace.TracedNodeEvent;
 
@@ -26,13 +26,13 @@ final class TimelineTable {
 
   private final RunTrace trace;
   private final TraceFocus focus;
-  private final List<NodeLogMerger.Line> log;
+  private final List<NodeLogs.Line> log;
   private final List<Row> rows = new ArrayList<>();
 
   /**
    * @param log lines of all nodes, ordered by time
    */
-  TimelineTable(RunTrace trace, TraceFocus focus, List<NodeLogMerger.Line> log) {
+  TimelineTable(RunTrace trace, TraceFocus focus, List<NodeLogs.Line> log) {
     this.trace = trace;
     this.focus = focus;
     this.log = log;

@@ -9,7 +9,7 @@ import minos.report.html.markup.MarkupWriter;
 import minos.report.html.markup.StyleSheet;
 import minos.report.run.RunReport;
 import minos.report.run.Timeline;
-import minos.results.logs.NodeLogMerger;
+import minos.results.logs.NodeLogs;
 import minos.trace.RunTrace;
 
 /**
@@ -49,7 +49,7 @@ public final class TracePage {
    * @param omitted how many further lines the period has
    */
   public static String of(
-      String title, RunTrace trace, TraceFocus focus, List<NodeLogMerger.Line> log, int omitted) {
+      String title, RunTrace trace, TraceFocus focus, List<NodeLogs.Line> log, int omitted) {
     TraceExcerpt part = TraceExcerpt.of(trace, focus);
     List<String> types =
         part.messages().stream().map(TraceExcerpt.Message::type).distinct().sorted().toList();
@@ -121,7 +121,7 @@ public final class TracePage {
         + " trace.ndjson has the other messages.";
   }
 
-  private static String timelineCaption(TraceExcerpt part, List<NodeLogMerger.Line> log) {
+  private static String timelineCaption(TraceExcerpt part, List<NodeLogs.Line> log) {
     return (log.isEmpty()
             ? "The nodes have logged nothing at that time, or not to a place that Minos knows."
             : "%,d log lines, by the nodes' own timestamps; where these are missing or a fault had changed the clock, by the time at which they arrived."

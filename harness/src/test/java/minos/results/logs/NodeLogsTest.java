@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The logs of the nodes of a run")
 @DisplayNameGeneration(ReplaceUnderscores.class)
-class NodeLogMergerTest {
+class NodeLogsTest {
   private static final long SECOND = 1_000_000_000L;
   private static final ClockOffsetCorrection RIGHT =
       ClockOffsetCorrection.of(new History(List.of()));
@@ -38,9 +38,9 @@ class NodeLogMergerTest {
     write("n1", "node.log", "    0.500000  first\n    2.000000  third\n");
     write("n2", "node.log", "    1.250000  second\n       of two lines\n   9.000000  later\n");
 
-    List<NodeLogMerger.Line> lines =
-        NodeLogMerger.between(
-            new RunFolder(folder), SampleReports.INFO, RIGHT, SECOND / 2, 3 * SECOND);
+    List<NodeLogs.Line> lines =
+        new NodeLogs(new RunFolder(folder), SampleReports.INFO, RIGHT)
+            .between(SECOND / 2, 3 * SECOND);
 
     assertEquals(
         List.of("n1 first", "n2 second", "n2        of two lines", "n1 third"), words(lines));
@@ -53,8 +53,8 @@ class NodeLogMergerTest {
     write("n2", "container.log", "{\"level\":\"info\",\"ts\":\"2026-11-21T07:00:01.5Z\"}\n");
     write("n2", "other.log", "2026-11-21 07:00:03,000 by its comma\nno time 2026-99-99T07:00:03Z");
 
-    List<NodeLogMerger.Line> lines =
-        NodeLogMerger.between(new RunFolder(folder), inContainers(), RIGHT, 0, 5 * SECOND);
+    List<NodeLogs.Line> lines =
+        new NodeLogs(new RunFolder(folder), inContainers(), RIGHT).between(0, 5 * SECOND);
 
     assertEquals(
         List.of(
@@ -72,8 +72,8 @@ class NodeLogMergerTest {
         folder.resolve("nodes/n1/node.log"),
         "  1.000000  \u00ff\u00fe<b>\n".getBytes(StandardCharsets.ISO_8859_1));
 
-    List<NodeLogMerger.Line> lines =
-        NodeLogMerger.between(new RunFolder(folder), SampleReports.INFO, RIGHT, 0, 5 * SECOND);
+    List<NodeLogs.Line> lines =
+        new NodeLogs(new RunFolder(folder), SampleReports.INFO, RIGHT).between(0, 5 * SECOND);
 
     assertEquals(List.of("n1 \uFFFD\uFFFD<b>"), words(lines));
   }
@@ -90,12 +90,8 @@ class NodeLogMergerTest {
         """);
 
     List<Traced> events =
-        NodeEventReader.of(
-            new RunFolder(folder),
-            SampleReports.INFO,
-            RIGHT,
-            line -> !line.contains("committed"),
-            event -> true);
+        new NodeLogs(new RunFolder(folder), SampleReports.INFO, RIGHT)
+            .events(line -> !line.contains("committed"), event -> true);
 
     assertEquals(1, events.size());
     assertEquals(100_000_000L, events.getFirst().nanos());
@@ -107,8 +103,8 @@ class NodeLogMergerTest {
     RunInfo began = inContainers();
 
     assertTrue(
-        NodeLogMerger.between(
-                new RunFolder(folder), began.withCluster(Map.of()), RIGHT, -SECOND, Long.MAX_VALUE)
+        new NodeLogs(new RunFolder(folder), began.withCluster(Map.of()), RIGHT)
+            .between(-SECOND, Long.MAX_VALUE)
             .isEmpty());
   }
 
@@ -119,8 +115,8 @@ class NodeLogMergerTest {
     write("n2", "stdout", "2026-11-21 07:00:01.600 votes for n1\n");
     arrived("n2", "stdout", "07:00:03", 40);
 
-    List<NodeLogMerger.Line> lines =
-        NodeLogMerger.between(new RunFolder(folder), inContainers(), RIGHT, 0, 5 * SECOND);
+    List<NodeLogs.Line> lines =
+        new NodeLogs(new RunFolder(folder), inContainers(), RIGHT).between(0, 5 * SECOND);
 
     assertEquals(
         List.of(
@@ -151,13 +147,12 @@ class NodeLogMergerTest {
             Map.of("n1", 60_000L, "n2", 0L),
             Map.of());
 
-    List<NodeLogMerger.Line> lines =
-        NodeLogMerger.between(
-            new RunFolder(folder),
-            inContainers(),
-            ClockOffsetCorrection.of(new History(List.of(measured))),
-            0,
-            5 * SECOND);
+    List<NodeLogs.Line> lines =
+        new NodeLogs(
+                new RunFolder(folder),
+                inContainers(),
+                ClockOffsetCorrection.of(new History(List.of(measured))))
+            .between(0, 5 * SECOND);
 
     assertEquals(
         List.of(
@@ -181,7 +176,7 @@ class NodeLogMergerTest {
     }
   }
 
-  private static List<Long> millis(List<NodeLogMerger.Line> lines) {
+  private static List<Long> millis(List<NodeLogs.Line> lines) {
     return lines.stream().map(line -> line.nanos() / 1_000_000).toList();
   }
 
@@ -205,7 +200,7 @@ class NodeLogMergerTest {
     Files.writeString(folder.resolve("nodes").resolve(node).resolve(file), text);
   }
 
-  private static List<String> words(List<NodeLogMerger.Line> lines) {
+  private static List<String> words(List<NodeLogs.Line> lines) {
     return lines.stream().map(line -> line.node() + " " + line.text()).toList();
   }
 }
