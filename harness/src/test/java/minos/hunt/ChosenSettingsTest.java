@@ -29,8 +29,8 @@ class ChosenSettingsTest {
       for (minos.run.Test drawn :
           List.of(
               SwarmTestGenerator.draw(pattern, Map.of()),
-              StaggeredTestGenerator.draw(pattern, true, Map.of()),
-              SequenceTestGenerator.draw(pattern, true, Map.of()))) {
+              new TargetedTestGenerator(pattern, true, Map.of()).staggered(),
+              new TargetedTestGenerator(pattern, true, Map.of()).knownSequences())) {
         assertEquals(10, drawn.clients().settings().surge(), drawn::toString);
         assertFalse(drawn.clients().settings().readsFromAll(), drawn::toString);
       }

@@ -66,6 +66,7 @@ class SequenceTestGeneratorTest {
   }
 
   private static minos.run.Test drawn(long seed, Map<Capability, String> lacks) {
-    return SequenceTestGenerator.draw(SampleReports.TEST.withSeed(seed), true, lacks);
+    return new TargetedTestGenerator(SampleReports.TEST.withSeed(seed), true, lacks)
+        .knownSequences();
   }
 }

@@ -70,6 +70,7 @@ class StaggeredTestGeneratorTest {
   }
 
   private static minos.run.Test drawn(long seed, boolean choosesServers) {
-    return StaggeredTestGenerator.draw(SampleReports.TEST.withSeed(seed), choosesServers, Map.of());
+    return new TargetedTestGenerator(SampleReports.TEST.withSeed(seed), choosesServers, Map.of())
+        .staggered();
   }
 }

@@ -2,7 +2,6 @@ package minos.fault;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,91 +20,85 @@ record NodeChangeParser(String text) {
   private NodeChange of(Fault.Family family) {
     return switch (family) {
       case CLOCK ->
-          clock()
-              .orElse(
-                  unknown(
-                      "a clock setting is '+250 ms', '-250 ms and back every 50 ms' or 'x1.6'"));
+          first(clocks(), "a clock setting is '+250 ms', '-250 ms and back every 50 ms' or 'x1.6'");
       case DISK ->
-          disk()
-              .orElse(
-                  unknown(
-                      "a disk fault is 'slow 100', 'full', 'fail', 'flip FILE at OFFSET bit N' or"
-                          + " 'cut FILE to SIZE'"));
+          first(
+              disks(),
+              "a disk fault is 'slow 100', 'full', 'fail', 'flip FILE at OFFSET bit N' or"
+                  + " 'cut FILE to SIZE'");
       case CRASH ->
-          among(Stream.of(CrashPoint.values()).map(NodeChange.Crash::new))
-              .or(() -> CallPoint.parse(text).map(NodeChange.AtCall::new))
-              .orElse(
-                  unknown(
-                      "a crash point is a name such as before-log-force, or a call as in"
-                          + " faults.json"));
-      case WIPE -> among(Stream.of(Plain.WIPE_AND_RESTART)).orElse(Plain.WIPE);
+          first(
+              crashes(),
+              "a crash point is a name such as before-log-force, or a call as in faults.json");
+      case WIPE -> among(Plain.WIPE_AND_RESTART).findFirst().orElse(Plain.WIPE);
       case MEMBERS ->
-          among(Stream.of(Plain.REMOVE, Plain.REPLACE, Plain.DEMOTE, Plain.TRANSFER, Plain.JOIN))
-              .orElse(
-                  unknown(
-                      "a membership change is 'remove', 'replace', 'demote', 'transfer' or"
-                          + " 'join'"));
-      case RESOURCES -> limit().orElse(unknown("a limit is 'cpu 0.1' or 'memory +4194304 bytes'"));
+          first(
+              among(Plain.REMOVE, Plain.REPLACE, Plain.DEMOTE, Plain.TRANSFER, Plain.JOIN),
+              "a membership change is 'remove', 'replace', 'demote', 'transfer' or 'join'");
+      case RESOURCES -> first(limits(), "a limit is 'cpu 0.1' or 'memory +4194304 bytes'");
       case UPGRADE ->
-          as("(.*?) to (.*)", it -> new NodeChange.Upgrade(it.group(1), it.group(2)))
-              .orElse(unknown("an upgrade is 'OLD to NEW'"));
-      case PARTITION, PACKETS, KILL, PAUSE, CUSTOM -> unknown("this fault has no text");
+          first(
+              as("(.*?) to (.*)", it -> new NodeChange.Upgrade(it.group(1), it.group(2))),
+              "an upgrade is 'OLD to NEW'");
+      case PARTITION, PACKETS, KILL, PAUSE, CUSTOM ->
+          new NodeChange.Unknown(text, "this fault has no text");
     };
   }
 
-  private Optional<NodeChange> clock() {
-    return as("([+-]\\d{1,9}) ms", it -> new NodeChange.Clock(new ClockSetting.Jump(number(it, 1))))
-        .or(() ->
+  private NodeChange first(Stream<NodeChange> matches, String expected) {
+    return matches.findFirst().orElse(new NodeChange.Unknown(text, expected));
+  }
+
+  private Stream<NodeChange> clocks() {
+    return Stream.<Stream<ClockSetting>>of(
+            as("([+-]\\d{1,9}) ms", it -> new ClockSetting.Jump(number(it, 1))),
             as(
                 "([+-]\\d{1,9}) ms and back every (\\d{1,6}) ms",
-                it -> new NodeChange.Clock(new ClockSetting.Strobe(number(it, 1), number(it, 2)))))
-        .or(() ->
+                it -> new ClockSetting.Strobe(number(it, 1), number(it, 2))),
             as(
                 "x(?![0.]+$)(\\d{1,3}(?:\\.\\d{1,3})?)",
-                it ->
-                    new NodeChange.Clock(new ClockSetting.Rate(Double.parseDouble(it.group(1))))));
+                it -> new ClockSetting.Rate(Double.parseDouble(it.group(1)))))
+        .flatMap(matches -> matches.map(NodeChange.Clock::new));
   }
 
-  private Optional<NodeChange> disk() {
-    Optional<NodeChange> drawn =
-        Stream.of(FileCorruption.values())
-            .flatMap(kind ->
-                as(
-                    kind.label() + " by (-?\\d{1,19})",
-                    it -> new NodeChange.Corruption(kind, new BigInteger(it.group(1)).longValue()))
-                    .stream())
-            .findFirst();
-    return drawn
-        .or(() -> among(Stream.of(Plain.FULL, Plain.FAIL)))
-        .or(() -> as("slow (\\d{1,12})", it -> new NodeChange.SlowFsyncs(number(it, 1))))
-        .or(() ->
+  private Stream<NodeChange> disks() {
+    return Stream.<Stream<NodeChange>>of(
+            Stream.of(FileCorruption.values()).flatMap(this::corruption),
+            among(Plain.FULL, Plain.FAIL),
+            as("slow (\\d{1,12})", it -> new NodeChange.SlowFsyncs(number(it, 1))),
             as(
                 "flip (\\S{1,200}) at (\\d{1,12}) bit ([0-7])",
-                it -> new NodeChange.FlippedBit(it.group(1), number(it, 2), (int) number(it, 3))))
-        .or(() ->
+                it -> new NodeChange.FlippedBit(it.group(1), number(it, 2), (int) number(it, 3))),
             as(
                 "cut (\\S{1,200}) to (\\d{1,12})",
-                it -> new NodeChange.CutFile(it.group(1), number(it, 2))));
+                it -> new NodeChange.CutFile(it.group(1), number(it, 2))))
+        .flatMap(matches -> matches);
   }
 
-  private Optional<NodeChange> limit() {
-    return as("cpu (0\\.\\d{1,3})", it -> new NodeChange.CpuLimit(new BigDecimal(it.group(1))))
-        .or(() ->
-            as("memory \\+(\\d{1,12}) bytes", it -> new NodeChange.MemoryLimit(number(it, 1))));
+  private Stream<NodeChange> corruption(FileCorruption kind) {
+    return as(
+        kind.label() + " by (-?\\d{1,19})",
+        it -> new NodeChange.Corruption(kind, new BigInteger(it.group(1)).longValue()));
   }
 
-  private Optional<NodeChange> as(String pattern, Function<Matcher, NodeChange> meaning) {
-    return Optional.of(Pattern.compile(pattern).matcher(text))
-        .filter(Matcher::matches)
-        .map(meaning);
+  private Stream<NodeChange> crashes() {
+    return Stream.concat(
+        among(Stream.of(CrashPoint.values()).map(NodeChange.Crash::new).toArray(NodeChange[]::new)),
+        CallPoint.parse(text).map(NodeChange.AtCall::new).stream());
   }
 
-  private Optional<NodeChange> among(Stream<NodeChange> changes) {
-    return changes.filter(change -> change.label().equals(text)).findFirst();
+  private Stream<NodeChange> limits() {
+    return Stream.concat(
+        as("cpu (0\\.\\d{1,3})", it -> new NodeChange.CpuLimit(new BigDecimal(it.group(1)))),
+        as("memory \\+(\\d{1,12}) bytes", it -> new NodeChange.MemoryLimit(number(it, 1))));
   }
 
-  private NodeChange unknown(String expected) {
-    return new NodeChange.Unknown(text, expected);
+  private <T> Stream<T> as(String pattern, Function<Matcher, T> meaning) {
+    return Stream.of(Pattern.compile(pattern).matcher(text)).filter(Matcher::matches).map(meaning);
+  }
+
+  private Stream<NodeChange> among(NodeChange... changes) {
+    return Stream.of(changes).filter(change -> change.label().equals(text));
   }
 
   private static long number(Matcher match, int group) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
+import minos.hunt.FlawResult.ConditionsResult;
 import minos.hunt.FlawResult.Effort;
 import minos.run.Test;
 
@@ -25,7 +26,7 @@ final class FlawResultBuilder {
   private static final Pattern PARTICULARS = Pattern.compile("\\S*[\\d-]\\S* ?");
 
   private final String flaw;
-  private final Map<TrialConditions, long[]> byConditions = new LinkedHashMap<>();
+  private final Map<TrialConditions, ConditionsResult> byConditions = new LinkedHashMap<>();
   private final Map<BugDetector, Long> byDetector = new EnumMap<>(BugDetector.class);
   private final Map<BugDetector, Long> firstBy = new EnumMap<>(BugDetector.class);
   private final List<Effort> efforts = new ArrayList<>();
@@ -42,8 +43,11 @@ final class FlawResultBuilder {
   void add(TrialConditions conditions, Test test, Trial.Outcome outcome) {
     trials++;
     sinceCatch = sinceCatch.and(outcome);
-    long[] counts = byConditions.computeIfAbsent(conditions, unused -> new long[2]);
-    counts[1]++;
+    byConditions.merge(
+        conditions,
+        new ConditionsResult(conditions, outcome.caught() ? 1 : 0, 1),
+        (sum, one) ->
+            new ConditionsResult(conditions, sum.caught() + one.caught(), sum.trials() + 1));
     outcome
         .doubt()
         .ifPresent(reason ->
@@ -56,8 +60,8 @@ final class FlawResultBuilder {
         .flawDeviations()
         .ifPresent(count -> reached = OptionalLong.of(reached.orElse(0) + (count > 0 ? 1 : 0)));
     if (outcome.caught()) {
-      counts[0]++;
-      outcome.caughtBy().forEach(detector -> byDetector.merge(detector, 1L, Long::sum));
+
+      outcome.detections().keySet().forEach(detector -> byDetector.merge(detector, 1L, Long::sum));
       firstBy.merge(outcome.first(), 1L, Long::sum);
       efforts.add(sinceCatch);
       sinceCatch = Effort.NONE;
@@ -101,11 +105,7 @@ final class FlawResultBuilder {
                     median(Effort::trials),
                     median(Effort::virtualNanos),
                     median(Effort::processorNanos))),
-        byConditions.entrySet().stream()
-            .map(entry ->
-                new FlawResult.ConditionsResult(
-                    entry.getKey(), entry.getValue()[0], entry.getValue()[1]))
-            .toList(),
+        List.copyOf(byConditions.values()),
         List.copyOf(examples));
   }
 

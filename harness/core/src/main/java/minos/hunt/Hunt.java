@@ -208,8 +208,8 @@ public final class Hunt {
     boolean choosesServers = workload.settings().containsKey(WorkloadSettings.READ_FROM);
     return switch (new Seed(test.seed()).child("generator").below(3)) {
       case 0 -> SwarmTestGenerator.draw(test, lacks);
-      case 1 -> StaggeredTestGenerator.draw(test, choosesServers, lacks);
-      default -> SequenceTestGenerator.draw(test, choosesServers, lacks);
+      case 1 -> new TargetedTestGenerator(test, choosesServers, lacks).staggered();
+      default -> new TargetedTestGenerator(test, choosesServers, lacks).knownSequences();
     };
   }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import minos.json.JsonTrees;
 import minos.schema.StoredJsonFormat;
 
 /**
@@ -41,20 +42,14 @@ public final class HuntResultJson {
     row.byDetector().forEach((detector, count) -> detectors.put(detector.label(), count));
     ObjectNode first = node.putObject("firstBy");
     row.firstBy().forEach((detector, count) -> first.put(detector.label(), count));
-    row.median()
-        .ifPresent(median ->
-            node.putObject("median")
-                .put("trials", median.trials())
-                .put("virtualNanos", median.virtualNanos())
-                .put("processorNanos", median.processorNanos()));
+    row.median().ifPresent(median -> node.set("median", JsonTrees.tree(median)));
     row.example()
-        .ifPresent(example -> {
-          fill(node.putObject("example"), example.conditions())
-              .put("seed", example.test().seed())
-              .put("partSeeds", example.test().partSeeds().label())
-              .put("firstBy", example.firstDetector().label())
-              .put("what", example.what());
-        });
+        .ifPresent(example ->
+            fill(node.putObject("example"), example.conditions())
+                .put("seed", example.test().seed())
+                .put("partSeeds", example.test().partSeeds().label())
+                .put("firstBy", example.firstDetector().label())
+                .put("what", example.what()));
     ArrayNode allConditions = node.putArray("grounds");
     row.conditions()
         .forEach(on ->

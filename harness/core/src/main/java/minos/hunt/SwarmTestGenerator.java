@@ -1,16 +1,18 @@
 package minos.hunt;
 
+import static minos.fault.schedule.SchedulePattern.BURSTS;
+import static minos.fault.schedule.SchedulePattern.IN_ORDER;
+import static minos.fault.schedule.SchedulePattern.ROTATION;
+import static minos.fault.schedule.SchedulePattern.TURNS;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cluster.Capability;
 import minos.fault.BuiltInFaultType;
@@ -103,40 +105,24 @@ final class SwarmTestGenerator {
   static Test draw(Test pattern, Map<Capability, String> lacks) {
     Seed seed = new Seed(pattern.seed()).child("swarm");
     int nodes = seed.child("nodes").pick(List.of(3, 3, 3, 5, 5, 5, 4));
-    SchedulePattern rhythm =
-        seed.child("rhythm")
-            .pick(
-                List.of(
-                    SchedulePattern.TURNS,
-                    SchedulePattern.ROTATION,
-                    SchedulePattern.ROTATION,
-                    SchedulePattern.BURSTS,
-                    SchedulePattern.IN_ORDER,
-                    SchedulePattern.IN_ORDER));
+    SchedulePattern schedule =
+        seed.child("rhythm").pick(List.of(TURNS, ROTATION, ROTATION, BURSTS, IN_ORDER, IN_ORDER));
     Duration time = seed.child("short").flip() ? pattern.time().dividedBy(SHORTER) : pattern.time();
-    FaultSupport breakable = new FaultSupport(nodes, lacks);
-    List<String> faults =
-        switch (rhythm) {
-          case IN_ORDER ->
-              seed.child("known").flip()
-                  ? known(seed.child("order"), breakable)
-                  : inOrder(seed.child("in order"), breakable);
-          case TURNS -> leaderFaults(seed.child("reigns"), breakable);
-          case ROTATION,
-              BURSTS,
-              STAGGERED,
-              KNOWN_SEQUENCES,
-              PAUSE_THEN_KILL,
-              PARTITION_THEN_KILL,
-              PARTITION_THEN_MEMBERS,
-              ROLLING_RESTART,
-              STAGGERED_KILLS,
-              CRASH_LOOP,
-              DENSE ->
-              kinds(seed, rhythm, breakable);
-        };
+    FaultSupport support = new FaultSupport(nodes, lacks);
+    List<String> faults;
+    if (schedule == IN_ORDER) {
+      faults =
+          seed.child("known").flip()
+              ? known(seed.child("order"), support)
+              : inOrder(seed.child("in order"), support);
+    } else {
+      faults =
+          schedule == TURNS
+              ? leaderFaults(seed.child("reigns"), support)
+              : kinds(seed, schedule, support);
+    }
     long interval =
-        rhythm == SchedulePattern.TURNS || seed.child("hurry").below(4) == 0
+        schedule == TURNS || seed.child("hurry").below(4) == 0
             ? seed.child("interval").between(HURRY_MIN_MILLIS, HURRY_MAX_MILLIS)
             : seed.child("interval").between(INTERVAL_MIN_MILLIS, intervalMax(time, faults.size()));
     return pattern
@@ -148,12 +134,12 @@ final class SwarmTestGenerator {
                     seed.child("rate").pick(List.of(30, 100, 200)),
                     seed.child("keys").pick(List.of(1, 3, 5)))
                 .with(pattern.clients().settings()))
-        .with(faultPlan(faults, rhythm, interval))
+        .with(faultPlan(faults, schedule, interval))
         .withTime(time);
   }
 
-  static FaultPlan faultPlan(List<String> faults, SchedulePattern rhythm, long intervalMillis) {
-    FaultTiming timing = new FaultTiming(rhythm, Optional.of(Duration.ofMillis(intervalMillis)));
+  static FaultPlan faultPlan(List<String> faults, SchedulePattern schedule, long intervalMillis) {
+    FaultTiming timing = new FaultTiming(schedule, Optional.of(Duration.ofMillis(intervalMillis)));
     return new FaultPlan(faults, Optional.empty(), timing);
   }
 
@@ -169,19 +155,20 @@ final class SwarmTestGenerator {
    * Chooses kinds of faults; for a rotation, chooses only one of each family, because the rotation
    * would reach a second one too late.
    */
-  private static List<String> kinds(Seed seed, SchedulePattern rhythm, FaultSupport breakable) {
+  private static List<String> kinds(Seed seed, SchedulePattern schedule, FaultSupport support) {
     List<FaultType> possible =
         Arrays.stream(BuiltInFaultType.values())
-            .filter(group -> !group.revertsFile() && isPossible(group.label(), breakable))
+            .filter(group -> !group.revertsFile() && isPossible(group.label(), support))
             .map(FaultType.class::cast)
             .toList();
     int size = 1 + seed.child("size").below(KINDS_MAX);
     Stream<FaultType> usual =
         seed.child("usual").flip() ? Stream.of(seed.child("one").pick(USUAL)) : Stream.empty();
+    Set<Fault.Family> families = EnumSet.noneOf(Fault.Family.class);
     List<FaultType> chosen =
         Stream.concat(usual, byFamily(seed.child("kinds"), possible))
             .distinct()
-            .filter(oneOfEach(rhythm == SchedulePattern.ROTATION))
+            .filter(type -> schedule != ROTATION || families.add(type.family()))
             .limit(size)
             .toList();
     boolean losesData = chosen.stream().anyMatch(FaultType::losesData);
@@ -195,25 +182,17 @@ final class SwarmTestGenerator {
   private static Stream<FaultType> byFamily(Seed seed, List<FaultType> possible) {
     List<FaultType> shuffled = seed.shuffle(possible);
     List<Fault.Family> families = seed.next().shuffle(FAMILIES);
-    Map<Fault.Family, FaultType> first =
-        shuffled.stream().collect(Collectors.toMap(FaultType::family, group -> group, (a, b) -> a));
     return Stream.concat(
         families.stream()
-            .filter(first::containsKey)
-            .map(family -> Objects.requireNonNull(first.get(family))),
+            .flatMap(family -> shuffled.stream().filter(type -> type.family() == family).limit(1)),
         shuffled.stream());
   }
 
-  private static Predicate<FaultType> oneOfEach(boolean family) {
-    Set<Fault.Family> seen = EnumSet.noneOf(Fault.Family.class);
-    return group -> !family || seen.add(group.family());
-  }
-
   /** Chooses faults that depose one leader after the other. */
-  private static List<String> leaderFaults(Seed seed, FaultSupport breakable) {
+  private static List<String> leaderFaults(Seed seed, FaultSupport support) {
     return seed.child("ends").shuffle(ENDS).stream()
         .distinct()
-        .filter(end -> isPossible(end, breakable))
+        .filter(end -> isPossible(end, support))
         .limit(1 + seed.child("size").below(ENDS_MAX))
         .toList();
   }
@@ -222,13 +201,13 @@ final class SwarmTestGenerator {
    * Chooses one or two faults of a single node, followed by one that deposes the leader while they
    * are in force; half of the tests begin with an election.
    */
-  private static List<String> inOrder(Seed seed, FaultSupport breakable) {
+  private static List<String> inOrder(Seed seed, FaultSupport support) {
     Fault end = Fault.byLabel(seed.child("end").pick(ENDS)).orElseThrow();
     List<Fault> possible =
         Fault.all().stream()
             .filter(fault -> ONE_NODE.contains(fault.variant()) && fault.family() != end.family())
             .filter(fault -> !fault.losesData())
-            .filter(fault -> isPossible(fault.label(), breakable))
+            .filter(fault -> isPossible(fault.label(), support))
             .toList();
     List<Fault> order = new ArrayList<>(List.of(end, one(seed.child("first"), possible)));
     if (seed.child("both").flip()) {
@@ -241,12 +220,12 @@ final class SwarmTestGenerator {
     order.removeIf(fault -> !seen.add(fault.family()));
     return order.reversed().stream()
         .map(Fault::label)
-        .filter(fault -> isPossible(fault, breakable))
+        .filter(fault -> isPossible(fault, support))
         .toList();
   }
 
-  private static List<String> known(Seed seed, FaultSupport breakable) {
-    return seed.pick(KNOWN).stream().filter(fault -> isPossible(fault, breakable)).toList();
+  private static List<String> known(Seed seed, FaultSupport support) {
+    return seed.pick(KNOWN).stream().filter(fault -> isPossible(fault, support)).toList();
   }
 
   /** Chooses a fault; all families are equally likely, however many kinds they have. */
@@ -257,30 +236,9 @@ final class SwarmTestGenerator {
         .pick(possible.stream().filter(fault -> fault.family() == family).toList());
   }
 
-  /**
-   * Leaves out groups with membership changes if another one loses data: a cluster that also loses
-   * members may have too few intact ones left.
-   *
-   * @return the names of the faults, each once
-   */
-  static List<String> withIntactMajority(List<List<NamedFaults>> groups) {
-    boolean losesData = groups.stream().anyMatch(group -> hasAny(group, Fault::losesData));
-    return groups.stream()
-        .filter(
-            group -> !losesData || !hasAny(group, fault -> fault.family() == Fault.Family.MEMBERS))
-        .flatMap(List::stream)
-        .map(NamedFaults::name)
-        .distinct()
-        .toList();
-  }
-
-  private static boolean hasAny(List<NamedFaults> kinds, Predicate<Fault> property) {
-    return kinds.stream().flatMap(kind -> kind.faults().stream()).anyMatch(property);
-  }
-
-  static boolean isPossible(String label, FaultSupport breakable) {
+  static boolean isPossible(String label, FaultSupport support) {
     try {
-      return !NamedFaults.of(List.of(label), breakable).isEmpty();
+      return !NamedFaults.of(List.of(label), support).isEmpty();
     } catch (IllegalArgumentException e) {
       return false;
     }

@@ -69,16 +69,12 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
       return !detections.isEmpty();
     }
 
-    Set<BugDetector> caughtBy() {
-      return detections.keySet();
-    }
-
     FlawResult.Example example(TrialConditions conditions, Test of) {
       BugDetector first = first();
       return new FlawResult.Example(
           conditions,
           of,
-          Set.copyOf(caughtBy()),
+          Set.copyOf(detections.keySet()),
           first,
           Objects.requireNonNull(detections.get(first)).what());
     }

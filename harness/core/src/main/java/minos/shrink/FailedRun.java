@@ -45,16 +45,7 @@ public record FailedRun<R>(
             .map(Operation::invocation)
             .map(op -> RunSchedule.at(op, op.time(), op.process() % schedule.clients()))
             .toList();
-    RunSchedule fixed =
-        new RunSchedule(
-            ops,
-            List.of(),
-            schedule.faults(),
-            schedule.nodes(),
-            schedule.firstNode(),
-            schedule.clients(),
-            schedule.seed(),
-            schedule.mishaps());
+    RunSchedule fixed = schedule.replaying(ops);
     return schedule.load().isEmpty()
         ? this
         : new FailedRun<>(fixed, history, contradiction, mishaps, recording);

@@ -84,9 +84,8 @@ final class NearestFaults {
       removed +=
           Math.max(0, fault.begin() - calmSince - (moved.isEmpty() ? MARGIN_NANOS : GAP_MAX_NANOS));
       calmSince = Math.max(calmSince, fault.end().orElseThrow());
-      moved.add(
-          fault.during(
-              fault.begin() - removed, OptionalLong.of(fault.end().orElseThrow() - removed)));
+      long earlier = removed;
+      moved.add(fault.shifted(time -> time - earlier));
     }
     return moved;
   }

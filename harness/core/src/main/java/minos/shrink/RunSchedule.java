@@ -27,7 +27,6 @@ import minos.run.OpScript;
 import minos.run.PartSeeds;
 import minos.run.PartSeeds.Part;
 import minos.run.Test;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The inputs of a run that shrinking can reduce: operations, faults, lost messages and the seed.
@@ -87,18 +86,6 @@ public record RunSchedule(
     mishaps = mishaps.map(List::copyOf);
   }
 
-  public RunSchedule(
-      List<Op> ops,
-      List<Op> finalReads,
-      List<FaultScript.Entry> faults,
-      int nodes,
-      int firstNode,
-      int clients,
-      long seed,
-      Optional<List<Mishap>> mishaps) {
-    this(ops, finalReads, faults, nodes, firstNode, clients, seed, mishaps, Optional.empty());
-  }
-
   /**
    * The schedule of a recorded run.
    *
@@ -121,6 +108,7 @@ public record RunSchedule(
         test.deployment().firstNode(),
         test.clients().concurrency(),
         test.seed(Part.NETWORK),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -202,6 +190,12 @@ public record RunSchedule(
         List.of(), List.of(), faults, nodes, firstNode, clients, seed, mishaps, Optional.of(time));
   }
 
+  /** A copy with these operations in place of those that the workload generates. */
+  RunSchedule replaying(List<Op> fixed) {
+    return new RunSchedule(
+        fixed, List.of(), faults, nodes, firstNode, clients, seed, mishaps, Optional.empty());
+  }
+
   /** The names of all nodes. */
   List<String> nodeNames() {
     return Deployment.nodeNames(firstNode, nodes);
@@ -231,9 +225,7 @@ public record RunSchedule(
 
   List<Object> keys() {
     return Stream.concat(ops.stream(), finalReads.stream())
-        .<@Nullable Object>map(Op::key)
-        .filter(Objects::nonNull)
-        .<Object>map(key -> Objects.requireNonNull(key))
+        .flatMap(op -> Stream.ofNullable(op.key()))
         .distinct()
         .toList();
   }
@@ -348,15 +340,7 @@ public record RunSchedule(
   RunSchedule shifted(LongUnaryOperator time) {
     return withOps(
             ops.stream().map(op -> at(op, time.applyAsLong(op.time()), op.process())).toList())
-        .withFaults(
-            faults.stream()
-                .map(fault ->
-                    fault.during(
-                        time.applyAsLong(fault.begin()),
-                        fault.end().isPresent()
-                            ? OptionalLong.of(time.applyAsLong(fault.end().getAsLong()))
-                            : fault.end()))
-                .toList());
+        .withFaults(faults.stream().map(fault -> fault.shifted(time)).toList());
   }
 
   /** A copy in which one client also performs the operations of another; removes idle clients. */

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -113,18 +114,37 @@ public final class Shrinker {
     if (trials.areCheap()) {
       end();
       objects();
-      finalReads();
+      reduce("final reads", current.finalReads(), RunSchedule::withFinalReads);
     }
-    faults();
+    reduce("faults", current.faults(), RunSchedule::withFaults);
     firstOf(trials.likelyCauses(), seeds);
     if (tellsWhoLeads) {
       roles();
     }
-    messages();
+    current.mishaps().ifPresent(lost -> reduce("messages", lost, RunSchedule::withMishaps));
     operations();
-    nodes();
-    clients();
-    pauses();
+    repeat("nodes", this::withFewerNodes);
+    if (current.load().isEmpty() && current.activeClients().size() < current.clients()) {
+      first("clients", List.of(current.withoutIdleClients()));
+    }
+    repeat("clients", Shrinker::withFewerClients);
+    repeat("pauses", this::withShorterPauses);
+  }
+
+  /** Removes as many elements of one of the schedule's lists as possible. */
+  private <T> void reduce(
+      String what, List<T> all, BiFunction<RunSchedule, List<T>, RunSchedule> with) {
+    DeltaDebugging.reduce(
+        all, parts -> first(what, parts.stream().map(part -> with.apply(current, part)).toList()));
+  }
+
+  /** Takes small steps for as long as one of them fails. */
+  private void repeat(String what, Function<RunSchedule, Stream<RunSchedule>> steps) {
+    long most = trials.areCheap() ? Long.MAX_VALUE : COSTLY_MAX;
+    boolean isSmaller = true;
+    while (isSmaller) {
+      isSmaller = first(what, steps.apply(current).limit(most).toList()).isPresent();
+    }
   }
 
   private void objects() {
@@ -132,16 +152,6 @@ public final class Shrinker {
     if (keys.size() > 1) {
       first("objects", keys.stream().map(current::ofKey).toList(), Math.max(seeds, SEEDS_OF_MUCH));
     }
-  }
-
-  private void finalReads() {
-    DeltaDebugging.reduce(
-        current.finalReads(), parts -> firstPart("final reads", parts, current::withFinalReads));
-  }
-
-  private void faults() {
-    DeltaDebugging.reduce(
-        current.faults(), parts -> firstPart("faults", parts, current::withFaults));
   }
 
   /**
@@ -160,15 +170,6 @@ public final class Shrinker {
         first("leader targets", List.of(current.withFaults(changed)));
       }
     }
-  }
-
-  /** Reduces the number of lost, duplicated and late messages, if these are known. */
-  private void messages() {
-    current
-        .mishaps()
-        .ifPresent(mishaps ->
-            DeltaDebugging.reduce(
-                mishaps, parts -> firstPart("messages", parts, current::withMishaps)));
   }
 
   private void operations() {
@@ -198,26 +199,17 @@ public final class Shrinker {
     }
   }
 
-  private void nodes() {
-    boolean smaller = true;
-    while (smaller && !fixedNodes && current.nodes() > NODES_MIN) {
-      List<String> names = current.nodeNames();
-      List<List<String>> gone = new ArrayList<>();
-      for (String one : names) {
-        names.stream()
-            .filter(other -> other.compareTo(one) > 0 && names.size() > NODES_MIN + 1)
-            .forEach(other -> gone.add(List.of(one, other)));
-      }
-      names.forEach(one -> gone.add(List.of(one)));
-      RunSchedule from = current;
-      smaller =
-          first(
-                  "nodes",
-                  few(
-                      (trials.areCheap() ? gone : likelyRemovals(gone))
-                          .stream().map(some -> new NodeRemoval(names, some).of(from)).toList()))
-              .isPresent();
+  private Stream<RunSchedule> withFewerNodes(RunSchedule from) {
+    List<String> names = fixedNodes || from.nodes() <= NODES_MIN ? List.of() : from.nodeNames();
+    List<List<String>> gone = new ArrayList<>();
+    for (String one : names) {
+      names.stream()
+          .filter(other -> other.compareTo(one) > 0 && names.size() > NODES_MIN + 1)
+          .forEach(other -> gone.add(List.of(one, other)));
     }
+    names.forEach(one -> gone.add(List.of(one)));
+    return (trials.areCheap() ? gone : likelyRemovals(gone))
+        .stream().map(some -> new NodeRemoval(names, some).of(from));
   }
 
   /** Real clusters keep an odd number of nodes, and the nodes that have led. */
@@ -231,61 +223,30 @@ public final class Shrinker {
         .toList();
   }
 
-  private List<RunSchedule> few(List<RunSchedule> candidates) {
-    return trials.areCheap()
-        ? candidates
-        : candidates.subList(0, Math.min(COSTLY_MAX, candidates.size()));
-  }
-
-  private void clients() {
-    if (current.load().isEmpty() && current.activeClients().size() < current.clients()) {
-      first("clients", List.of(current.withoutIdleClients()));
-    }
-    boolean smaller = true;
-    while (smaller) {
-      RunSchedule from = current;
-      List<Integer> used = from.activeClients();
-      List<RunSchedule> joined = new ArrayList<>();
-      for (int place : used) {
-        used.stream()
-            .filter(other -> other > place)
-            .forEach(other -> joined.add(from.mergingClients(place, other)));
-      }
-      smaller = first("clients", few(joined)).isPresent();
-    }
+  private static Stream<RunSchedule> withFewerClients(RunSchedule from) {
+    List<Integer> used = from.activeClients();
+    return used.stream()
+        .flatMap(one ->
+            used.stream()
+                .filter(other -> other > one)
+                .map(other -> from.mergingClients(one, other)));
   }
 
   /** Shortens pauses, the longest first, to a tenth or else to half. */
-  private void pauses() {
-    boolean smaller = true;
-    while (smaller) {
-      RunSchedule from = current;
-      List<Long> moments = new ArrayList<>(from.sortedMoments());
-      moments.addFirst(0L);
-      smaller =
-          first(
-                  "pauses",
-                  few(
-                      IntStream.range(0, moments.size() - 1)
-                          .filter(i ->
-                              moments.get(i + 1) - moments.get(i)
-                                  > (trials.areCheap() ? GAP_MIN_NANOS : REAL_GAP_MIN_NANOS))
-                          .boxed()
-                          .sorted(
-                              Comparator.comparingLong(i -> moments.get(i) - moments.get(i + 1)))
-                          .flatMap(i -> shorter(from, moments.get(i), moments.get(i + 1)))
-                          .toList()))
-              .isPresent();
-    }
+  private Stream<RunSchedule> withShorterPauses(RunSchedule from) {
+    List<Long> moments = new ArrayList<>(from.sortedMoments());
+    moments.addFirst(0L);
+    long gapMin = trials.areCheap() ? GAP_MIN_NANOS : REAL_GAP_MIN_NANOS;
+    return IntStream.range(0, moments.size() - 1)
+        .filter(i -> moments.get(i + 1) - moments.get(i) > gapMin)
+        .boxed()
+        .sorted(Comparator.comparingLong(i -> moments.get(i) - moments.get(i + 1)))
+        .flatMap(i -> shorter(from, moments.get(i), moments.get(i + 1)));
   }
 
   private static Stream<RunSchedule> shorter(RunSchedule from, long begin, long end) {
     long gap = end - begin;
     return Stream.of(from.movedEarlier(begin, gap - gap / 10), from.movedEarlier(begin, gap / 2));
-  }
-
-  private <T> OptionalInt firstPart(String what, List<T> parts, Function<T, RunSchedule> as) {
-    return first(what, parts.stream().map(as).toList());
   }
 
   private OptionalInt first(String what, List<RunSchedule> candidates) {

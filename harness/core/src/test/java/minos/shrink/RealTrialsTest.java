@@ -274,7 +274,15 @@ class RealTrialsTest {
               Map.of()));
     }
     return new RunSchedule(
-        ops, List.of(), List.of(kill("n2", 8), kill("n1", 20)), 3, 1, 6, 4, Optional.empty());
+        ops,
+        List.of(),
+        List.of(kill("n2", 8), kill("n1", 20)),
+        3,
+        1,
+        6,
+        4,
+        Optional.empty(),
+        Optional.empty());
   }
 
   private static FaultScript.Entry kill(String node, long second) {

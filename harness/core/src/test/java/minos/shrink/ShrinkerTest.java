@@ -201,6 +201,7 @@ class ShrinkerTest {
         1,
         6,
         4,
+        Optional.empty(),
         Optional.empty());
   }
 

@@ -33,7 +33,7 @@ import minos.report.run.NodeActivity;
 import minos.report.run.NodeStates;
 import minos.report.run.RunReport;
 import minos.report.run.SampleReports;
-import minos.results.logs.NodeLogMerger;
+import minos.results.logs.NodeLogs;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -261,8 +261,8 @@ class HtmlReportTest {
                         new NodeStates.StatePeriod(
                             NodeStates.State.LEADS, 0, 14_000_000_000L, "n1 leads term 3")))),
             List.of(
-                new NodeLogMerger.Line(14_000_000_000L, "n1", "before"),
-                new NodeLogMerger.Line(14_300_000_000L, "n2", "after")),
+                new NodeLogs.Line(14_000_000_000L, "n1", "before"),
+                new NodeLogs.Line(14_300_000_000L, "n2", "after")),
             7);
 
     String html =
@@ -318,7 +318,7 @@ class HtmlReportTest {
         new NodeStates(
             ATTACK, List.of(new NodeStates.StatePeriod(NodeStates.State.LEADS, 0, 20_000, ATTACK)));
     NodeActivity inside =
-        new NodeActivity(List.of(node), List.of(new NodeLogMerger.Line(5_000, ATTACK, ATTACK)), 0);
+        new NodeActivity(List.of(node), List.of(new NodeLogs.Line(5_000, ATTACK, ATTACK)), 0);
 
     String html =
         HtmlReport.of(

@@ -24,7 +24,7 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
   private final Cluster cluster;
 
   /** Leaders that were killed to start an election. */
-  private final List<Node> fallen = new ArrayList<>();
+  private final List<Node> killedLeaders = new ArrayList<>();
 
   CrashPointInjector(Cluster cluster) {
     this.cluster = cluster;
@@ -36,10 +36,10 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
       throw change.refusal();
     }
     String how = point.label();
-    for (Node leader : fallen) {
+    for (Node leader : killedLeaders) {
       leader.start();
     }
-    fallen.clear();
+    killedLeaders.clear();
     node.mayEnd(true);
     Optional<String> refusal = refusal(node, point);
     // A busy node may reach the point and exit before it confirms the order.
@@ -97,15 +97,15 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
       return "";
     }
     if (leader.get().name().equals(voter.name())) {
-      Optional<Node> heir =
+      Optional<Node> successor =
           cluster.nodes().stream().filter(node -> !node.name().equals(voter.name())).findFirst();
-      return heir.isEmpty() ? "" : "; it was the leader; " + handOver(heir.get());
+      return successor.isEmpty() ? "" : "; it was the leader; " + handOver(successor.get());
     }
     if (!isMajority(running() - 1)) {
       return "; " + leader.get().name() + " was the leader; " + handOver(voter);
     }
     leader.get().kill();
-    fallen.add(leader.get());
+    killedLeaders.add(leader.get());
     return "; " + leader.get().name() + " was the leader, and was killed";
   }
 
@@ -125,8 +125,8 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
     return 2 * nodes > cluster.nodes().size();
   }
 
-  private String handOver(Node heir) throws FaultNotInjected {
-    Members.Wish wish = new Members.Wish.Transfer(heir.name());
+  private String handOver(Node successor) throws FaultNotInjected {
+    Members.Wish wish = new Members.Wish.Transfer(successor.name());
     return String.join("", new MembershipChangeRequester(cluster).members().ask(List.of(wish)));
   }
 
@@ -136,9 +136,9 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
    */
   @Override
   public List<String> heal(Node node, Set<String> still) throws FaultNotInjected {
-    List<Node> down = new ArrayList<>(fallen);
+    List<Node> down = new ArrayList<>(killedLeaders);
     down.add(node);
-    fallen.clear();
+    killedLeaders.clear();
     for (Node each : down) {
       if (each.state() == State.GONE && !still.contains(each.name())) {
         each.start();

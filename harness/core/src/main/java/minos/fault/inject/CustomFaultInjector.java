@@ -1,7 +1,6 @@
 package minos.fault.inject;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,20 +37,12 @@ final class CustomFaultInjector implements TargetedFaultInjector {
 
   @Override
   public FaultOutcome repeat(FaultType type, FaultValue value, ActiveFaults active) {
-    List<String> names = List.copyOf(value.nodes());
-    List<String> evidence = new ArrayList<>();
-    List<String> errors = new ArrayList<>();
-    for (Node node : cluster.nodes()) {
-      if (names.contains(node.name())) {
-        affected.put(node.name(), type.label());
-        try {
-          evidence.addAll(faults().inject(type.label(), node).observations());
-        } catch (FaultNotInjected e) {
-          errors.add(FaultOutcome.error(e));
-        }
-      }
-    }
-    return new FaultOutcome(value, evidence, errors);
+    FaultOutcome.Change<Node> injection =
+        node -> {
+          affected.put(node.name(), type.label());
+          return faults().inject(type.label(), node).observations();
+        };
+    return FaultOutcome.ofEach(cluster, value.nodes()::contains, injection).with(value);
   }
 
   /**
@@ -63,19 +54,15 @@ final class CustomFaultInjector implements TargetedFaultInjector {
   FaultOutcome heal(ActiveFaults active) {
     Set<String> still = active.nodes(Family.CUSTOM);
     Set<String> down = active.nodesOf(KEEP_DOWN);
-    FaultOutcome outcome = FaultOutcome.healed(List.of());
-    for (Node node : cluster.nodes()) {
-      if (affected.containsKey(node.name()) && !still.contains(node.name())) {
-        outcome = outcome.and(down.contains(node.name()) ? delay(node) : heal(node));
-      }
-    }
-    return outcome;
+    return FaultOutcome.ofEach(
+        cluster,
+        name -> affected.containsKey(name) && !still.contains(name),
+        node -> down.contains(node.name()) ? delay(node) : heal(node));
   }
 
-  private FaultOutcome delay(Node node) {
+  private List<String> delay(Node node) {
     delayed.add(node.name());
-    String why = node.name() + ": healed later, because another fault keeps the node down";
-    return FaultOutcome.healed(List.of(why));
+    return List.of(node.name() + ": healed later, because another fault keeps the node down");
   }
 
   /**
@@ -86,13 +73,13 @@ final class CustomFaultInjector implements TargetedFaultInjector {
     FaultOutcome outcome = FaultOutcome.healed(List.of());
     for (Node node : cluster.nodes()) {
       if (!down.contains(node.name()) && delayed.remove(node.name())) {
-        FaultOutcome[] last = {heal(node)};
+        FaultOutcome[] last = {FaultOutcome.of(null, node, this::heal)};
         // A server that has just been started may not yet answer.
         boolean healed =
             cluster.await(
                 START_LIMIT,
                 () -> {
-                  last[0] = last[0].isWhole() ? last[0] : heal(node);
+                  last[0] = last[0].isWhole() ? last[0] : FaultOutcome.of(null, node, this::heal);
                   return last[0].isWhole();
                 });
         if (!healed) {
@@ -104,18 +91,14 @@ final class CustomFaultInjector implements TargetedFaultInjector {
     return outcome;
   }
 
-  private FaultOutcome heal(Node node) {
-    try {
-      String fault = Objects.requireNonNull(affected.get(node.name()));
-      List<String> evidence =
-          node.state() == State.LOST
-              ? List.of(node.name() + ": " + State.LOST)
-              : faults().heal(fault, node).observations();
-      affected.remove(node.name());
-      return FaultOutcome.healed(evidence);
-    } catch (FaultNotInjected e) {
-      return FaultOutcome.failed(e);
-    }
+  private List<String> heal(Node node) throws FaultNotInjected {
+    String fault = Objects.requireNonNull(affected.get(node.name()));
+    List<String> evidence =
+        node.state() == State.LOST
+            ? List.of(node.name() + ": " + State.LOST)
+            : faults().heal(fault, node).observations();
+    affected.remove(node.name());
+    return evidence;
   }
 
   private CustomFaults faults() throws FaultNotInjected {

@@ -35,32 +35,33 @@ record DamagedFile(
    * Chooses a file, and either a bit to flip in its written part or a size that cuts off up to half
    * of that part; empty if no file has enough.
    */
-  static Optional<NodeChange> choose(StoredFiles files, FileCorruption rot, Seed seed)
+  static Optional<NodeChange> choose(StoredFiles files, FileCorruption corruption, Seed seed)
       throws FaultNotInjected {
-    Map<String, Integer> harmable = harmable(files, rot);
-    if (harmable.isEmpty()) {
+    Map<String, Integer> corruptible = corruptible(files, corruption);
+    if (corruptible.isEmpty()) {
       return Optional.empty();
     }
-    String name = seed.pick(List.copyOf(harmable.keySet()));
-    int written = Objects.requireNonNull(harmable.get(name));
+    String name = seed.pick(List.copyOf(corruptible.keySet()));
+    int written = Objects.requireNonNull(corruptible.get(name));
     Seed where = seed.child("where");
     return Optional.of(
-        rot.flips()
+        corruption.flips()
             ? new NodeChange.FlippedBit(name, where.below(written), seed.child("bit").below(8))
             : new NodeChange.CutFile(name, written - 1 - where.below((written + 1) / 2)));
   }
 
   /** Files that can be corrupted, and how many bytes of each. */
-  private static Map<String, Integer> harmable(StoredFiles files, FileCorruption rot)
+  private static Map<String, Integer> corruptible(StoredFiles files, FileCorruption corruption)
       throws FaultNotInjected {
-    Map<String, Integer> harmable = new LinkedHashMap<>();
-    for (String name : files.list(rot.file())) {
-      int bytes = written(files.read(name)) - (rot == FileCorruption.FLIP_LOG ? SECTOR_BYTES : 0);
+    Map<String, Integer> corruptible = new LinkedHashMap<>();
+    for (String name : files.list(corruption.file())) {
+      int bytes =
+          written(files.read(name)) - (corruption == FileCorruption.FLIP_LOG ? SECTOR_BYTES : 0);
       if (bytes > 0) {
-        harmable.put(name, bytes);
+        corruptible.put(name, bytes);
       }
     }
-    return harmable;
+    return corruptible;
   }
 
   /** The length of the file without the zeros at its end, which are only preallocated. */

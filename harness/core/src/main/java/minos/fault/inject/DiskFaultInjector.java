@@ -20,11 +20,11 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
   private static final Duration END_LIMIT = Duration.ofSeconds(5);
 
   private final Cluster cluster;
-  private final FileCorruptor rotten;
+  private final FileCorruptor corruptor;
 
   DiskFaultInjector(Cluster cluster) {
     this.cluster = cluster;
-    this.rotten = new FileCorruptor(cluster);
+    this.corruptor = new FileCorruptor(cluster);
   }
 
   @Override
@@ -32,7 +32,7 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
     if (how instanceof NodeChange.Corruption
         || how instanceof NodeChange.FlippedBit
         || how instanceof NodeChange.CutFile) {
-      return rotten.inject(node, how);
+      return corruptor.inject(node, how);
     }
     Optional<DiskUse> use = node.diskUse();
     if (use.isPresent() && use.get().written() == 0) {
@@ -98,7 +98,7 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
 
   @Override
   public List<String> heal(Node node, Set<String> still) throws FaultNotInjected {
-    Optional<String> repaired = rotten.heal(node);
+    Optional<String> repaired = corruptor.heal(node);
     if (repaired.isPresent()) {
       return List.of(node.name() + ": " + repaired.get());
     }

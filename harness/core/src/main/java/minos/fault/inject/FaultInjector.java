@@ -31,7 +31,7 @@ final class FaultInjector {
   private final PacketFaultInjector packets;
   private final ProcessFaultInjector kills;
   private final ProcessFaultInjector pauses;
-  private final PermanentKillInjector permanentKills;
+  private final ProcessFaultInjector permanentKills;
   private final MultiNodeFaultInjector clocks;
   private final MultiNodeFaultInjector disks;
   private final MultiNodeFaultInjector crashes;
@@ -50,7 +50,7 @@ final class FaultInjector {
     packets = new PacketFaultInjector(cluster);
     kills = new ProcessFaultInjector(cluster, State.GONE, Node::start);
     pauses = new ProcessFaultInjector(cluster, State.PAUSED, Node::resume);
-    permanentKills = new PermanentKillInjector(cluster);
+    permanentKills = new ProcessFaultInjector(cluster, State.LOST, node -> {});
     clocks = new MultiNodeFaultInjector(cluster, new ClockFaultInjector(), limit);
     disks = new MultiNodeFaultInjector(cluster, new DiskFaultInjector(cluster), limit);
     // The nodes of a cluster have either kind of crash points.

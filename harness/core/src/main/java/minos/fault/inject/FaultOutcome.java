@@ -5,9 +5,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import minos.cluster.Client.Completion;
+import minos.cluster.Cluster;
 import minos.cluster.FaultDisproven;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node;
 import minos.fault.FaultExposure;
 import minos.fault.FaultValue;
 import minos.history.Op;
@@ -27,25 +31,45 @@ record FaultOutcome(
     List<String> errors,
     FaultExposure exposure,
     boolean disproves) {
-  FaultOutcome(
-      @Nullable FaultValue value,
-      List<String> evidence,
-      List<String> errors,
-      FaultExposure exposure) {
-    this(value, evidence, errors, exposure, false);
-  }
 
   FaultOutcome(@Nullable FaultValue value, List<String> evidence, List<String> errors) {
-    this(value, evidence, errors, FaultExposure.FULL);
+    this(value, evidence, errors, FaultExposure.FULL, false);
+  }
+
+  /** Changes a part of the cluster, and returns the evidence. */
+  interface Change<T> {
+    List<String> apply(T part) throws FaultNotInjected;
+  }
+
+  /**
+   * @param value what is tried; null for a healing
+   */
+  static <T> FaultOutcome of(@Nullable FaultValue value, T part, Change<T> change) {
+    try {
+      return new FaultOutcome(value, change.apply(part), List.of());
+    } catch (FaultNotInjected e) {
+      return failed(value, e);
+    }
+  }
+
+  /**
+   * Changes some nodes in the order of the cluster; continues after a failure, so that the state of
+   * all others is known.
+   */
+  static FaultOutcome ofEach(Cluster cluster, Predicate<String> wanted, Change<Node> change) {
+    FaultOutcome all = healed(List.of());
+    for (Node node : cluster.nodes()) {
+      all = wanted.test(node.name()) ? all.and(of(null, node, change)) : all;
+    }
+    return all;
+  }
+
+  FaultOutcome with(FaultValue other) {
+    return new FaultOutcome(other, evidence, errors, exposure, disproves);
   }
 
   FaultOutcome with(FaultExposure other) {
     return new FaultOutcome(value, evidence, errors, other, disproves);
-  }
-
-  /** Adds a failure to the errors. */
-  FaultOutcome and(Exception cause) {
-    return and(failed(cause));
   }
 
   /** The outcome of a healing that has succeeded. */
@@ -80,6 +104,10 @@ record FaultOutcome(
    */
   static FaultOutcome notApplicable(List<String> why) {
     return new FaultOutcome(FaultValue.Nodes.NOBODY, why, List.of());
+  }
+
+  static FaultOutcome notApplicable(String why) {
+    return notApplicable(List.of("not applicable: " + why));
   }
 
   boolean isWhole() {

@@ -1,6 +1,10 @@
 package minos.fault.inject;
 
+import static minos.fault.inject.NodeReadinessWait.canBeAsked;
+import static minos.fault.inject.NodeReadinessWait.isGone;
+
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +18,7 @@ import minos.cluster.Saboteur;
 import minos.cluster.StoredFiles;
 import minos.fault.FileCorruption;
 import minos.fault.NodeChange;
+import minos.fault.inject.SingleNodeFaultInjector.Injected;
 import minos.generate.Seed;
 
 /**
@@ -43,13 +48,14 @@ final class FileCorruptor {
     this.cluster = cluster;
   }
 
-  SingleNodeFaultInjector.Injected inject(Node node, NodeChange how) throws FaultNotInjected {
+  Injected inject(Node node, NodeChange how) throws FaultNotInjected {
     touched.add(node.name());
     if (node.state() == Node.State.LOST) {
       throw new FaultNotApplicableException(node.name() + " is down for good");
     }
-    if (how instanceof NodeChange.Corruption drawn) {
-      awaitFile(node, drawn.kind());
+    if (how instanceof NodeChange.Corruption drawn
+        && !cluster.await(FILE_LIMIT, () -> has(node, drawn.kind().file()))) {
+      throw nothing(node, drawn.kind());
     }
     node.mayEnd(true);
     node.kill();
@@ -66,19 +72,24 @@ final class FileCorruptor {
 
   /**
    * Copies the files of a node that is down, lets it run until one of them has changed, and puts
-   * the copy back.
+   * the copy back: as from a backup, or on a disk that has acknowledged writes and dropped them.
    */
   private DamagedFile reverted(Node node, NodeChange.Corruption how) throws FaultNotInjected {
     StoredFiles.Kind kind = how.kind().file();
-    OlderCopies copies = OlderCopies.of(node.files(), kind);
+    Map<String, byte[]> copies = new HashMap<>();
+    for (String name : node.files().list(kind)) {
+      copies.put(name, node.files().read(name));
+    }
     for (Duration time = AGE; time.compareTo(FILE_LIMIT) < 0; time = time.multipliedBy(2)) {
       node.start();
       cluster.await(time, () -> false);
       node.kill();
-      Optional<DamagedFile> damaged =
-          copies.revertOne(node, node.files(), kind, new Seed(how.seed()));
-      if (damaged.isPresent()) {
-        return damaged.get();
+      StoredFiles files = node.files();
+      for (String name : new Seed(how.seed()).shuffle(files.list(kind))) {
+        byte[] older = copies.get(name);
+        if (older != null && !Arrays.equals(older, files.read(name))) {
+          return DamagedFile.replaced(node, files, name, older);
+        }
       }
     }
     node.start();
@@ -86,26 +97,15 @@ final class FileCorruptor {
         "%s has not changed a %s that it had".formatted(node.name(), kind.label()));
   }
 
-  private SingleNodeFaultInjector.Injected restarted(
-      Node node, NodeChange exactly, DamagedFile damaged) throws FaultNotInjected {
+  private Injected restarted(Node node, NodeChange exactly, DamagedFile damaged)
+      throws FaultNotInjected {
     originals.put(node.name(), damaged);
     boolean answers = runs(node);
-    return new SingleNodeFaultInjector.Injected(
-        exactly,
-        List.of(
-            "%s: %s; %s"
-                .formatted(
-                    node.name(),
-                    damaged.evidence(),
-                    answers
-                        ? "the node is running"
-                        : "the node is not running; last output: " + node.lastWords())));
-  }
-
-  private void awaitFile(Node node, FileCorruption rot) throws FaultNotApplicableException {
-    if (!cluster.await(FILE_LIMIT, () -> has(node, rot.file()))) {
-      throw nothing(node, rot);
-    }
+    String state =
+        answers
+            ? "the node is running"
+            : "the node is not running; last output: " + node.lastWords();
+    return new Injected(exactly, List.of(node.name() + ": " + damaged.evidence() + "; " + state));
   }
 
   private static boolean has(Node node, StoredFiles.Kind kind) {
@@ -116,9 +116,9 @@ final class FileCorruptor {
     }
   }
 
-  private static FaultNotApplicableException nothing(Node node, FileCorruption rot) {
+  private static FaultNotApplicableException nothing(Node node, FileCorruption corruption) {
     return new FaultNotApplicableException(
-        node.name() + " has no " + rot.file().label() + " to corrupt");
+        node.name() + " has no " + corruption.file().label() + " to corrupt");
   }
 
   /**
@@ -129,32 +129,28 @@ final class FileCorruptor {
     try {
       node.start();
     } catch (FaultNotInjected e) {
-      if (NodeReadinessWait.canBeAsked(node) && !NodeReadinessWait.isGone(node)) {
+      if (canBeAsked(node) && !isGone(node)) {
         throw e;
       }
-      if (!NodeReadinessWait.isGone(node)) {
+      if (!isGone(node)) {
         node.kill(); // it refuses by never becoming ready
       }
       return false;
     }
-    return NodeReadinessWait.canBeAsked(node)
-        ? NodeReadinessWait.awaitResponse(cluster, node)
-        : !NodeReadinessWait.isGone(node);
+    return canBeAsked(node) ? NodeReadinessWait.awaitResponse(cluster, node) : !isGone(node);
   }
 
   /** Not part of the injection, so that the next fault can follow before the node has caught up. */
   private boolean refuses(Node node) {
-    return NodeReadinessWait.canBeAsked(node)
-        ? NodeReadinessWait.isGone(node)
-        : cluster.await(REFUSAL_LIMIT, () -> NodeReadinessWait.isGone(node));
+    return canBeAsked(node) ? isGone(node) : cluster.await(REFUSAL_LIMIT, () -> isGone(node));
   }
 
-  private static NodeChange exactly(Node node, StoredFiles files, FileCorruption rot, Seed seed)
-      throws FaultNotInjected {
-    Optional<NodeChange> damage = DamagedFile.choose(files, rot, seed);
+  private static NodeChange exactly(
+      Node node, StoredFiles files, FileCorruption corruption, Seed seed) throws FaultNotInjected {
+    Optional<NodeChange> damage = DamagedFile.choose(files, corruption, seed);
     if (damage.isEmpty()) {
       node.start();
-      throw nothing(node, rot);
+      throw nothing(node, corruption);
     }
     return damage.get();
   }
@@ -168,7 +164,7 @@ final class FileCorruptor {
     DamagedFile original = originals.remove(node.name());
     boolean isGone = original != null && refuses(node);
     boolean isRestored = original != null && isGone && original.restore(node.files());
-    if (NodeReadinessWait.canBeAsked(node) || !touched.remove(node.name())) {
+    if (canBeAsked(node) || !touched.remove(node.name())) {
       return Optional.empty();
     }
     if (node.state() == Node.State.LOST) {

@@ -40,8 +40,7 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
       return requests.members().spares().stream()
           .findFirst()
           .map(spare -> ask(Map.of(spare, change)))
-          .orElseGet(() ->
-              FaultOutcome.notApplicable(List.of("not applicable: all spare nodes have joined")));
+          .orElseGet(() -> FaultOutcome.notApplicable("all spare nodes have joined"));
     }
     Map<String, NodeChange> value = new TreeMap<>();
     (change == Plain.TRANSFER ? nodes : limit.allowRemoval(nodes))
@@ -57,8 +56,7 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
   private FaultOutcome ask(Map<String, NodeChange> value) {
     changed = true;
     try {
-      List<String> evidence = new ArrayList<>();
-      evidence.addAll(requests.members().ask(wishes(value)));
+      List<String> evidence = new ArrayList<>(requests.members().ask(wishes(value)));
       List<String> demoted = demoted(value);
       if (!demoted.isEmpty()) {
         evidence.addAll(requests.members().ask(List.of(new Wish.Learn(demoted))));
@@ -73,7 +71,7 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
     } catch (FaultNotInjected e) {
       // A store may refuse a transfer, as to a node that is cut off, and its members stay the same.
       return value.containsValue(Plain.TRANSFER)
-          ? FaultOutcome.notApplicable(List.of("not applicable: " + e.getMessage()))
+          ? FaultOutcome.notApplicable(String.valueOf(e.getMessage()))
           : FaultOutcome.failed(new FaultValue.Changes(value), e);
     }
   }
@@ -114,31 +112,26 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
    * @param away nodes that stay removed
    */
   FaultOutcome heal(Set<String> away) {
-    if (!changed) {
-      return FaultOutcome.healed(List.of());
+    return changed
+        ? FaultOutcome.of(null, away, this::readmitAllBut)
+        : FaultOutcome.healed(List.of());
+  }
+
+  private List<String> readmitAllBut(Set<String> away) throws FaultNotInjected {
+    List<String> all =
+        requests.members().expected(cluster.nodes().stream().map(Node::name).toList()).stream()
+            .filter(node -> !away.contains(node))
+            .sorted()
+            .toList();
+    String seen = "";
+    for (String node : all) {
+      seen = requests.requestUntil(new Wish.Add(node), voters -> voters.contains(node));
     }
-    List<String> evidence = new ArrayList<>();
-    try {
-      List<String> all =
-          requests.members().expected(cluster.nodes().stream().map(Node::name).toList()).stream()
-              .filter(node -> !away.contains(node))
-              .sorted()
-              .toList();
-      for (String node : all) {
-        String seen = requests.requestUntil(new Wish.Add(node), voters -> voters.contains(node));
-        if (node.equals(all.getLast())) {
-          evidence.add(seen);
-        }
-      }
-      requests.requestUntil(
-          new Wish.Add(all.getFirst()), voters -> List.copyOf(voters).equals(all));
-      changed = !away.isEmpty();
-      if (away.isEmpty()) {
-        limit.allRejoined();
-      }
-      return FaultOutcome.healed(evidence);
-    } catch (FaultNotInjected e) {
-      return FaultOutcome.failed(e);
+    requests.requestUntil(new Wish.Add(all.getFirst()), voters -> List.copyOf(voters).equals(all));
+    changed = !away.isEmpty();
+    if (away.isEmpty()) {
+      limit.allRejoined();
     }
+    return List.of(seen);
   }
 }

@@ -109,19 +109,14 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
   }
 
   private FaultOutcome healEach(Set<String> nodes, Set<String> untouched) {
-    List<String> evidence = new ArrayList<>();
-    FaultOutcome failures = FaultOutcome.healed(List.of());
-    for (Node node : cluster.nodes()) {
-      if (nodes.contains(node.name())) {
-        try {
-          evidence.addAll(injector.heal(node, untouched));
+    return FaultOutcome.ofEach(
+        cluster,
+        nodes::contains,
+        node -> {
+          List<String> evidence = injector.heal(node, untouched);
           affected.remove(node.name());
           delayed.remove(node.name());
-        } catch (FaultNotInjected e) {
-          failures = failures.and(e);
-        }
-      }
-    }
-    return FaultOutcome.healed(evidence).and(failures);
+          return evidence;
+        });
   }
 }

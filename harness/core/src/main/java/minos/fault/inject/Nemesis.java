@@ -34,7 +34,7 @@ public final class Nemesis {
    * new store may need all of its nodes to find out that none has lost data.
    */
   private static final FaultOutcome TOO_EARLY =
-      FaultOutcome.notApplicable(List.of("not applicable: no client request has succeeded yet"));
+      FaultOutcome.notApplicable("no client request has succeeded yet");
 
   private static final long PATIENCE_NANOS = Duration.ofSeconds(15).toNanos();
   private static final long PAUSE_NANOS = Duration.ofMillis(100).toNanos();
@@ -206,12 +206,8 @@ public final class Nemesis {
         || !log.wasDisturbed(number, hit.nodes(), cluster.takeover().toNanos())) {
       return outcome;
     }
-    return new FaultOutcome(
-        hit,
-        outcome.errors(),
-        List.of(),
-        FaultExposure.harmless(
-            "it failed during or just after another fault: " + outcome.errors().getFirst()));
+    String why = "it failed during or just after another fault: " + outcome.errors().getFirst();
+    return new FaultOutcome(hit, outcome.errors(), List.of()).with(FaultExposure.harmless(why));
   }
 
   /**
@@ -224,7 +220,7 @@ public final class Nemesis {
             && hit != null
             && hit.nodes().isEmpty()
             && !hit.equals(FaultValue.Nodes.NOBODY)
-        ? FaultOutcome.notApplicable(List.of("not applicable: it would hit no node and no link"))
+        ? FaultOutcome.notApplicable("it would hit no node and no link")
         : outcome;
   }
 

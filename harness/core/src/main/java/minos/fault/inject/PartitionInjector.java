@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import minos.cluster.Cluster;
-import minos.cluster.Evidence;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Grudge;
 import minos.fault.BuiltInFaultType;
@@ -42,28 +41,23 @@ record PartitionInjector(Cluster cluster) implements TargetedFaultInjector {
    * those that remain active.
    */
   FaultOutcome heal(ActiveFaults active) {
-    try {
-      Optional<Grudge> left = active.partitions();
-      Evidence evidence =
-          left.isPresent() ? cluster.network().drop(left.get()) : cluster.network().heal();
-      return FaultOutcome.healed(evidence.observations());
-    } catch (FaultNotInjected e) {
-      return FaultOutcome.failed(e);
-    }
+    Optional<Grudge> left = active.partitions();
+    return FaultOutcome.of(
+        null,
+        cluster.network(),
+        network -> (left.isPresent() ? network.drop(left.get()) : network.heal()).observations());
   }
 
   FaultOutcome drop(Grudge grudge, ActiveFaults active) {
-    try {
-      Evidence evidence =
-          cluster.network().drop(active.partitions().map(grudge::and).orElse(grudge));
-      return evidence.observations().isEmpty()
-          ? new FaultOutcome(
-              new FaultValue.CutLinks(grudge),
-              List.of(),
-              List.of("no effect of the partition was observed"))
-          : new FaultOutcome(new FaultValue.CutLinks(grudge), evidence.observations(), List.of());
-    } catch (FaultNotInjected e) {
-      return FaultOutcome.failed(new FaultValue.CutLinks(grudge), e);
+    Grudge all = active.partitions().map(grudge::and).orElse(grudge);
+    return FaultOutcome.of(new FaultValue.CutLinks(grudge), all, this::prove);
+  }
+
+  private List<String> prove(Grudge grudge) throws FaultNotInjected {
+    List<String> observed = cluster.network().drop(grudge).observations();
+    if (observed.isEmpty()) {
+      throw new FaultNotInjected("no effect of the partition was observed");
     }
+    return observed;
   }
 }

@@ -15,6 +15,7 @@ import minos.fault.FaultExposure;
 import minos.fault.FaultType;
 import minos.fault.FaultValue;
 import minos.fault.NodeAction;
+import minos.generate.Seed;
 
 /**
  * Kills, stops or pauses the processes of nodes, and restarts or resumes them to heal the fault.
@@ -24,23 +25,54 @@ import minos.fault.NodeAction;
  */
 record ProcessFaultInjector(Cluster cluster, State broken, NodeAction undo)
     implements TargetedFaultInjector {
-  /**
-   * Changes the same nodes again; continues after a failure, so that the state of all other nodes
-   * is known.
-   */
+  /** Kills nodes for good only as long as a majority stays up. */
   @Override
-  public FaultOutcome repeat(FaultType type, FaultValue value, ActiveFaults active) {
-    List<String> names = List.copyOf(value.nodes());
-    NodeProcessController changes = new NodeProcessController();
-    for (Node node : cluster.nodes()) {
-      if (names.contains(node.name())) {
-        changes.change(node, type.action(), broken);
+  public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed)
+      throws FaultNotInjected {
+    if (broken == State.LOST) {
+      List<String> peers = cluster.roles().of(nodes.getFirst()).nodes();
+      int left = living(peers) - nodes.size();
+      if (2 * left <= peers.size()) {
+        return FaultOutcome.notApplicable("only " + left + " nodes would stay up");
       }
     }
-    FaultOutcome outcome = changes.outcome();
+    return repeat(type, new FaultValue.Nodes(nodes), active);
+  }
+
+  private int living(List<String> peers) throws FaultNotInjected {
+    int living = 0;
+    for (Node node : cluster.nodes()) {
+      living += node.state().isGone() || !peers.contains(node.name()) ? 0 : 1;
+    }
+    return living;
+  }
+
+  @Override
+  public FaultOutcome repeat(FaultType type, FaultValue value, ActiveFaults active) {
+    List<String> changed = new ArrayList<>();
+    FaultOutcome outcome =
+        FaultOutcome.ofEach(
+                cluster,
+                value.nodes()::contains,
+                node -> change(node, type.action(), broken, changed))
+            .with(new FaultValue.Nodes(changed));
     boolean losesPower =
         type == BuiltInFaultType.POWER_LOSS || type == BuiltInFaultType.POWER_LOSS_TORN;
-    return losesPower && outcome.isWhole() ? withLostBytes(outcome, names) : outcome;
+    return losesPower && outcome.isWhole() ? withLostBytes(outcome, changed) : outcome;
+  }
+
+  /**
+   * @param changed receives the node if it has reached the wanted state
+   */
+  private static List<String> change(
+      Node node, NodeAction action, State wanted, List<String> changed) throws FaultNotInjected {
+    action.on(node);
+    State state = node.state();
+    if (state != wanted) {
+      throw new FaultNotInjected(node.name() + " is " + state + ", not " + wanted);
+    }
+    changed.add(node.name());
+    return List.of(node.name() + ": " + state);
   }
 
   /** Counts after all nodes have lost their power, so that they lose it at almost the same time. */
@@ -69,17 +101,19 @@ record ProcessFaultInjector(Cluster cluster, State broken, NodeAction undo)
    * @param paused nodes that another fault keeps paused
    */
   FaultOutcome heal(Predicate<String> still, Set<String> paused) {
-    NodeProcessController changes = new NodeProcessController();
-    for (Node node : cluster.nodes()) {
-      if (still.test(node.name())) {
-        changes.observe(node);
-      } else if (paused.contains(node.name())) {
-        changes.changeIf(broken, node, this::undoAndPause, State.PAUSED);
-      } else {
-        changes.changeIf(broken, node, undo, State.RUNNING);
-      }
-    }
-    return changes.outcome();
+    List<String> changed = new ArrayList<>();
+    FaultOutcome.Change<Node> healing =
+        node -> {
+          boolean keepsFault = still.test(node.name());
+          State state = node.state();
+          if (keepsFault || state != broken) {
+            return List.of(node.name() + ": " + state);
+          }
+          return paused.contains(node.name())
+              ? change(node, this::undoAndPause, State.PAUSED, changed)
+              : change(node, undo, State.RUNNING, changed);
+        };
+    return FaultOutcome.ofEach(cluster, any -> true, healing).with(new FaultValue.Nodes(changed));
   }
 
   private void undoAndPause(Node node) throws FaultNotInjected {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.TreeMap;
 import minos.cluster.Cluster;
 import minos.cluster.FaultNotInjected;
@@ -36,8 +36,7 @@ final class UpgradeInjector implements TargetedFaultInjector {
       throws FaultNotInjected {
     Map<String, NodeChange> upgrades = upgrades(nodes);
     return upgrades.isEmpty()
-        ? FaultOutcome.notApplicable(
-            List.of("not applicable: the chosen nodes have no later version"))
+        ? FaultOutcome.notApplicable("the chosen nodes have no later version")
         : repeat(type, new FaultValue.Changes(upgrades), active);
   }
 
@@ -109,20 +108,14 @@ final class UpgradeInjector implements TargetedFaultInjector {
    * @param active faults that stay active
    */
   FaultOutcome heal(ActiveFaults active) {
-    List<String> evidence = new ArrayList<>();
-    FaultOutcome failures = FaultOutcome.healed(List.of());
-    for (Node node : cluster.nodes()) {
-      String before = former.get(node.name());
-      if (before != null && !active.nodes(Family.UPGRADE).contains(node.name())) {
-        try {
-          evidence.add(heal(node, before, active));
+    return FaultOutcome.ofEach(
+        cluster,
+        name -> former.containsKey(name) && !active.nodes(Family.UPGRADE).contains(name),
+        node -> {
+          String evidence = heal(node, Objects.requireNonNull(former.get(node.name())), active);
           former.remove(node.name());
-        } catch (FaultNotInjected e) {
-          failures = failures.and(e);
-        }
-      }
-    }
-    return FaultOutcome.healed(evidence).and(failures);
+          return List.of(evidence);
+        });
   }
 
   private String heal(Node node, String before, ActiveFaults active) throws FaultNotInjected {
@@ -149,8 +142,8 @@ final class UpgradeInjector implements TargetedFaultInjector {
   }
 
   private NodeVersions versions() throws FaultNotInjected {
-    Optional<NodeVersions> versions = cluster.versions();
-    return versions.orElseThrow(
-        () -> new FaultNotInjected("the nodes of this cluster have only one version"));
+    return cluster
+        .versions()
+        .orElseThrow(() -> new FaultNotInjected("the nodes of this cluster have only one version"));
   }
 }

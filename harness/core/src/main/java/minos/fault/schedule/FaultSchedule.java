@@ -1,6 +1,7 @@
 package minos.fault.schedule;
 
 import minos.cluster.StoreEvent;
+import minos.fault.Fault;
 
 /**
  * Returns the next {@link FaultAction} for a given time, without side effects: the same time gives
@@ -69,17 +70,17 @@ public interface FaultSchedule {
    *     the same time, unless their footprints overlap
    */
   record Step(long nanos, FaultAction action, boolean awaited) {
-    Step(long nanos, FaultAction action) {
-      this(nanos, action, true);
+    static Step inject(long nanos, Fault fault) {
+      return new Step(nanos, new FaultAction.Inject(fault), true);
+    }
+
+    static Step heal(long nanos, Fault.Family family) {
+      return new Step(nanos, new FaultAction.Heal(family), true);
     }
 
     /** The same step at a later time. */
     Step later(long byNanos) {
       return new Step(nanos + byNanos, action, awaited);
-    }
-
-    Next.Begin begin(boolean mayWait, FaultSchedule rest) {
-      return new Next.Begin(action, awaited, mayWait, rest);
     }
   }
 

@@ -1,12 +1,12 @@
 package minos.fault.schedule;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.LongStream;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
@@ -119,8 +119,12 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
 
     /** A copy in which the fault begins later and lasts longer, by this factor. */
     public Entry slower(int times) {
-      return during(
-          times * begin, end.isPresent() ? OptionalLong.of(times * end.getAsLong()) : end);
+      return shifted(time -> times * time);
+    }
+
+    /** A copy whose times are changed by a function. */
+    public Entry shifted(LongUnaryOperator time) {
+      return during(time.applyAsLong(begin), end.stream().map(time).findFirst());
     }
 
     /**
@@ -206,45 +210,6 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
 
   /** Creates the schedule that injects these faults. */
   public FaultSchedule schedule() {
-    List<Entry> ordered = inOrder();
-    List<Moment> moments = new ArrayList<>();
-    for (int number = 0; number < ordered.size(); number++) {
-      Entry entry = ordered.get(number);
-      moments.add(new Moment(entry.begin(), number, true));
-      if (entry.end().isPresent()) {
-        moments.add(new Moment(entry.end().getAsLong(), number, false));
-      }
-    }
-    moments.sort(Comparator.comparingLong(Moment::nanos)); // stable: begins before it ends
-    return ScriptSchedule.of(
-        this,
-        moments.stream()
-            .map(moment ->
-                new ScriptSchedule.Step(
-                    moment.nanos(), ordered.get(moment.number()), action(moment, ordered, moments)))
-            .toList());
+    return ScriptSchedule.of(this);
   }
-
-  private static FaultAction action(Moment moment, List<Entry> ordered, List<Moment> moments) {
-    Fault fault = ordered.get(moment.number()).fault();
-    if (moment.begins()) {
-      return new FaultAction.Inject(fault, ordered.get(moment.number()).trigger());
-    }
-    boolean alone =
-        moments.subList(0, moments.indexOf(moment)).stream()
-            .filter(Moment::begins)
-            .map(before -> ordered.get(before.number()))
-            .noneMatch(other ->
-                other.fault().family() == fault.family() && other.isOpenAt(moment.nanos()));
-    return alone
-        ? new FaultAction.Heal(fault.family())
-        : new FaultAction.Heal(fault.family(), OptionalLong.of(moment.number() + 1));
-  }
-
-  /**
-   * The time at which a fault begins or ends.
-   *
-   * @param number of the fault in their order, from 0
-   */
-  private record Moment(long nanos, int number, boolean begins) {}
 }

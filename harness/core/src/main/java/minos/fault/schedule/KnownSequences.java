@@ -27,82 +27,52 @@ record KnownSequences(List<Sequence> sequences, int needed, Pace pace) {
   private static final List<Sequence> ALL =
       List.of(
           // A lease lasts longer than the others wait before they elect another leader.
-          new Overlapping("clock-slow-leader", "partition-leader"),
-          new Overlapping("clock-jump-leader", "partition-leader"),
-          new Overlapping("clock-slow-leader", "packets-delay-leader", "members-transfer-follower"),
+          overlapping("clock-slow-leader", "partition-leader"),
+          overlapping("clock-jump-leader", "partition-leader"),
+          overlapping("clock-slow-leader", "packets-delay-leader", "members-transfer-follower"),
           // A leader hears late that it has been replaced, or not at all.
-          new Overlapping("packets-late-leader", "members-transfer-follower"),
-          new Overlapping("pause-leader", "partition-bridge"),
+          overlapping("packets-late-leader", "members-transfer-follower"),
+          overlapping("pause-leader", "partition-bridge"),
           // Votes are forgotten between two elections.
-          new Overlapping("partition-leader", "power-loss-all"),
+          overlapping("partition-leader", "power-loss-all"),
           // Old and new members do not have a majority in common.
-          new Overlapping("partition-leader", "members-demote-minority"),
-          new Shift("members-demote-minority", "kill-one"),
-          new Shift("members-demote-minority"),
-          new Split(),
+          overlapping("partition-leader", "members-demote-minority"),
+          shift("members-demote-minority", "kill-one"),
+          shift("members-demote-minority"),
+          new Sequence(MembershipSplit.FAULTS, MembershipSplit::round),
           // What only one node has acknowledged is lost.
-          new Shift("disk-slow-one", "power-loss-one"),
-          new Shift("power-loss-one"),
-          new Shift("disk-flip-log-one"),
-          new Shift("wipe-restart-one"),
-          new Shift("kill-one"));
+          shift("disk-slow-one", "power-loss-one"),
+          shift("power-loss-one"),
+          shift("disk-flip-log-one"),
+          shift("wipe-restart-one"),
+          shift("kill-one"));
 
-  private sealed interface Sequence {
-    /** The names of its faults. */
-    List<String> faults();
+  /**
+   * @param faults their names
+   */
+  private record Sequence(List<String> faults, Draw draw) {}
 
+  private interface Draw {
     Round round(List<String> nodes, Pace pace, Seed seed);
   }
 
   /** Each fault begins while the earlier ones are still active. */
-  private record Overlapping(List<String> faults) implements Sequence {
-    private Overlapping(String... faults) {
-      this(List.of(faults));
-    }
-
-    @Override
-    public Round round(List<String> nodes, Pace pace, Seed seed) {
-      List<NamedFaults> kinds =
-          faults.stream().map(name -> new NamedFaults(name, List.of(fault(name)))).toList();
-      return SchedulePattern.overlapping(kinds, pace, seed);
-    }
+  private static Sequence overlapping(String... faults) {
+    List<NamedFaults> kinds =
+        Stream.of(faults).map(name -> new NamedFaults(name, List.of(fault(name)))).toList();
+    return new Sequence(
+        List.of(faults), (nodes, pace, seed) -> SchedulePattern.overlapping(kinds, pace, seed));
   }
 
-  /** See {@link MajorityShift}. */
-  private record Shift(Optional<String> during, String atChange) implements Sequence {
-    private Shift(String atChange) {
-      this(Optional.empty(), atChange);
-    }
-
-    private Shift(String during, String atChange) {
-      this(Optional.of(during), atChange);
-    }
-
-    @Override
-    public List<String> faults() {
-      return during
-          .map(fault -> List.of(PARTITION, fault, atChange))
-          .orElse(List.of(PARTITION, atChange));
-    }
-
-    @Override
-    public Round round(List<String> nodes, Pace pace, Seed seed) {
-      return new MajorityShift(during.map(KnownSequences::fault), fault(atChange))
-          .round(nodes, pace, seed);
-    }
+  private static Sequence shift(String atChange) {
+    return new Sequence(
+        List.of(PARTITION, atChange), new MajorityShift(Optional.empty(), fault(atChange))::round);
   }
 
-  /** See {@link MembershipSplit}. */
-  private record Split() implements Sequence {
-    @Override
-    public List<String> faults() {
-      return MembershipSplit.FAULTS;
-    }
-
-    @Override
-    public Round round(List<String> nodes, Pace pace, Seed seed) {
-      return MembershipSplit.round(nodes, pace, seed);
-    }
+  private static Sequence shift(String during, String atChange) {
+    return new Sequence(
+        List.of(PARTITION, during, atChange),
+        new MajorityShift(Optional.of(fault(during)), fault(atChange))::round);
   }
 
   private static Fault fault(String name) {
@@ -179,6 +149,6 @@ record KnownSequences(List<Sequence> sequences, int needed, Pace pace) {
   }
 
   Round round(int number, List<String> nodes, Seed seed) {
-    return sequences.get(number % sequences.size()).round(nodes, pace, seed);
+    return sequences.get(number % sequences.size()).draw().round(nodes, pace, seed);
   }
 }

@@ -36,20 +36,17 @@ record MajorityShift(Optional<Fault> during, Fault atChange) {
     long end = change + seed.child("second").between(pace.lastsMin(), pace.lastsMax());
     long hitAt = change + seed.child("hit").between(0, SchedulePattern.TOGETHER_NANOS);
     List<Step> steps = new ArrayList<>();
-    during.ifPresent(fault -> steps.add(new Step(0, new FaultAction.Inject(on(common, fault)))));
-    steps.add(new Step(first, isolate(order.subList(majority, nodes.size()))));
-    steps.add(new Step(change, new FaultAction.Heal(Fault.Family.PARTITION)));
-    steps.add(new Step(change, isolate(order.subList(0, others))));
-    steps.add(new Step(hitAt, new FaultAction.Inject(hit)));
-    steps.add(new Step(end, new FaultAction.Heal(Fault.Family.PARTITION)));
-    steps.add(
-        new Step(
-            // Only a majority that knows a node can add it again.
-            hit.family() == Fault.Family.WIPE || hit.family() == Fault.Family.MEMBERS
-                ? end
-                : hitAt + seed.child("lasts").between(0, (end - change) / 4),
-            new FaultAction.Heal(hit.family())));
-    during.ifPresent(fault -> steps.add(new Step(end, new FaultAction.Heal(fault.family()))));
+    during.ifPresent(fault -> steps.add(Step.inject(0, on(common, fault))));
+    steps.add(Step.inject(first, isolation(order.subList(majority, nodes.size()))));
+    steps.add(Step.heal(change, Fault.Family.PARTITION));
+    steps.add(Step.inject(change, isolation(order.subList(0, others))));
+    steps.add(Step.inject(hitAt, hit));
+    steps.add(Step.heal(end, Fault.Family.PARTITION));
+    // Only a majority that knows a node can add it again.
+    boolean isRemoved = hit.family() == Fault.Family.WIPE || hit.family() == Fault.Family.MEMBERS;
+    long lasts = seed.child("lasts").between(0, (end - change) / 4);
+    steps.add(Step.heal(isRemoved ? end : hitAt + lasts, hit.family()));
+    during.ifPresent(fault -> steps.add(Step.heal(end, fault.family())));
     steps.sort(Comparator.comparingLong(Step::nanos)); // stable: heals before it isolates others
     return new Round(steps, end + seed.child("quiet").between(pace.quietMin(), pace.quietMax()));
   }
@@ -59,8 +56,7 @@ record MajorityShift(Optional<Fault> during, Fault atChange) {
     return fault.scope() == AutomaticTargetNodes.ONE ? Fault.on(fault.type(), nodes) : fault;
   }
 
-  private static FaultAction isolate(List<String> nodes) {
-    return new FaultAction.Inject(
-        new Fault.Partition(BuiltInFaultType.PARTITION, new ExplicitTargetNodes(nodes)));
+  private static Fault isolation(List<String> nodes) {
+    return new Fault.Partition(BuiltInFaultType.PARTITION, new ExplicitTargetNodes(nodes));
   }
 }

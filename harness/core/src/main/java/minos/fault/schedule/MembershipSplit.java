@@ -50,28 +50,24 @@ final class MembershipSplit {
     long end = split + seed.child("lasts").between(pace.lastsMin(), pace.lastsMax());
     List<Step> steps =
         List.of(
-            begin(
+            Step.inject(
                 0,
                 new Fault.Resolved(
                     Fault.on(BuiltInFaultType.PACKETS_DELAY, order),
                     new FaultValue.Amounts(delays))),
-            begin(transfer, Fault.on(BuiltInFaultType.MEMBERS_TRANSFER, order.subList(0, 1))),
+            Step.inject(transfer, Fault.on(BuiltInFaultType.MEMBERS_TRANSFER, order.subList(0, 1))),
             new Step(
                 change,
                 new FaultAction.Inject(
                     Fault.on(BuiltInFaultType.MEMBERS_DEMOTE, order.subList(voters, nodes.size()))),
                 false),
-            begin(
+            Step.inject(
                 split,
                 new Fault.Partition(
                     BuiltInFaultType.PARTITION, new ExplicitTargetNodes(order.subList(0, first)))),
-            new Step(end, new FaultAction.Heal(Fault.Family.PARTITION)),
-            new Step(end, new FaultAction.Heal(Fault.Family.PACKETS)),
-            new Step(end, new FaultAction.Heal(Fault.Family.MEMBERS)));
-    return new Round(steps, end + seed.child("quiet").between(pace.quietMin(), pace.quietMax()));
-  }
-
-  private static Step begin(long nanos, Fault fault) {
-    return new Step(nanos, new FaultAction.Inject(fault));
+            Step.heal(end, Fault.Family.PARTITION),
+            Step.heal(end, Fault.Family.PACKETS),
+            Step.heal(end, Fault.Family.MEMBERS));
+    return Round.withPause(steps, pace, seed);
   }
 }

@@ -87,7 +87,8 @@ record RoundSchedule(Draw draw, Pace pace, Seed seed, int needed, int number, Cu
     OptionalLong asking = step.awaited() ? OptionalLong.of(nanos) : OptionalLong.empty();
     return nanos < step.nanos()
         ? new Next.Wait(step.nanos(), this)
-        : step.begin(current.isFresh(), with(current.afterStep(asking)));
+        : new Next.Begin(
+            step.action(), step.awaited(), current.isFresh(), with(current.afterStep(asking)));
   }
 
   private RoundSchedule with(CurrentRound round) {

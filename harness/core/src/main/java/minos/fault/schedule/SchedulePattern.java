@@ -74,7 +74,7 @@ public enum SchedulePattern {
 
   /** The pattern with that label. */
   public static Optional<SchedulePattern> byLabel(String label) {
-    return Arrays.stream(values()).filter(rhythm -> rhythm.label().equals(label)).findAny();
+    return Arrays.stream(values()).filter(pattern -> pattern.label().equals(label)).findAny();
   }
 
   /** The names of the faults of each known sequence. */
@@ -234,8 +234,8 @@ public enum SchedulePattern {
     for (int i = 0; i < kinds.size(); i++) {
       Fault fault = kinds.get(i).draw(draw);
       draw = draw.next();
-      steps.add(new Step(i * apart, new FaultAction.Inject(fault)));
-      steps.add(new Step(lasts + i * apart, new FaultAction.Heal(fault.family())));
+      steps.add(Step.inject(i * apart, fault));
+      steps.add(Step.heal(lasts + i * apart, fault.family()));
     }
     return Round.withPause(steps, pace, seed);
   }
@@ -247,8 +247,8 @@ public enum SchedulePattern {
     for (NamedFaults kind : seed.shuffle(kinds)) {
       Fault fault = kind.draw(draw);
       long lasts = draw.child("lasts").between(pace.lastsMin() / 2, pace.lastsMin());
-      steps.add(new Step(now, new FaultAction.Inject(fault)));
-      steps.add(new Step(now + lasts, new FaultAction.Heal(fault.family())));
+      steps.add(Step.inject(now, fault));
+      steps.add(Step.heal(now + lasts, fault.family()));
       now += lasts + draw.child("quiet").between(0, pace.quietMin() / 4);
       draw = draw.next();
     }
@@ -282,8 +282,8 @@ public enum SchedulePattern {
                 default -> end;
               };
       end = begin + draw.child("own").between(lasts / 2, lasts * 3 / 2);
-      steps.add(new Step(begin, new FaultAction.Inject(fault)));
-      steps.add(new Step(end, new FaultAction.Heal(fault.family())));
+      steps.add(Step.inject(begin, fault));
+      steps.add(Step.heal(end, fault.family()));
       draw = draw.next();
     }
     return Round.withPause(steps, pace, seed);
@@ -298,8 +298,8 @@ public enum SchedulePattern {
     long now = 0;
     for (String node : nodes) {
       Fault kill = Fault.on(BuiltInFaultType.KILL, List.of(node));
-      steps.add(new Step(now, new FaultAction.Inject(kill)));
-      steps.add(new Step(now + pace.lastsMin() / 4, new FaultAction.Heal(kill.family())));
+      steps.add(Step.inject(now, kill));
+      steps.add(Step.heal(now + pace.lastsMin() / 4, kill.family()));
       now += pace.lastsMin() / 2;
     }
     return new Round(steps, now + pace.quietMax());

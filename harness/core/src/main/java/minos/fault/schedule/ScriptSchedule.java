@@ -1,8 +1,11 @@
 package minos.fault.schedule;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import minos.cluster.StoreEvent;
 import minos.fault.Fault;
 import minos.fault.FaultTrigger;
@@ -27,10 +30,35 @@ record ScriptSchedule(
   /** The begin or the end of a fault. */
   record Step(long nanos, FaultScript.Entry entry, FaultAction action) {}
 
-  static FaultSchedule of(FaultScript script, List<Step> steps) {
+  static FaultSchedule of(FaultScript script) {
+    List<FaultScript.Entry> entries = script.inOrder();
+    List<Step> steps = new ArrayList<>();
+    for (int number = 0; number < entries.size(); number++) {
+      FaultScript.Entry entry = entries.get(number);
+      steps.add(
+          new Step(entry.begin(), entry, new FaultAction.Inject(entry.fault(), entry.trigger())));
+      if (entry.end().isPresent()) {
+        steps.add(new Step(entry.end().getAsLong(), entry, healing(entries, number)));
+      }
+    }
+    steps.sort(Comparator.comparingLong(Step::nanos)); // stable: begins before it ends
+
     ScriptSchedule first =
         new ScriptSchedule(script, steps, 0, 0, NodeMapping.SAME, StoreView.NOTHING);
     return script.repeats() ? new Recovery(first, OptionalLong.empty()) : first;
+  }
+
+  /** Names a fault by its number only if another one of its family stays active. */
+  private static FaultAction healing(List<FaultScript.Entry> entries, int number) {
+    Fault.Family family = entries.get(number).fault().family();
+    long end = entries.get(number).end().orElseThrow();
+    boolean isAlone =
+        IntStream.range(0, entries.size())
+            .filter(other -> other < number || entries.get(other).begin() < end)
+            .mapToObj(entries::get)
+            .noneMatch(other -> other.fault().family() == family && other.isOpenAt(end));
+    return new FaultAction.Heal(
+        family, isAlone ? OptionalLong.empty() : OptionalLong.of(number + 1L));
   }
 
   @Override

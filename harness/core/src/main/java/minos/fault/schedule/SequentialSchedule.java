@@ -63,15 +63,10 @@ public final class SequentialSchedule {
 
   /** The schedule of a run; empty if no fault is selected. */
   public static FaultSchedule of(List<NamedFaults> kinds, Pace pace, Seed seed) {
+    List<NamedFaults> round = seed.child("first round").shuffle(kinds);
     return kinds.isEmpty()
         ? FaultSchedule.NONE
-        : new Quiet(
-            kinds,
-            pace,
-            seed,
-            seed.child("first round").shuffle(kinds),
-            true,
-            OptionalLong.of(pace.first()));
+        : new Quiet(kinds, pace, seed, round, true, OptionalLong.of(pace.first()));
   }
 
   /**

@@ -37,9 +37,9 @@ final class StaggeredKills {
     List<Step> steps = new ArrayList<>();
     Seed draw = seed.child("steps");
     for (int i = 0; i < victims.size(); i++) {
-      steps.add(new Step(i * apart + draw.between(0, apart / 2), kill(victims.get(i))));
+      steps.add(Step.inject(i * apart + draw.between(0, apart / 2), kill(victims.get(i))));
       long restart = pace.lastsMin() / 2 + draw.child("restart").between(0, pace.lastsMin() / 2);
-      steps.add(new Step(restart, restart(first + i)));
+      steps.add(restart(restart, first + i));
       draw = draw.next();
     }
 
@@ -50,17 +50,17 @@ final class StaggeredKills {
     long lasts = seed.child("lasts").between(pace.lastsMin() / 4, pace.lastsMin() / 2);
     List<Step> steps = new ArrayList<>();
     for (int i = 0; i < victims.size(); i++) {
-      steps.add(new Step(i * lasts, kill(victims.get(i))));
-      steps.add(new Step((i + 1) * lasts, restart(first + i)));
+      steps.add(Step.inject(i * lasts, kill(victims.get(i))));
+      steps.add(restart((i + 1) * lasts, first + i));
     }
     return steps;
   }
 
-  private static FaultAction kill(String node) {
-    return new FaultAction.Inject(Fault.on(BuiltInFaultType.KILL, List.of(node)));
+  private static Fault kill(String node) {
+    return Fault.on(BuiltInFaultType.KILL, List.of(node));
   }
 
-  private static FaultAction restart(long number) {
-    return new FaultAction.Heal(Fault.Family.KILL, OptionalLong.of(number));
+  private static Step restart(long nanos, long number) {
+    return new Step(nanos, new FaultAction.Heal(Fault.Family.KILL, OptionalLong.of(number)), true);
   }
 }

@@ -30,11 +30,7 @@ public record StoreView(
    *
    * @param beganNanos for writes, the latest time at which a client began one; otherwise the same
    */
-  public record Seen(String node, long nanos, long beganNanos) {
-    public Seen(String node, long nanos) {
-      this(node, nanos, nanos);
-    }
-  }
+  public record Seen(String node, long nanos, long beganNanos) {}
 
   boolean hasSeen(StoreEvent.Kind event, long sinceNanos) {
     Seen latest = events.get(event);

@@ -87,7 +87,7 @@ class DenseScheduleTest {
         case Next.Await await -> {
           schedule = await.rest();
           now += await.event() == Kind.LEADER ? electionNanos : electionNanos / 10;
-          events.put(await.event(), new StoreView.Seen("n2", now));
+          events.put(await.event(), new StoreView.Seen("n2", now, now));
         }
         case Next.Done done -> throw new AssertionError("it has ended");
       }
@@ -228,7 +228,7 @@ class DenseScheduleTest {
   @Test
   void keeps_a_follower_away_under_ballast_for_ever_longer_and_then_leaves_only_it_to_lead() {
     List<Next> steps =
-        steps("kill", 3, 250 * MILLISECOND, 1, Map.of(Kind.BALLAST, new StoreView.Seen("", 0)));
+        steps("kill", 3, 250 * MILLISECOND, 1, Map.of(Kind.BALLAST, new StoreView.Seen("", 0, 0)));
     Set<Long> waits = new HashSet<>();
     long before = 0;
     for (Next step : steps) {

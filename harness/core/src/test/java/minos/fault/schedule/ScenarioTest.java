@@ -93,7 +93,7 @@ class ScenarioTest {
       StoreView view =
           new StoreView(
               Optional.of(leader),
-              Map.of(StoreEvent.Kind.WRITE, new StoreView.Seen(leader, nanos)),
+              Map.of(StoreEvent.Kind.WRITE, new StoreView.Seen(leader, nanos, nanos)),
               List.of(),
               List.of(),
               SECOND);

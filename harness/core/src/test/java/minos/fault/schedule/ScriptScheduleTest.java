@@ -39,7 +39,7 @@ class ScriptScheduleTest {
         .seeing(
             new StoreView(
                 Optional.empty(),
-                Map.of(Kind.LEADER, new StoreView.Seen("n1", electedNanos)),
+                Map.of(Kind.LEADER, new StoreView.Seen("n1", electedNanos, electedNanos)),
                 List.of(),
                 List.of(),
                 SECOND))

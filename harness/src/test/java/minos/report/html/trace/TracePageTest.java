@@ -21,7 +21,7 @@ import minos.fault.StoredFaults;
 import minos.history.History;
 import minos.history.Op;
 import minos.report.picture.OperationSpan;
-import minos.results.logs.NodeLogMerger;
+import minos.results.logs.NodeLogs;
 import minos.trace.RunTrace;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -121,7 +121,7 @@ class TracePageTest {
 
   private static String page(RunTrace timeline) {
     OperationSpan read = OperationSpan.of(timeline.fullHistory()).getLast();
-    List<NodeLogMerger.Line> log = List.of(new NodeLogMerger.Line(2 * MILLI, "n2", "<evil> log"));
+    List<NodeLogs.Line> log = List.of(new NodeLogs.Line(2 * MILLI, "n2", "<evil> log"));
     return TracePage.of("t", timeline, focus(timeline, read), log, 0);
   }
 

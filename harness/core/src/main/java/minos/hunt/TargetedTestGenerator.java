@@ -1,0 +1,183 @@
+package minos.hunt;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import minos.cluster.Capability;
+import minos.fault.Fault;
+import minos.fault.FaultSupport;
+import minos.fault.NamedFaults;
+import minos.fault.schedule.SchedulePattern;
+import minos.generate.Seed;
+import minos.run.ClientPlan;
+import minos.run.Test;
+import minos.run.WorkloadSettings;
+
+/**
+ * Generates random tests for bugs that clients see only around a change of the leader.
+ *
+ * @param pattern the settings that are not random, the seed, and the duration
+ * @param choosesServers whether clients of the workload can read from all servers
+ */
+record TargetedTestGenerator(Test pattern, boolean choosesServers, Map<Capability, String> lacks) {
+  private static final int READS_PER_NODE = 3;
+
+  /** As many as have their turn within half a minute. */
+  private static final int SEQUENCES = 4;
+
+  private static final int UNUSUAL_ONE_IN = 4;
+  private static final List<Integer> NODES = List.of(3, 3, 3, 5, 5, 4);
+
+  private static final List<String> PARTITIONS =
+      List.of(
+          "partition-leader",
+          "partition-leader",
+          "partition-leader",
+          "partition-halves",
+          "partition-bridge",
+          "partition-one-way",
+          "partition");
+
+  /** Mostly power losses, which end processes like a kill, and lose what was not fsynced. */
+  private static final List<String> KILLS =
+      List.of(
+          "kill-leader",
+          "kill-majority",
+          "kill-all",
+          "power-loss-leader",
+          "power-loss-majority",
+          "power-loss-majority",
+          "power-loss-all",
+          "power-loss-all",
+          "power-loss-torn-all");
+
+  /**
+   * Faults that a test may have besides, one of each family. So a family with many kinds does not
+   * keep out the others.
+   */
+  private static final List<List<String>> OTHERS =
+      List.of(
+          List.of("pause-leader", "pause-one"),
+          List.of("clock-slow-leader", "clock-jump-leader", "clock-fast-follower"),
+          List.of(
+              "packets-delay-leader",
+              "packets-reorder-all",
+              "packets-duplicate-all",
+              "packets-loss-all"),
+          List.of("disk-slow-one", "disk-flip-log-one", "wipe-one"));
+
+  /** Membership changes; those of several nodes at once have the most states in between. */
+  private static final List<String> CHANGES =
+      List.of(
+          "members-demote-minority",
+          "members-demote-minority",
+          "members-transfer-follower",
+          "members-replace-one");
+
+  /**
+   * Draws a few of the known sequences of faults, which come again and again.
+   *
+   * <p>In most tests network, disks and nodes are as they usually are. What happens between the
+   * faults of a sequence takes milliseconds, which a slow network would cover.
+   */
+  Test knownSequences() {
+    Seed seed = new Seed(pattern.seed()).child("sequences");
+    int nodes = seed.child("nodes").pick(List.of(3, 3, 5, 5, 4));
+    List<List<NamedFaults>> possible = possible(SchedulePattern.knownSequences().stream(), nodes);
+    return test(seed, nodes, seed.child("unusual").below(UNUSUAL_ONE_IN) == 0)
+        .with(
+            SwarmTestGenerator.faultPlan(
+                withIntactMajority(
+                    seed.child("faults").shuffle(possible).stream().limit(SEQUENCES).toList()),
+                SchedulePattern.KNOWN_SEQUENCES,
+                seed.child("interval").pick(List.of(1000, 1500, 2000))));
+  }
+
+  /**
+   * Draws a partition, mostly with a kill or a power loss, often with a membership change, and
+   * sometimes with other faults, each with its own begin and end.
+   */
+  Test staggered() {
+    Seed seed = new Seed(pattern.seed()).child("staggered");
+    int nodes = seed.child("nodes").pick(NODES);
+    return test(seed, nodes, true)
+        .with(
+            SwarmTestGenerator.faultPlan(
+                withIntactMajority(possible(faults(seed, nodes).stream().map(List::of), nodes)),
+                SchedulePattern.STAGGERED,
+                seed.child("interval").pick(List.of(1000, 1750, 2750))));
+  }
+
+  /**
+   * In half of the tests clients read from all servers, and go on at another one after a few reads,
+   * so that they see a change of the leader.
+   */
+  private Test test(Seed seed, int nodes, boolean swarm) {
+    WorkloadSettings usual =
+        choosesServers && seed.child("any server").flip()
+            ? WorkloadSettings.NONE.readingFromAll().withReadsPerNode(READS_PER_NODE)
+            : WorkloadSettings.NONE;
+    ClientPlan clients =
+        new ClientPlan(
+            pattern.clients().workload(),
+            seed.child("concurrency").pick(List.of(5, 10, 20)),
+            seed.child("rate").pick(List.of(50, 100, 200)),
+            seed.child("keys").pick(List.of(1, 3, 5)));
+    return pattern
+        .with(pattern.deployment().withNodes(nodes).inSwarm(swarm))
+        .with(clients.with(usual.and(pattern.clients().settings())));
+  }
+
+  private static List<String> faults(Seed seed, int nodes) {
+    List<String> faults = new ArrayList<>();
+    // Only two equal halves tell an even number of nodes from the next lower one.
+    faults.add(nodes % 2 == 0 ? "partition-halves" : seed.child("partition").pick(PARTITIONS));
+    if (seed.child("kills").below(4) > 0) {
+      faults.add(seed.child("kill").pick(KILLS));
+    }
+    if (seed.child("changes").flip()) {
+      faults.add(seed.child("change").pick(CHANGES));
+    }
+    Seed draw = seed.child("others");
+    for (List<String> family : OTHERS) {
+      if (draw.child("any").below(3) == 0) {
+        faults.add(draw.child("one").pick(family));
+      }
+      draw = draw.next();
+    }
+    return faults;
+  }
+
+  /** The groups whose faults the cluster can all have. */
+  private List<List<NamedFaults>> possible(Stream<List<String>> groups, int nodes) {
+    FaultSupport support = new FaultSupport(nodes, lacks);
+    return groups
+        .filter(
+            group -> group.stream().allMatch(name -> SwarmTestGenerator.isPossible(name, support)))
+        .map(group -> NamedFaults.of(group, support))
+        .toList();
+  }
+
+  /**
+   * Leaves out groups with membership changes if another one loses data: a cluster that also loses
+   * members may have too few intact ones left.
+   *
+   * @return the names of the faults, each once
+   */
+  private static List<String> withIntactMajority(List<List<NamedFaults>> groups) {
+    boolean losesData = groups.stream().anyMatch(group -> hasAny(group, Fault::losesData));
+    return groups.stream()
+        .filter(
+            group -> !losesData || !hasAny(group, fault -> fault.family() == Fault.Family.MEMBERS))
+        .flatMap(List::stream)
+        .map(NamedFaults::name)
+        .distinct()
+        .toList();
+  }
+
+  private static boolean hasAny(List<NamedFaults> kinds, Predicate<Fault> property) {
+    return kinds.stream().flatMap(kind -> kind.faults().stream()).anyMatch(property);
+  }
+}
