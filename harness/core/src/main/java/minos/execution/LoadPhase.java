@@ -5,9 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.linear.Linearizability;
@@ -30,8 +28,8 @@ import minos.run.DescribedStore;
 import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.run.ballast.BallastProbe;
-import minos.run.loop.ClusterRun;
-import minos.run.loop.ClusterRun.FinalCheck;
+import minos.run.loop.FinalCheck;
+import minos.run.loop.Runner;
 import minos.run.trust.AvailabilityCheck;
 import minos.run.trust.NotTestedFinder;
 import minos.run.trust.RunFindings;
@@ -54,8 +52,7 @@ final class LoadPhase {
   private final RunRequest request;
   private final RunListener listener;
   private final SecretMasker secrets;
-  private final AtomicReference<Optional<ClusterRun>> runner =
-      new AtomicReference<>(Optional.empty());
+  private volatile Optional<Runner> runner = Optional.empty();
   private volatile boolean stopAsked;
 
   /**
@@ -80,7 +77,7 @@ final class LoadPhase {
   /** Ends the load soon, or as soon as it begins. Thread-safe. */
   void stop() {
     stopAsked = true;
-    runner.get().ifPresent(ClusterRun::stop);
+    runner.ifPresent(Runner::stop);
   }
 
   /**
@@ -121,9 +118,9 @@ final class LoadPhase {
           new NotTestedFinder(request.run(), request.run().support(cluster.lacks()), plan);
       NotTestedText.sentences(finder.requiredButImpossible())
           .forEach(why -> listener.warning(secrets.mask("this run cannot pass. " + why)));
-      ClusterRun active = runner(plan, cluster, time, sink, journal, live);
+      Runner active = runner(plan, cluster, time, sink, journal, live);
       RunInfo begun = withStartTime(info, active);
-      runner.set(Optional.of(active));
+      runner = Optional.of(active);
       if (stopAsked) {
         active.stop();
       }
@@ -161,7 +158,7 @@ final class LoadPhase {
           Verdict.unknown(RunVerdicts.RUN, "The run was aborted: " + e.getMessage() + ".");
       return new Result(info, secrets.mask(broken), List.of(), Coverage.NONE, live);
     } finally {
-      runner.set(Optional.empty());
+      runner = Optional.empty();
     }
   }
 
@@ -175,7 +172,7 @@ final class LoadPhase {
     }
   }
 
-  private ClusterRun runner(
+  private Runner runner(
       RunPlan plan,
       Cluster cluster,
       Time time,
@@ -183,7 +180,7 @@ final class LoadPhase {
       ActiveFaultJournal journal,
       Optional<LiveChecker> live) {
     Consumer<Op> taker = live.<Consumer<Op>>map(sink::andThen).orElse(sink);
-    return new ClusterRun(
+    return new Runner(
         plan,
         cluster,
         time,
@@ -193,10 +190,7 @@ final class LoadPhase {
           live.ifPresent(checker -> listener.checked(checker.progress()));
           listener.status(status);
           stopIfAllNodesExited(cluster);
-          runner
-              .get()
-              .filter(run -> request.failFast() && run.hasWrongBallast())
-              .ifPresent(ClusterRun::stop);
+          runner.filter(run -> request.failFast() && run.hasWrongBallast()).ifPresent(Runner::stop);
         });
   }
 
@@ -230,7 +224,7 @@ final class LoadPhase {
     LOG.info("{}", found.sentence());
     if (request.failFast()) {
       listener.notice("stopping at " + found.seen() + ": " + found.sentence());
-      runner.get().ifPresent(ClusterRun::stop);
+      runner.ifPresent(Runner::stop);
     }
   }
 
@@ -258,12 +252,7 @@ final class LoadPhase {
         .availability()
         .map(required -> AvailabilityCheck.of(result.total(), required))
         .filter(availability -> availability.validity() == Validity.INVALID)
-        .map(tooFew ->
-            new Verdict(
-                Validity.INVALID,
-                RunVerdicts.RUN,
-                Stream.of(tooFew, runVerdict).flatMap(it -> it.reasons().stream()).toList(),
-                Stream.concat(Stream.of(tooFew), runVerdict.parts().stream()).toList()))
+        .map(tooFew -> RunTrustCheck.withFailures(List.of(tooFew), runVerdict))
         .orElse(runVerdict);
   }
 
@@ -279,7 +268,7 @@ final class LoadPhase {
    * Adds the start time, unless the run is simulated; with it, timestamps of the nodes are
    * converted to times in the run.
    */
-  private RunInfo withStartTime(RunInfo info, ClusterRun active) {
+  private RunInfo withStartTime(RunInfo info, Runner active) {
     Instant began = WallClock.system().now().minusNanos(active.nanos());
     return request.test().isSimulated() ? info : info.with(RunInfo.BEGAN, began.toString());
   }

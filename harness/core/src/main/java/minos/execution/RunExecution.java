@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import minos.check.Verdict;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
@@ -44,9 +43,8 @@ public final class RunExecution {
   private final LoadPhase load;
   private final CheckPhase check;
   private final SecretMasker secrets;
-  private final AtomicReference<Optional<Cluster>> running =
-      new AtomicReference<>(Optional.empty());
-  private final AtomicReference<Optional<Time>> loop = new AtomicReference<>(Optional.empty());
+  private volatile Optional<Cluster> running = Optional.empty();
+  private volatile Optional<Time> loop = Optional.empty();
 
   private volatile boolean cutOff;
 
@@ -119,7 +117,7 @@ public final class RunExecution {
   public void cutOff() {
     if (!cutOff) {
       cutOff = true;
-      loop.get().ifPresent(this::end);
+      loop.ifPresent(this::end);
       check.cancel();
     }
   }
@@ -146,13 +144,13 @@ public final class RunExecution {
 
   /** Removes the cluster immediately, because the program is about to end. Thread-safe. */
   public void removeCluster() {
-    running.get().ifPresent(Cluster::close);
+    running.ifPresent(Cluster::close);
   }
 
   private LoadPhase.Result run(RunFolder folder, RunInfo info, HistorySink sink)
       throws ClusterFailed, FileAccessException {
     Time time = request.run().newTime();
-    loop.set(Optional.of(time));
+    loop = Optional.of(time);
     if (cutOff) {
       end(time);
     }
@@ -233,7 +231,7 @@ public final class RunExecution {
             .leavingLogsIn(folder.nodes())
             .telling(listener);
     Cluster cluster = request.system().start(setup, time);
-    running.set(Optional.of(cluster));
+    running = Optional.of(cluster);
     return cluster;
   }
 

@@ -17,16 +17,15 @@ import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.UnexpectedReplyException;
-import minos.fault.inject.ActiveFaultJournal;
 import minos.history.History;
 import minos.history.Op;
 import minos.run.RunnableTest;
 import minos.run.Test;
 import minos.run.TimedCheck;
 import minos.run.Workload;
-import minos.run.loop.ClusterRun;
-import minos.run.loop.ClusterRun.FinalCheck;
+import minos.run.loop.FinalCheck;
 import minos.run.loop.RunAbortedException;
+import minos.run.loop.Runner;
 import minos.run.trust.RunFindings;
 import minos.time.CpuTime;
 import minos.time.Time;
@@ -123,14 +122,9 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
     List<Op> history = new ArrayList<>();
     try (Cluster cluster = system.start(setup, time)) {
 
-      ClusterRun active =
-          new ClusterRun(
-              run.plan(cluster),
-              cluster,
-              time,
-              history::add,
-              ActiveFaultJournal.NONE,
-              status -> requireTime(isOver));
+      Runner active =
+          new Runner(run.plan(cluster), cluster, time, history::add, status -> requireTime(isOver));
+
       RunFindings findings =
           active.run(
               run,

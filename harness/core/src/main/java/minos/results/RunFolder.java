@@ -40,7 +40,7 @@ public record RunFolder(Path path) {
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS").withZone(ZoneOffset.UTC);
 
-  /**/ private static final Pattern STAMP_FORM = Pattern.compile("\\d{8}T\\d{6}\\.\\d{3}");
+  private static final Pattern STAMP_FORM = Pattern.compile("\\d{8}T\\d{6}\\.\\d{3}");
 
   private static final Set<String> SUMMARY =
       Set.of("run.json", "verdict.json", "faults.json", "figures.json");

@@ -34,7 +34,12 @@ public record RunResult(
       Map<String, Counts> counts,
       Map<String, String> errors,
       Map<String, Histogram> latencies,
-      Coverage coverage) {}
+      Coverage coverage) {
+    public boolean hasSucceeded(String f) {
+      Counts ofOperation = counts.get(f);
+      return ofOperation != null && ofOperation.ok() > 0;
+    }
+  }
 
   /**
    * What the {@link minos.cluster.Cluster} says of its servers at the end.

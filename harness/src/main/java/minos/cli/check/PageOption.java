@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import minos.history.Columns;
-import minos.report.html.HistoryPage;
 import minos.report.html.HistoryReport;
 import minos.report.terminal.CheckReportText.Summary;
 import minos.results.FileAccessException;
@@ -36,7 +35,7 @@ final class PageOption {
       return Optional.empty();
     }
     try {
-      Files.writeString(file, HistoryPage.of(HistoryReport.of(summary, history)));
+      Files.writeString(file, HistoryReport.of(summary, history).page());
     } catch (IOException e) {
       throw FileAccessException.writingNamed(file, e);
     }

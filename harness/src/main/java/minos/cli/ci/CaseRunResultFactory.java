@@ -19,7 +19,7 @@ import minos.report.FaultPeriod;
 import minos.report.picture.Contradiction;
 import minos.report.run.RunReport;
 import minos.report.run.ViolationCircumstances;
-import minos.report.statistics.OperationStatistics;
+import minos.report.statistics.Percentiles;
 import minos.report.terminal.VerdictLine;
 import minos.results.RunInfo;
 import minos.results.RunOutcome;
@@ -163,7 +163,7 @@ public final class CaseRunResultFactory {
   }
 
   private static OptionalLong p99Micros(RunReport report) {
-    OperationStatistics.Latency all = report.statistics().all();
+    Percentiles all = report.statistics().all();
     return all.count() == 0 ? OptionalLong.empty() : OptionalLong.of(all.p99() / 1_000);
   }
 }

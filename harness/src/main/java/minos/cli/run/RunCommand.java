@@ -28,7 +28,7 @@ import minos.execution.RunListener;
 import minos.execution.RunRequest;
 import minos.fault.FaultUnavailableException;
 import minos.generate.Seed;
-import minos.report.file.RunReportWriter;
+import minos.report.run.RunReport;
 import minos.report.terminal.VerdictLine;
 import minos.results.FileAccessException;
 import minos.results.RunOutcome;
@@ -224,8 +224,7 @@ public final class RunCommand implements Callable<Integer> {
       long wall = clock.nanos() - begun;
       reported.add(
           outcome.info(),
-          CaseRunResultFactory.of(
-              outcome, RunReportWriter.report(outcome), results.folder(), wall));
+          CaseRunResultFactory.of(outcome, RunReport.of(outcome), results.folder(), wall));
       reports.write(reported.report(1, Duration.ofNanos(wall)), results.folder(), console);
     }
     return ExitCode.of(outcome.verdict().validity());

@@ -38,10 +38,9 @@ public final class RunReportWriter {
    */
   public static RunReport write(RunOutcome outcome) throws FileAccessException {
     RunFolder folder = outcome.folder();
-    RunReport outside = report(outcome);
+    RunReport outside = RunReport.of(outcome);
     RunReport report =
-        outside.withContext(
-            NodeActivity.of(outcome, outside), EarlierOccurrences.of(outcome, outside));
+        outside.withContext(NodeActivity.of(outside), EarlierOccurrences.of(outside));
     if (report.contradiction().isPresent()) {
       Contradiction found = report.contradiction().get();
       folder.write(RunReport.COUNTEREXAMPLE, TerminalReport.counterexample(report, found));
@@ -56,21 +55,9 @@ public final class RunReportWriter {
 
   /** Writes only {@code figures.json}, for runs that can be reproduced from their seed. */
   public static RunReport writeFigures(RunOutcome outcome) throws FileAccessException {
-    RunReport report = report(outcome);
+    RunReport report = RunReport.of(outcome);
     outcome.folder().write(StatisticsJson.FILE, StatisticsJson.of(report));
     return report;
-  }
-
-  /** Creates the report without writing a file. */
-  public static RunReport report(RunOutcome outcome) {
-    return RunReport.of(
-        outcome.info(),
-        outcome.folder().path().toString(),
-        outcome.history(),
-        outcome.verdict(),
-        outcome.faults(),
-        outcome.coverage(),
-        outcome.checkNanos());
   }
 
   /**

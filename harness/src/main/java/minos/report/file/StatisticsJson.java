@@ -36,7 +36,7 @@ final class StatisticsJson {
         .put("rate", figures.rate());
     put(root, run.availability().share(0, run.end()));
     root.put("p50Nanos", figures.all().p50()).put("p99Nanos", figures.all().p99());
-    ReplicationStatistics replication = run.figures().replication();
+    ReplicationStatistics replication = run.replication();
     root.put("okShare", replication.okShare());
     replication.messages().ifPresent(number -> root.put("messages", number));
     replication.perOperation().ifPresent(number -> root.put("messagesPerOp", number));
@@ -44,7 +44,7 @@ final class StatisticsJson {
         .stable()
         .ifPresent(stable ->
             root.putObject("stable")
-                .put("elements", stable.elements())
+                .put("elements", stable.count())
                 .put("p50Nanos", stable.p50())
                 .put("p95Nanos", stable.p95())
                 .put("p99Nanos", stable.p99())

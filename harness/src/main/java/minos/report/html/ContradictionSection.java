@@ -1,15 +1,17 @@
 package minos.report.html;
 
+import static minos.report.picture.OperationSpan.seconds;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
+import minos.report.html.chart.Html;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.picture.Contradiction;
 import minos.report.picture.ContradictionChart;
 import minos.report.picture.OperationSpan;
-import minos.report.run.RunReport;
 import minos.report.run.Story;
 import minos.report.run.Timeline;
 
@@ -59,28 +61,21 @@ final class ContradictionSection {
       Contradiction found,
       SequencedMap<Long, String> order,
       Optional<String> file) {
-    markup.open("div", "class", "scroll").open("table", "class", "core").open("tr");
-    if (!order.isEmpty()) {
-      markup.leaf("th", "order");
-    }
-    List.of("from", "to", "process", "node", "operation", "result")
-        .forEach(heading -> markup.leaf("th", heading));
-    if (!order.isEmpty()) {
-      markup.leaf("th", "state after");
-    }
-    markup.close();
+    markup.open("div", "class", "scroll").open("table", "class", "core");
+    List<String> headings =
+        List.of("order", "from", "to", "process", "node", "operation", "result", "state after");
+    Html.headings(
+        markup, (order.isEmpty() ? headings.subList(1, headings.size() - 1) : headings).stream());
     List<Long> indices = new ArrayList<>(order.keySet());
     found.excerpt(ROWS_MAX).forEach(span -> row(markup, found, span, order, indices));
     markup.close().close();
     if (found.core().size() > ROWS_MAX) {
-      markup.leaf(
-          "p",
+      Html.note(
+          markup,
           found.core().size()
               - ROWS_MAX
               + " more operations come before and after these"
-              + file.map(name -> ", see " + name).orElse(""),
-          "class",
-          "note");
+              + file.map(name -> ", see " + name).orElse(""));
     }
   }
 
@@ -96,8 +91,8 @@ final class ContradictionSection {
     if (!order.isEmpty()) {
       markup.leaf("td", step == 0 ? refused ? "✗" : "" : step, "class", "number");
     }
-    markup.leaf("td", RunReport.seconds(span.from()), "class", "number");
-    String end = span.to() == Long.MAX_VALUE ? "open" : RunReport.seconds(span.to());
+    markup.leaf("td", seconds(span.from()), "class", "number");
+    String end = span.to() == Long.MAX_VALUE ? "open" : seconds(span.to());
     // Narrow screens show a row as a sentence, with these words before the values.
     markup.leaf("td", end, "class", "number", "data-before", "to");
     markup.leaf("td", span.process(), "class", "number", "data-before", "process");

@@ -1,7 +1,10 @@
 package minos.report.html;
 
-import java.util.List;
+import static minos.report.picture.OperationSpan.seconds;
+
+import java.util.stream.Stream;
 import minos.report.FaultPeriod;
+import minos.report.html.chart.Html;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.run.RunReport;
 import minos.report.statistics.FaultImpact;
@@ -18,8 +21,10 @@ final class FaultSection {
       markup.leaf("p", "No fault was injected.");
       return;
     }
-    markup.open("div", "class", "scroll").open("table").open("tr");
-    List.of(
+    markup.open("div", "class", "scroll").open("table");
+    Html.headings(
+        markup,
+        Stream.of(
             "from",
             "to",
             "fault",
@@ -30,26 +35,22 @@ final class FaultSection {
             "ok during",
             "available",
             "recovery",
-            "evidence")
-        .forEach(heading -> markup.leaf("th", heading));
-    markup.close();
+            "evidence"));
     run.faultPeriods().forEach(fault -> row(markup, fault, run.availability().impactOf(fault)));
     markup.close().close();
-    markup.leaf(
-        "p",
+    Html.note(
+        markup,
         "Effective: it hit what it was aimed at. Observed: a change was acknowledged before it,"
             + " each side was asked during it, and a changed object was read after it. Available:"
             + " share of 250 ms intervals with pending operations in which at least one succeeded; "
             + FaultImpact.percent(run.availability().share(0, run.end()))
-            + " over the whole run.",
-        "class",
-        "note");
+            + " over the whole run.");
   }
 
   private static void row(MarkupWriter markup, FaultPeriod fault, FaultImpact recovery) {
     markup.open("tr");
-    markup.leaf("td", RunReport.seconds(fault.from()), "class", "number");
-    markup.leaf("td", RunReport.seconds(fault.to()), "class", "number");
+    markup.leaf("td", seconds(fault.from()), "class", "number");
+    markup.leaf("td", seconds(fault.to()), "class", "number");
     markup.leaf("td", fault.label());
     markup.leaf("td", fault.proof().proven() ? "yes" : "NO");
     markup.leaf("td", fault.proof().healed() ? "yes" : "NO");

@@ -6,13 +6,18 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import minos.check.Validity;
 import minos.history.Columns;
+import minos.report.html.chart.Html;
+import minos.report.html.chart.PageScript;
+import minos.report.html.markup.MarkupWriter;
 import minos.report.picture.Contradiction;
 import minos.report.picture.OperationSpan;
 import minos.report.picture.RecordedTimes;
 import minos.report.run.Timeline;
 import minos.report.terminal.CheckReportText;
 import minos.report.terminal.CheckReportText.Summary;
+import minos.report.terminal.VerdictLine;
 
 /**
  * What a page shows of a recorded history.
@@ -47,6 +52,27 @@ public record HistoryReport(
             .map(timeline::timed)
             .toList();
     return new HistoryReport(summary, reasons, notes(history, first, end), timeline);
+  }
+
+  /** The page: the verdict, the contradiction, and all operations. */
+  public String page() {
+
+    Validity validity = summary.verdict().validity();
+    String verdict = VerdictLine.verdict(validity, summary.property());
+    MarkupWriter markup = Html.page(verdict + " · " + summary.name(), PageScript.REPORT, "");
+    markup.open("header", "class", "verdict " + validity.name().toLowerCase(Locale.ROOT));
+    markup.open("h1").leaf("span", verdict, "class", "word").text(" · " + summary.name()).close();
+    reasons.forEach(reason -> markup.leaf("p", reason));
+    markup.leaf("p", summary.circumstances(), "class", "quiet");
+    notes.forEach(note -> markup.leaf("p", note, "class", "quiet"));
+    markup.close();
+
+    timeline
+        .contradiction()
+        .ifPresent(found -> ContradictionSection.write(markup, timeline, found, Optional.empty()));
+    ChartSections.zoom(markup, timeline);
+    ChartSections.overview(markup, timeline);
+    return markup.script(PageScript.REPORT.text()).close().close().document();
   }
 
   /** Puts the contradiction in the middle if the page cannot hold the whole history. */

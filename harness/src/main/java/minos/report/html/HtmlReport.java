@@ -3,17 +3,18 @@ package minos.report.html;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import minos.report.html.chart.ClockChart;
+import minos.report.html.chart.Html;
 import minos.report.html.chart.PageScript;
 import minos.report.html.chart.ZoomWindow;
-import minos.report.html.markup.FillPatterns;
 import minos.report.html.markup.MarkupWriter;
-import minos.report.html.markup.StyleSheet;
 import minos.report.picture.ChartFrame;
 import minos.report.picture.TimeAxis;
 import minos.report.run.RunReport;
 import minos.report.run.Timeline;
 import minos.report.terminal.VerdictLine;
+import minos.results.logs.ClockOffsets;
 import minos.time.Durations;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +23,8 @@ public final class HtmlReport {
   private HtmlReport() {}
 
   public static String of(RunReport run) {
-    MarkupWriter markup = new MarkupWriter();
-    head(markup, VerdictLine.verdict(run) + " · " + run.test().name());
+    String title = VerdictLine.verdict(run) + " · " + run.test().name();
+    MarkupWriter markup = Html.page(title, PageScript.REPORT, "");
     VerdictSection.write(markup, run);
     Timeline timeline = run.timeline();
     run.contradiction().ifPresent(found -> StorySection.write(markup, run, found));
@@ -32,11 +33,11 @@ public final class HtmlReport {
     run.contradiction()
         .ifPresent(found -> ContradictionSection.write(markup, timeline, found, file));
     if (ZoomWindow.isAtFailure(timeline)) {
-      ZoomSection.write(markup, timeline);
-      OverviewSection.write(markup, timeline);
+      ChartSections.zoom(markup, timeline);
+      ChartSections.overview(markup, timeline);
     } else {
-      OverviewSection.write(markup, timeline);
-      ZoomSection.write(markup, timeline);
+      ChartSections.overview(markup, timeline);
+      ChartSections.zoom(markup, timeline);
     }
     FaultSection.write(markup, run);
     clocks(markup, run);
@@ -47,40 +48,26 @@ public final class HtmlReport {
     return markup.script(PageScript.REPORT.text()).close().close().document();
   }
 
-  /** Writes the head of a page, and opens its body. */
-  static void head(MarkupWriter markup, String title) {
-    markup.open("html", "lang", "en").open("head");
-    markup.empty("meta", "charset", "utf-8");
-    markup.empty(
-        "meta", "http-equiv", "Content-Security-Policy", "content", PageScript.REPORT.policy());
-    markup.empty("meta", "name", "viewport", "content", "width=device-width, initial-scale=1");
-    markup.leaf("title", title);
-    markup.style(StyleSheet.CSS).close().open("body");
-    FillPatterns.write(markup);
-  }
-
   private static void clocks(MarkupWriter markup, RunReport run) {
-    if (run.figures().clockOffsets().isEmpty()) {
+    List<ClockOffsets> offsets = ClockOffsets.of(run.outcome().history());
+    if (offsets.isEmpty()) {
       return;
     }
     TimeAxis axis = TimeAxis.whole(0, run.end(), ChartFrame.LEFT, ChartFrame.RIGHT);
     markup.leaf("h2", "Clocks");
     markup.open("div", "class", "scroll");
-    new ClockChart(run.figures().clockOffsets(), run.faultPeriods(), axis).draw(markup);
+    new ClockChart(offsets, run.faultPeriods(), axis).draw(markup);
     markup.close();
-    markup.leaf(
-        "p",
+    Html.note(
+        markup,
         "Offset of each node's wall clock, measured inside the node once a second during clock"
-            + " faults.",
-        "class",
-        "note");
+            + " faults.");
   }
 
   private static void figures(MarkupWriter markup, RunReport run) {
     markup.leaf("h2", "Latency of successful operations");
-    markup.open("table").open("tr");
-    List.of("operation", "ok", "p50", "p99", "max").forEach(name -> markup.leaf("th", name));
-    markup.close();
+    markup.open("table");
+    Html.headings(markup, Stream.of("operation", "ok", "p50", "p99", "max"));
     run.statistics()
         .latencies()
         .forEach((f, latency) -> {
@@ -94,9 +81,9 @@ public final class HtmlReport {
   }
 
   private static void replication(MarkupWriter markup, RunReport run) {
-    if (!run.figures().replication().lines().isEmpty()) {
+    if (!run.replication().lines().isEmpty()) {
       markup.leaf("h2", "Replication");
-      rows(markup, run.figures().replication().lines());
+      rows(markup, run.replication().lines());
     }
   }
 

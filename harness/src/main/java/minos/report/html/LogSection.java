@@ -1,5 +1,8 @@
 package minos.report.html;
 
+import static minos.report.picture.OperationSpan.seconds;
+
+import minos.report.html.chart.Html;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.run.NodeActivity;
 import minos.report.run.RunReport;
@@ -18,6 +21,7 @@ final class LogSection {
     markup.leaf(
         "h2", "Node logs" + (run.contradiction().isPresent() ? " around the contradiction" : ""));
     markup.open("p");
+    String hint = "search the log";
     markup.empty(
         "input",
         "id",
@@ -27,9 +31,9 @@ final class LogSection {
         "hidden",
         "hidden",
         "placeholder",
-        "search the log",
+        hint,
         "aria-label",
-        "search the log");
+        hint);
     markup
         .text(" ")
         .leaf("span", "", "id", "found", "class", "note", "aria-live", "polite")
@@ -40,23 +44,21 @@ final class LogSection {
       if (!marked && line.nanos() > moment) {
         marked = true;
         markup.open("tr", "class", "moment");
-        markup.leaf("td", RunReport.seconds(moment), "class", "number");
+        markup.leaf("td", seconds(moment), "class", "number");
         markup.leaf("td", "end of the contradiction", "colspan", 2).close();
       }
       markup.open("tr", "data-t", line.nanos() / 1_000);
-      markup.leaf("td", RunReport.seconds(line.nanos()), "class", "number");
+      markup.leaf("td", seconds(line.nanos()), "class", "number");
       markup.leaf("td", line.node()).leaf("td", line.text()).close();
     }
     markup.close().close();
-    markup.leaf(
-        "p",
+    Html.note(
+        markup,
         "%,d lines%s, with the nodes' own timestamps; the complete logs are in nodes/."
             .formatted(
                 inside.log().size(),
                 inside.omittedLines() == 0
                     ? ""
-                    : " of %,d".formatted(inside.log().size() + inside.omittedLines())),
-        "class",
-        "note");
+                    : " of %,d".formatted(inside.log().size() + inside.omittedLines())));
   }
 }

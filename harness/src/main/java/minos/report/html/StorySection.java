@@ -1,7 +1,11 @@
 package minos.report.html;
 
+import static minos.report.picture.OperationSpan.seconds;
+
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
+import minos.report.html.chart.Html;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.picture.ChartFrame;
 import minos.report.picture.Contradiction;
@@ -26,19 +30,13 @@ final class StorySection {
       return;
     }
     markup.leaf("h2", "What happened");
-    markup
-        .open("div", "class", "scroll")
-        .open("table", "class", "story")
-        .open("tr")
-        .leaf("th", "at")
-        .leaf("th", "event");
-    story.nodes().forEach(node -> markup.leaf("th", node));
-    markup.close();
+    markup.open("div", "class", "scroll").open("table", "class", "story");
+    Html.headings(markup, Stream.concat(Stream.of("at", "event"), story.nodes().stream()));
     List<Story.Event> events = story.events();
     for (int row = 0; row < events.size(); row++) {
       Story.Event event = events.get(row);
       markup.open("tr", "class", event.kind().name().toLowerCase(Locale.ROOT));
-      markup.leaf("td", RunReport.seconds(event.nanos()), "class", "number");
+      markup.leaf("td", seconds(event.nanos()), "class", "number");
       markup.leaf(
           "td",
           event.what() + (event.kind() == Story.Kind.REFUSED_OPERATION ? "  ← fits no order" : ""));
@@ -56,13 +54,11 @@ final class StorySection {
       markup.close();
     }
     markup.close().close();
-    markup.leaf(
-        "p",
+    Html.note(
+        markup,
         "Below each state, the first lines that the node logged until the next event"
             + story.cut().map("; "::concat).orElse("")
-            + ".",
-        "class",
-        "note");
+            + ".");
   }
 
   private static void lines(MarkupWriter markup, RunReport run, String node, long from, long to) {

@@ -3,9 +3,10 @@ package minos.report.html;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import minos.check.StoreFailure;
 import minos.check.Validity;
@@ -63,28 +64,30 @@ final class VerdictSection {
                 moment(run.info().started()),
                 Durations.label(run.test().time()),
                 run.test().deployment().world().label(),
-                Durations.readable(run.findings().checkNanos()),
+                Durations.readable(run.outcome().checkNanos()),
                 run.verdict().checker(),
                 run.secondOpinion().map("; "::concat).orElse("")),
         "class",
         "quiet");
     markup.close();
     markup.open("dl", "class", "commands");
-    for (Offer offer : offers(run)) {
-      markup.leaf("dt", offer.name()).open("dd").leaf("code", offer.command()).text(" ");
-      markup.leaf(
-          "button",
-          "copy",
-          "class",
-          "copy",
-          "type",
-          "button",
-          "hidden",
-          "hidden",
-          "aria-label",
-          "copy: " + offer.command());
-      markup.close();
-    }
+    commands(run)
+        .forEach((purpose, command) -> {
+          markup.leaf("dt", purpose).open("dd").leaf("code", command).text(" ");
+          String hint = "copy: " + command;
+          markup.leaf(
+              "button",
+              "copy",
+              "class",
+              "copy",
+              "type",
+              "button",
+              "hidden",
+              "hidden",
+              "aria-label",
+              hint);
+          markup.close();
+        });
     markup.close();
   }
 
@@ -122,25 +125,23 @@ final class VerdictSection {
     return time.truncatedTo(ChronoUnit.SECONDS).toString().replace('T', ' ').replace("Z", " UTC");
   }
 
-  /** A command and what it does. */
-  private record Offer(String name, String command) {}
-
-  private static List<Offer> offers(RunReport run) {
-    List<Offer> offers = new ArrayList<>();
+  /** The commands for the next steps, by what they do. */
+  private static Map<String, String> commands(RunReport run) {
+    Map<String, String> commands = new LinkedHashMap<>();
     // The other commands hold paths as typed, relative to where Minos was started.
     String started = ShellText.word(Path.of("").toAbsolutePath().toString());
     String folder = ShellText.word(run.folder());
-    offers.add(new Offer("start in", "cd " + started));
-    offers.add(new Offer("repeat", run.info().repeatCommand(run.folder())));
-    offers.add(new Offer("check again", MinosCommandName.get() + " check " + folder));
+    commands.put("start in", "cd " + started);
+    commands.put("repeat", run.info().repeatCommand(run.folder()));
+    commands.put("check again", MinosCommandName.get() + " check " + folder);
     Optional<StoreFailure> failure = StoreFailure.in(run.verdict());
     boolean isInvalid = run.verdict().validity() == Validity.INVALID;
     if (isInvalid && !failure.equals(Optional.of(StoreFailure.DID_NOT_RECOVER))) {
-      offers.add(new Offer("shrink", MinosCommandName.get() + " shrink " + folder));
+      commands.put("shrink", MinosCommandName.get() + " shrink " + folder);
     }
     StoreFailureTrace.command(run)
         .or(() -> Optional.of(MinosCommandName.get() + " trace " + folder).filter(any -> isInvalid))
-        .ifPresent(trace -> offers.add(new Offer("look inside", trace)));
-    return offers;
+        .ifPresent(trace -> commands.put("look inside", trace));
+    return commands;
   }
 }

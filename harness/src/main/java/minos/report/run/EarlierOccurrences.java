@@ -2,7 +2,6 @@ package minos.report.run;
 
 import java.util.List;
 import minos.results.FileAccessException;
-import minos.results.RunOutcome;
 import minos.results.runs.RunIndex;
 import minos.results.runs.RunSummary;
 
@@ -18,14 +17,13 @@ public record EarlierOccurrences(int examined, List<RunSummary> matching) {
   private static final int RUNS_MAX = 200;
 
   /** Searches earlier runs for the anomaly of this run; returns nothing if this run has none. */
-  public static EarlierOccurrences of(RunOutcome outcome, RunReport run)
-      throws FileAccessException {
+  public static EarlierOccurrences of(RunReport run) throws FileAccessException {
     if (run.contradiction().isEmpty()) {
       return NONE;
     }
     String rule = run.contradiction().get().rule();
     String flaws = String.join(",", run.test().deployment().flaws());
-    List<RunSummary> earlier = RunIndex.before(outcome.folder(), RUNS_MAX);
+    List<RunSummary> earlier = RunIndex.before(run.outcome().folder(), RUNS_MAX);
     return new EarlierOccurrences(
         earlier.size(),
         earlier.stream()

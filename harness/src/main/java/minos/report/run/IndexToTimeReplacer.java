@@ -1,5 +1,7 @@
 package minos.report.run;
 
+import static minos.report.picture.OperationSpan.seconds;
+
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.MatchResult;
@@ -69,7 +71,7 @@ public final class IndexToTimeReplacer {
         .map(OperationSpan::ended)
         .filter(ended -> ended != null && ended.index() == completed)
         .findFirst()
-        .map(ended -> " at " + RunReport.seconds(ended.time()) + remark(match.group(3)))
+        .map(ended -> " at " + seconds(ended.time()) + remark(match.group(3)))
         .orElseGet(match::group);
   }
 
@@ -78,7 +80,7 @@ public final class IndexToTimeReplacer {
     return spans.stream()
         .filter(span -> span.index() == invoked)
         .findFirst()
-        .map(span -> ", begun at " + RunReport.seconds(span.from()) + remark(match.group(2)))
+        .map(span -> ", begun at " + seconds(span.from()) + remark(match.group(2)))
         .orElseGet(match::group);
   }
 
@@ -93,7 +95,7 @@ public final class IndexToTimeReplacer {
             Stream.of(span.invoked(), Objects.requireNonNullElse(span.ended(), span.invoked())))
         .filter(op -> op.index() == index)
         .findFirst()
-        .map(op -> RunReport.seconds(op.time()))
+        .map(op -> seconds(op.time()))
         .orElse("index " + index);
   }
 }

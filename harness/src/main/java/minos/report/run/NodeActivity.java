@@ -34,7 +34,8 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int 
   /**
    * @param run the report so far
    */
-  public static NodeActivity of(RunOutcome outcome, RunReport run) throws FileAccessException {
+  public static NodeActivity of(RunReport run) throws FileAccessException {
+    RunOutcome outcome = run.outcome();
     List<String> names = run.test().nodeNames();
     List<TracedNodeEvent> leadership =
         TracedNodeEvent.in(

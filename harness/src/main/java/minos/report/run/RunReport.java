@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.knossos.SecondOpinion;
-import minos.fault.FaultRecord;
 import minos.history.History;
 import minos.report.FaultPeriod;
 import minos.report.Paint;
@@ -17,12 +16,11 @@ import minos.report.VerdictReasons;
 import minos.report.picture.Contradiction;
 import minos.report.picture.OperationSpan;
 import minos.report.statistics.Availability;
-import minos.report.statistics.ClockOffsets;
 import minos.report.statistics.OperationStatistics;
 import minos.report.statistics.ReplicationStatistics;
 import minos.results.RunInfo;
+import minos.results.RunOutcome;
 import minos.results.RunVerdicts;
-import minos.run.Coverage;
 import minos.run.Test;
 
 /**
@@ -32,112 +30,77 @@ import minos.run.Test;
  * @param faultPeriods the faults, ordered by request time
  */
 public record RunReport(
-    RunInfo info,
-    Findings findings,
+    RunOutcome outcome,
+    Optional<Contradiction> contradiction,
     List<OperationSpan> spans,
     List<FaultPeriod> faultPeriods,
-    Figures figures,
+    OperationStatistics statistics,
+    ReplicationStatistics replication,
+    Availability availability,
     Surroundings surroundings) {
   /** The name of the file that describes the contradiction of a run. */
   public static final String COUNTEREXAMPLE = "counterexample.txt";
 
   /**
-   * What the check found.
-   *
-   * @param coverage what clients have tested
-   */
-  public record Findings(
-      Verdict verdict, Optional<Contradiction> contradiction, Coverage coverage, long checkNanos) {}
-
-  /**
-   * What was measured.
-   *
-   * @param availability of the system to clients, over time
-   * @param clockOffsets of nodes with clock faults
-   */
-  public record Figures(
-      OperationStatistics operations,
-      ReplicationStatistics replication,
-      Availability availability,
-      List<ClockOffsets> clockOffsets) {}
-
-  /**
    * What the results folder has beside the history.
    *
-   * @param folder of the run, as the user would type it
    * @param files of the run, relative to its folder
    * @param nodeActivity states and log lines of the nodes
    * @param earlierOccurrences earlier runs with the same anomaly
    */
   public record Surroundings(
-      String folder,
-      List<String> files,
-      NodeActivity nodeActivity,
-      EarlierOccurrences earlierOccurrences) {}
+      List<String> files, NodeActivity nodeActivity, EarlierOccurrences earlierOccurrences) {}
 
-  public static RunReport of(
-      RunInfo info,
-      String folder,
-      History history,
-      Verdict verdict,
-      List<FaultRecord> faults,
-      Coverage coverage,
-      long checkNanos) {
+  /** Creates the report without reading or writing a file. */
+  public static RunReport of(RunOutcome outcome) {
+    History history = outcome.history();
     List<OperationSpan> spans = OperationSpan.of(history);
     OperationStatistics statistics = OperationStatistics.of(spans);
     long end = history.ops().isEmpty() ? 0 : history.ops().getLast().time();
-    List<FaultPeriod> periods = faults.stream().map(fault -> FaultPeriod.of(fault, end)).toList();
+    List<FaultPeriod> periods =
+        outcome.faults().stream().map(fault -> FaultPeriod.of(fault, end)).toList();
     return new RunReport(
-        info,
-        new Findings(verdict, Contradiction.of(verdict), coverage, checkNanos),
+        outcome,
+        Contradiction.of(outcome.verdict()),
         spans,
         periods,
-        new Figures(
-            statistics,
-            ReplicationStatistics.of(info, statistics, spans),
-            Availability.of(spans, periods),
-            ClockOffsets.of(history)),
-        new Surroundings(folder, List.of(), NodeActivity.NONE, EarlierOccurrences.NONE));
+        statistics,
+        ReplicationStatistics.of(outcome.info(), statistics, spans),
+        Availability.of(spans, periods),
+        new Surroundings(List.of(), NodeActivity.NONE, EarlierOccurrences.NONE));
   }
 
   /** A copy with links to these files of the run. */
   public RunReport withFiles(List<String> linked) {
     return with(
-        new Surroundings(
-            folder(), linked, surroundings.nodeActivity(), surroundings.earlierOccurrences()));
+        new Surroundings(linked, surroundings.nodeActivity(), surroundings.earlierOccurrences()));
   }
 
   /** A copy with the activity of the nodes and earlier occurrences. */
   public RunReport withContext(NodeActivity activity, EarlierOccurrences seen) {
-    return with(new Surroundings(folder(), surroundings.files(), activity, seen));
+    return with(new Surroundings(surroundings.files(), activity, seen));
   }
 
   private RunReport with(Surroundings others) {
-    return new RunReport(info, findings, spans, faultPeriods, figures, others);
+    return new RunReport(
+        outcome, contradiction, spans, faultPeriods, statistics, replication, availability, others);
   }
 
+  /** The folder of the run, as the user would type it. */
   public String folder() {
-    return surroundings.folder();
+    return outcome.folder().path().toString();
   }
 
   public Verdict verdict() {
-    return findings.verdict();
+    return outcome.verdict();
   }
 
-  public Optional<Contradiction> contradiction() {
-    return findings.contradiction();
-  }
-
-  public OperationStatistics statistics() {
-    return figures.operations();
-  }
-
-  public Availability availability() {
-    return figures.availability();
+  public RunInfo info() {
+    return outcome.info();
   }
 
   public Test test() {
-    return info.test();
+    return info().test();
   }
 
   /** The reasons for the verdict in whole sentences, the most important first. */
@@ -177,7 +140,7 @@ public record RunReport(
    * is no flaw, or if that is unknown.
    */
   public Optional<String> undetectedFlaw() {
-    OptionalLong deviations = info.flawDeviations();
+    OptionalLong deviations = info().flawDeviations();
     if (deviations.isEmpty() || verdict().validity() == Validity.INVALID) {
       return Optional.empty();
     }
@@ -213,10 +176,5 @@ public record RunReport(
   /** The time at which the last operation or fault ended, in nanoseconds since the run began. */
   public long end() {
     return timeline().end();
-  }
-
-  /** Formats a time within a run: {@code 14.213 s}. */
-  public static String seconds(long nanos) {
-    return OperationSpan.seconds(nanos);
   }
 }

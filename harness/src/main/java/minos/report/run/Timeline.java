@@ -1,5 +1,7 @@
 package minos.report.run;
 
+import static minos.report.picture.OperationSpan.seconds;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -71,8 +73,7 @@ public record Timeline(
 
   /** Such as {@code kill-one n2 (1.000 s to 2.500 s)}. */
   public static String withTimes(FaultPeriod fault) {
-    return "%s (%s to %s)"
-        .formatted(fault.label(), RunReport.seconds(fault.from()), RunReport.seconds(fault.to()));
+    return "%s (%s to %s)".formatted(fault.label(), seconds(fault.from()), seconds(fault.to()));
   }
 
   /** A checker's sentence with the times of operations instead of their indices. */

@@ -1,7 +1,6 @@
 package minos.report.statistics;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,19 +19,18 @@ import org.jspecify.annotations.Nullable;
  * How long an added or broadcast element was missing in some reads, as in Jepsen's {@code
  * set-full}: from the first operation that proves the element exists to the start of the last read
  * that lacks it. Elements that a later read lost, or that none found, do not count.
- *
- * @param elements number of elements
- * @param p50 in nanoseconds, as the others
  */
-public record ElementVisibilityLatency(int elements, long p50, long p95, long p99, long max) {
+final class ElementVisibilityLatency {
   private static final Set<String> ADDS = Set.of("add", "broadcast");
   private static final Set<String> READS = Set.of("read", "read-all");
+
+  private ElementVisibilityLatency() {}
 
   /**
    * Measures all elements; empty if no element was read, or if the elements belong to several
    * objects.
    */
-  static Optional<ElementVisibilityLatency> of(List<OperationSpan> spans) {
+  static Optional<Percentiles> of(List<OperationSpan> spans) {
     if (spans.stream().noneMatch(span -> ADDS.contains(span.invoked().f()))
         || spans.stream().anyMatch(span -> span.invoked().key() != null)) {
       return Optional.empty();
@@ -43,18 +41,8 @@ public record ElementVisibilityLatency(int elements, long p50, long p95, long p9
             .filter(span -> !lists(span).isEmpty())
             .sorted(Comparator.comparingLong(OperationSpan::from).reversed())
             .toList();
-    long[] sorted =
-        latencies(reads, provenAt(spans, reads)).stream().mapToLong(Long::longValue).toArray();
-    Arrays.sort(sorted);
-    return sorted.length == 0
-        ? Optional.empty()
-        : Optional.of(
-            new ElementVisibilityLatency(
-                sorted.length,
-                at(sorted, 0.50),
-                at(sorted, 0.95),
-                at(sorted, 0.99),
-                sorted[sorted.length - 1]));
+    return Optional.of(Percentiles.of(latencies(reads, provenAt(spans, reads))))
+        .filter(all -> all.count() > 0);
   }
 
   /** The lists that a read returned: one, or one for each node. */
@@ -110,10 +98,5 @@ public record ElementVisibilityLatency(int elements, long p50, long p95, long p9
     }
     open.keySet().stream().filter(found::contains).forEach(element -> latencies.add(0L));
     return latencies;
-  }
-
-  /** Returns a quantile of sorted numbers by the nearest-rank method. */
-  private static long at(long[] sorted, double quantile) {
-    return sorted[(int) Math.ceil(quantile * sorted.length) - 1];
   }
 }

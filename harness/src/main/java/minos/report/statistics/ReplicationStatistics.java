@@ -23,7 +23,7 @@ public record ReplicationStatistics(
     double okShare,
     OptionalLong messages,
     OptionalDouble perOperation,
-    Optional<ElementVisibilityLatency> stable) {
+    Optional<Percentiles> stable) {
   private static final double PERCENT = 100;
 
   public static ReplicationStatistics of(
@@ -56,7 +56,7 @@ public record ReplicationStatistics(
             "stable",
             "%,d elements; time until every read finds an element: p50 %s, p95 %s, p99 %s, max %s"
                 .formatted(
-                    latency.elements(),
+                    latency.count(),
                     Durations.readable(latency.p50()),
                     Durations.readable(latency.p95()),
                     Durations.readable(latency.p99()),

@@ -1,5 +1,7 @@
 package minos.report.terminal;
 
+import static minos.report.picture.OperationSpan.seconds;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -8,7 +10,6 @@ import minos.report.Paint;
 import minos.report.WordWrap;
 import minos.report.picture.Contradiction;
 import minos.report.picture.OperationSpan;
-import minos.report.run.RunReport;
 import minos.text.TextTable;
 
 /** Formats the smallest contradiction for a terminal and for {@code counterexample.txt}. */
@@ -55,7 +56,7 @@ final class ContradictionText {
             + (found.key() == null ? "" : ", key " + found.key()));
     List<List<String>> rows = new ArrayList<>(List.of(HEADINGS));
     // Without times, the indices of the events show what was concurrent.
-    boolean timed = !RunReport.seconds(found.from()).equals(RunReport.seconds(found.seenNanos()));
+    boolean timed = !seconds(found.from()).equals(seconds(found.seenNanos()));
     shown.forEach(span -> rows.add(row(span, timed)));
     List<String> table = TextTable.lines(rows);
     lines.add(paint.quiet(INDENT + table.getFirst()));
@@ -85,12 +86,12 @@ final class ContradictionText {
     if (ended == null || ended.type() == Op.Type.INFO) {
       return "open";
     }
-    return timed ? RunReport.seconds(ended.time()) : "op " + ended.index();
+    return timed ? seconds(ended.time()) : "op " + ended.index();
   }
 
   private static List<String> row(OperationSpan span, boolean timed) {
     return List.of(
-        timed ? RunReport.seconds(span.from()) : "op " + span.index(),
+        timed ? seconds(span.from()) : "op " + span.index(),
         end(span, timed),
         Integer.toString(span.process()),
         Paint.harmless(span.node()),

@@ -1,5 +1,7 @@
 package minos.report.terminal;
 
+import static minos.report.picture.OperationSpan.seconds;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +28,7 @@ public final class CoverageText {
 
   /** Empty if no operation succeeded. */
   public static List<String> of(RunReport run) {
-    Coverage coverage = run.findings().coverage();
+    Coverage coverage = run.outcome().coverage();
     if (coverage.total().reads() + coverage.total().changes() == 0) {
       return List.of();
     }
@@ -52,7 +54,7 @@ public final class CoverageText {
 
   /** The limits of a verdict; empty for a violation, which stands whatever else was left out. */
   public static List<String> notTested(RunReport run) {
-    List<NotTested> entries = run.findings().coverage().notTested();
+    List<NotTested> entries = run.outcome().coverage().notTested();
     return run.verdict().validity() == Validity.INVALID
         ? List.of()
         : NotTestedText.brief(entries, "verdict.json");
@@ -152,7 +154,7 @@ public final class CoverageText {
     return "not %s at %s: %s"
         .formatted(
             fault.kind(),
-            RunReport.seconds(fault.from()),
+            seconds(fault.from()),
             fault.exposure().missed().or(fault.exposure()::unobserved).orElse(""));
   }
 }

@@ -1,5 +1,7 @@
 package minos.report.terminal;
 
+import static minos.report.picture.OperationSpan.seconds;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -11,7 +13,6 @@ import minos.history.Operation;
 import minos.report.picture.OperationSpan;
 import minos.report.picture.RecordedTimes;
 import minos.report.run.IndexToTimeReplacer;
-import minos.report.run.RunReport;
 
 /**
  * Identifies operations by their times instead of their indices in what checkers say about a
@@ -32,9 +33,8 @@ record HistoryIndexToTimeReplacer(Optional<Columns> columns, List<OperationSpan>
                     .map(RecordedTimes.of(history)::of)
                     .filter(span -> spans.stream().noneMatch(one -> one.index() == span.index()))
                     .ifPresent(spans::add)));
-    Set<String> times = new HashSet<>(Set.of(RunReport.seconds(0)));
-    boolean distinct =
-        spans.stream().allMatch(span -> times.add(RunReport.seconds(span.waitedUntil())));
+    Set<String> times = new HashSet<>(Set.of(seconds(0)));
+    boolean distinct = spans.stream().allMatch(span -> times.add(seconds(span.waitedUntil())));
     return distinct ? IndexToTimeReplacer.of(sentence, spans) : sentence;
   }
 

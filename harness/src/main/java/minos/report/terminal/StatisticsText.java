@@ -1,17 +1,19 @@
 package minos.report.terminal;
 
+import static minos.time.Durations.readable;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.StringJoiner;
 import minos.report.FaultPeriod;
 import minos.report.run.RunReport;
 import minos.report.statistics.Availability;
 import minos.report.statistics.FaultImpact;
 import minos.report.statistics.OperationStatistics;
-import minos.time.Durations;
 
 /** Formats the statistics of a run in lines of text. */
 public final class StatisticsText {
@@ -21,17 +23,12 @@ public final class StatisticsText {
    * Formats rate and latencies: {@code 100.4 ops/s · read p50 1.20 ms, p99 8.10 ms · write ...}.
    */
   static String operations(OperationStatistics figures) {
-    StringBuilder line =
-        new StringBuilder(String.format(Locale.ROOT, "%,.1f ops/s", figures.rate()));
+    StringJoiner line =
+        new StringJoiner(" · ").add(String.format(Locale.ROOT, "%,.1f ops/s", figures.rate()));
     figures
         .latencies()
-        .forEach((f, latency) ->
-            line.append(" · ")
-                .append(f)
-                .append(" p50 ")
-                .append(Durations.readable(latency.p50()))
-                .append(", p99 ")
-                .append(Durations.readable(latency.p99())));
+        .forEach(
+            (f, it) -> line.add(f + " p50 " + readable(it.p50()) + ", p99 " + readable(it.p99())));
     return line.toString();
   }
 
@@ -68,7 +65,7 @@ public final class StatisticsText {
         faults.size(),
         proven,
         healed,
-        Durations.readable(nanos),
+        readable(nanos),
         recovery(apart, progress));
   }
 
@@ -84,7 +81,7 @@ public final class StatisticsText {
       }
       worst = Math.max(worst, first.getAsLong());
     }
-    String time = worst == 0 ? "at once" : "within " + Durations.readable(worst);
+    String time = worst == 0 ? "at once" : "within " + readable(worst);
     return String.format(Locale.ROOT, "%,d ops ok meanwhile, recovery %s", during, time);
   }
 }

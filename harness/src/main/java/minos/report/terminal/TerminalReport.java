@@ -1,5 +1,7 @@
 package minos.report.terminal;
 
+import static minos.report.picture.OperationSpan.seconds;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -58,8 +60,7 @@ public final class TerminalReport {
     lines.addAll(labelled("ops", List.of(StatisticsText.operations(run.statistics())), columns));
     run.secondOpinion()
         .ifPresent(words -> lines.addAll(labelled("checker", List.of(words), columns)));
-    run.figures()
-        .replication()
+    run.replication()
         .lines()
         .forEach((label, line) -> lines.addAll(labelled(label, List.of(line), columns)));
     if (run.test().roles().areNamed()) {
@@ -146,7 +147,7 @@ public final class TerminalReport {
           Paint.harmless(event.what())
               + (event.kind() == Story.Kind.REFUSED_OPERATION ? "   <- fits no order" : "");
       rows.add(
-          Stream.of(List.of(RunReport.seconds(event.nanos())), event.states(), List.of(what))
+          Stream.of(List.of(seconds(event.nanos())), event.states(), List.of(what))
               .flatMap(List::stream)
               .toList());
     }

@@ -55,7 +55,7 @@ class HistoryReportTest {
             0);
 
     HistoryReport report = HistoryReport.of(summary, history, 20);
-    String page = HistoryPage.of(report);
+    String page = report.page();
 
     assertEquals(20, report.timeline().spans().size());
     assertTrue(

@@ -1,5 +1,6 @@
 package minos.report.run;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,7 +27,9 @@ import minos.fault.schedule.FaultTiming;
 import minos.history.History;
 import minos.history.Op;
 import minos.history.Operation;
+import minos.results.RunFolder;
 import minos.results.RunInfo;
+import minos.results.RunOutcome;
 import minos.results.RunVerdicts;
 import minos.results.SoftwareVersions;
 import minos.run.ClientPlan;
@@ -251,13 +254,14 @@ public final class SampleReports {
   private static RunReport report(
       RunInfo info, History history, Verdict verdict, List<FaultRecord> faults) {
     return RunReport.of(
-            info,
-            "results/raft-kv-register/20261121T070000.000",
-            history,
-            verdict,
-            faults,
-            Coverage.NONE,
-            12 * MILLI)
+            new RunOutcome(
+                new RunFolder(Path.of("results/raft-kv-register/20261121T070000.000")),
+                info,
+                history,
+                verdict,
+                faults,
+                Coverage.NONE,
+                12 * MILLI))
         .withFiles(List.of("history.jsonl", "nodes/n1/node.log"));
   }
 

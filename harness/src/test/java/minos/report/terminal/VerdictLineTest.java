@@ -3,6 +3,7 @@ package minos.report.terminal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Path;
 import java.util.List;
 import minos.check.Verdict;
 import minos.cluster.Deployment;
@@ -10,7 +11,9 @@ import minos.cluster.World;
 import minos.history.History;
 import minos.report.run.RunReport;
 import minos.report.run.SampleReports;
+import minos.results.RunFolder;
 import minos.results.RunInfo;
+import minos.results.RunOutcome;
 import minos.run.Coverage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -45,7 +48,15 @@ class VerdictLineTest {
     RunInfo info = SampleReports.INFO.of(test).ofStore(store);
     Verdict valid = Verdict.valid("linearizable");
     return VerdictLine.of(
-        RunReport.of(info, "", new History(List.of()), valid, List.of(), Coverage.NONE, 0));
+        RunReport.of(
+            new RunOutcome(
+                new RunFolder(Path.of("")),
+                info,
+                new History(List.of()),
+                valid,
+                List.of(),
+                Coverage.NONE,
+                0)));
   }
 
   @Test

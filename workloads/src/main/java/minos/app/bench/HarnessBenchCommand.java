@@ -13,7 +13,6 @@ import minos.cluster.Cluster;
 import minos.cluster.Deployment;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
-import minos.fault.inject.ActiveFaultJournal;
 import minos.fault.schedule.FaultSchedule;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
@@ -23,7 +22,7 @@ import minos.history.Op;
 import minos.history.write.HistoryWriter;
 import minos.run.RunPlan;
 import minos.run.RunTimeouts;
-import minos.run.loop.ClusterRun;
+import minos.run.loop.Runner;
 import minos.sim.InMemoryRegisterSystem;
 import minos.time.RealTime;
 import picocli.CommandLine.Command;
@@ -77,14 +76,8 @@ final class HarnessBenchCommand implements Callable<Integer> {
     long heap;
     try (HistoryWriter writer = new HistoryWriter(file);
         Cluster cluster = cluster(time)) {
-      ClusterRun runner =
-          new ClusterRun(
-              plan(ops),
-              cluster,
-              time,
-              op -> append(writer, op),
-              ActiveFaultJournal.NONE,
-              status -> {});
+      Runner runner = new Runner(plan(ops), cluster, time, op -> append(writer, op), status -> {});
+
       runner.run();
       heap = OnlineCheckBenchmark.bytesInUse();
     }

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import minos.history.History;
-import minos.history.Op;
 
 /**
  * How far the nodes' clocks were ahead during a run, as measured inside the nodes while a fault
@@ -31,20 +30,12 @@ public final class ClockOffsetCorrection {
 
   public static ClockOffsetCorrection of(History history) {
     ClockOffsetCorrection clocks = new ClockOffsetCorrection();
-    for (Op op : history.ops()) {
-      if (op.isByNemesis()
-          && op.f().equals(Op.CLOCK_OFFSETS)
-          && op.value() instanceof Map<?, ?> measured) {
-        measured.forEach((node, offset) -> {
-          if (offset instanceof Number millis
-              && Math.abs(millis.doubleValue() * NANOS_PER_MILLI) > TOLERANCE_NANOS) {
-            clocks
-                .offsets
-                .computeIfAbsent(String.valueOf(node), name -> new TreeMap<>())
-                .put(op.time(), Math.round(millis.doubleValue() * NANOS_PER_MILLI));
-          }
-        });
-      }
+    for (ClockOffsets measured : ClockOffsets.of(history)) {
+      NavigableMap<Long, Long> wrong = new TreeMap<>();
+      measured.readings().stream()
+          .filter(reading -> Math.abs(reading.millis() * NANOS_PER_MILLI) > TOLERANCE_NANOS)
+          .forEach(it -> wrong.put(it.nanos(), Math.round(it.millis() * NANOS_PER_MILLI)));
+      clocks.offsets.put(measured.node(), wrong);
     }
     return clocks;
   }

@@ -1,11 +1,18 @@
 package minos.run.loop;
 
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import minos.cluster.Client;
 import minos.cluster.capability.ClientSource;
+import minos.generate.Generator.Invocation;
 import minos.history.Op;
+import minos.run.NodeSwitches;
+import minos.run.RunPlan;
+import minos.time.Time;
 
 /**
  * Opens the clients of processes. With pipelining, several processes share a client, which sends
@@ -15,6 +22,8 @@ import minos.history.Op;
  * when they leave the old one.
  */
 final class ClientConnections {
+  private static final Duration PREPARATION_LIMIT = Duration.ofSeconds(30);
+
   private final ClientSource cluster;
   private final int pipeline;
   private final Map<Integer, Connection> latest = new HashMap<>();
@@ -25,6 +34,27 @@ final class ClientConnections {
   ClientConnections(ClientSource cluster, int pipeline) {
     this.cluster = cluster;
     this.pipeline = pipeline;
+  }
+
+  /**
+   * Opens the first clients of a run, before its clock starts: some are programs that take seconds
+   * to start, which would otherwise look like operations without an answer.
+   */
+  List<Client> openPrepared(RunPlan plan, Time time) {
+    List<Client> clients =
+        IntStream.range(0, plan.clients().concurrency()).mapToObj(it -> open(it, it)).toList();
+    List<Invocation> reads =
+        Lookahead.of(plan.operations().finalReads(), 0, any -> 0, 2); // a pause may come first
+    int[] waiting = {0};
+    for (int process = 0; process < clients.size() && !reads.isEmpty(); process++) {
+      waiting[0]++;
+      Op read = NodeSwitches.anywhere(reads.getFirst()).op(0, 0, process);
+      clients.get(process).prepare(read, () -> waiting[0]--);
+    }
+    if (waiting[0] > 0) {
+      boolean unused = time.await(PREPARATION_LIMIT, () -> waiting[0] == 0);
+    }
+    return clients;
   }
 
   /**

@@ -65,10 +65,6 @@ final class ClientRouter {
   /** Clients that hold a lock, which may belong to their connection. */
   private final Set<Integer> holders = new HashSet<>();
 
-  ClientRouter(List<String> nodes, LongSupplier clock) {
-    this(nodes, clock, Optional.empty(), 0);
-  }
-
   /**
    * @param rate knows the usual latency, if faults come too fast to wait until a node has hung for
    *     long

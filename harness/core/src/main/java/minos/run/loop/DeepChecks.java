@@ -1,7 +1,6 @@
 package minos.run.loop;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -117,8 +116,8 @@ final class DeepChecks implements AutoCloseable {
   }
 
   private List<Invocation> questions(Generator finalReads) {
-    List<Invocation> own = new ArrayList<>();
-    FinalRequestCheck.forEach(finalReads, (f, read) -> own.add(NodeSwitches.anywhere(read)));
+    List<Invocation> own =
+        FinalRequestCheck.sample(finalReads).stream().map(NodeSwitches::anywhere).toList();
     ObjectReads reads = new ObjectReads();
     own.forEach(reads::add);
     return Stream.concat(own.stream(), reads.of(recorder.changed().all()))
@@ -163,7 +162,7 @@ final class DeepChecks implements AutoCloseable {
   private List<String> running() {
     return cluster.nodes().stream()
         .filter(node -> cluster.roles().clientNodes().contains(node.name()))
-        .filter(node -> Runner.state(node).isEmpty())
+        .filter(node -> FinalReadRunner.state(node).isEmpty())
         .map(Node::name)
         .toList();
   }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,17 +14,19 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import minos.cluster.Client;
 import minos.cluster.Client.Completion;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node;
 import minos.generate.Generator;
-import minos.generate.Generator.Context;
 import minos.generate.Generator.Invocation;
-import minos.generate.Generator.Next;
 import minos.generate.Generators;
 import minos.history.Op;
 import minos.run.NodeSwitches;
 import minos.run.RunPlan;
+import minos.run.RunResult;
 import minos.run.readback.ChangedObjects;
 import minos.run.readback.ObjectReads;
 import minos.run.readback.ReadBackRounds;
+import minos.run.trust.ClientRecoveryCheck;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +67,8 @@ final class FinalReadRunner {
   private long reads;
   private @Nullable Long lastOk;
   private @Nullable String lastError;
+
+  /** The last answer of each node, as far as clients tell which node answered. */
   private final Map<String, String> answers = new TreeMap<>();
 
   FinalReadRunner(
@@ -171,26 +176,23 @@ final class FinalReadRunner {
     return limitNanos;
   }
 
-  long succeeded() {
-    return reads;
+  boolean hasMissing() {
+    return !missing.isEmpty();
   }
 
-  List<Invocation> missing() {
-    return List.copyOf(missing);
-  }
-
-  /** The time until the last of the workload's own reads succeeded; null if none did. */
-  @Nullable Long nanosToLastSuccess() {
-    return lastOk == null ? null : Long.valueOf(lastOk - begin);
-  }
-
-  Optional<String> lastError() {
-    return Optional.ofNullable(lastError);
-  }
-
-  /** The last answer of each node to a final read, as far as clients tell which node answered. */
-  Map<String, String> answers() {
-    return Collections.unmodifiableMap(answers);
+  /**
+   * What came of the reads; if some are missing, with the last answer of each node, or its state if
+   * it is not running.
+   */
+  RunResult.Reads result(List<Node> nodes) {
+    String otherwise = answers.isEmpty() ? "running" : "no answer";
+    Map<String, String> byNode = new LinkedHashMap<>();
+    for (Node node : hasMissing() ? nodes : List.<Node>of()) {
+      byNode.put(node.name(), state(node).orElse(answers.getOrDefault(node.name(), otherwise)));
+    }
+    Long nanos = lastOk == null ? null : Long.valueOf(lastOk - begin);
+    return new RunResult.Reads(
+        reads, List.copyOf(missing), nanos, Optional.ofNullable(lastError), byNode);
   }
 
   private void ended(Invocation invocation, Completion completion) {
@@ -248,30 +250,24 @@ final class FinalReadRunner {
     return recorder.nanos() >= deadlineNanos;
   }
 
-  /**
-   * Records the remaining reads of a generator as missing; generators have no side effects, so they
-   * can be evaluated ahead of time.
-   */
+  /** Records the remaining reads of a generator as missing. */
   private void addMissing(Generator left) {
     if (stage == Stage.EACH_NODE || (stage == Stage.REST && isCutShort)) {
       return; // other nodes get their turn, or the user did not want to wait
     }
-    Generator generator = left;
-    long nanos = recorder.nanos();
-    while (true) {
-      switch (generator.next(new Context(nanos, 0))) {
-        case Next.Invoke(Invocation invocation, Generator rest) -> {
-          missing.add(invocation);
-          generator = rest;
-        }
-        case Next.Wait(long until, Generator rest) -> {
-          nanos = Math.max(nanos, until);
-          generator = rest;
-        }
-        case Next.Done done -> {
-          return;
-        }
-      }
+    missing.addAll(Lookahead.of(left, recorder.nanos(), any -> 0, Integer.MAX_VALUE));
+  }
+
+  /** Why a node cannot answer; empty if it is running. */
+  static Optional<String> state(Node node) {
+    try {
+      return switch (node.state()) {
+        case RUNNING -> Optional.empty();
+        case PAUSED -> Optional.of("paused");
+        case GONE, LOST -> Optional.of(ClientRecoveryCheck.NOT_RUNNING);
+      };
+    } catch (FaultNotInjected e) {
+      return Optional.of(String.valueOf(e.getMessage()));
     }
   }
 }

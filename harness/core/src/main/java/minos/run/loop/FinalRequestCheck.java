@@ -1,22 +1,18 @@
 package minos.run.loop;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import minos.cluster.Client;
 import minos.cluster.Client.Completion;
 import minos.cluster.Cluster;
 import minos.generate.Generator;
-import minos.generate.Generator.Context;
 import minos.generate.Generator.Invocation;
-import minos.generate.Generator.Next;
 import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.time.Time;
@@ -48,8 +44,8 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
    * Returns the result with the operations that were not answered. Only operations that succeeded
    * during the run are tried, and only if all final reads have succeeded.
    *
-   * @param unused see {@link Runner#unusedLoad()}. Each attempt takes a new operation from it,
-   *     since a store may refuse to add the same element twice
+   * @param unused the operations that the load would have continued with. Each attempt takes a new
+   *     operation from it, since a store may refuse to add the same element twice
    */
   RunResult complete(RunResult result, Generator unused) {
     RunResult.Recovery recovery = result.recovery();
@@ -72,40 +68,20 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
 
   /** Returns requests of each operation that succeeded during the run and is not a final read. */
   private Map<String, List<Invocation>> requests(RunResult result, Generator unused) {
-    Set<String> read = new HashSet<>();
-    forEach(plan.operations().finalReads(), (f, request) -> read.add(f));
-    Map<String, List<Invocation>> requests = new TreeMap<>();
-    forEach(
-        unused,
-        (f, request) -> {
-          RunResult.Counts counts = result.operations().counts().get(f);
-          if (counts != null && counts.ok() > 0 && !read.contains(f)) {
-            requests.computeIfAbsent(f, any -> new ArrayList<>()).add(request);
-          }
-        });
-    return requests;
+    List<String> read =
+        sample(plan.operations().finalReads()).stream().map(Invocation::f).distinct().toList();
+    return sample(unused).stream()
+        .filter(
+            request -> result.operations().hasSucceeded(request.f()) && !read.contains(request.f()))
+        .collect(Collectors.groupingBy(Invocation::f, TreeMap::new, Collectors.toList()));
   }
 
-  static void forEach(Generator generator, BiConsumer<String, Invocation> action) {
-    Generator left = generator;
-    long nanos = 0;
-    int process = NEWCOMER;
-    for (int step = 0; step < STEPS_MAX; step++) {
-      switch (left.next(new Context(nanos, process))) {
-        case Next.Invoke(Invocation request, Generator rest) -> {
-          action.accept(request.f(), request);
-          process++; // some processes of a workload may only read
-          left = rest;
-        }
-        case Next.Wait(long until, Generator rest) -> {
-          nanos = Math.max(nanos, until);
-          left = rest;
-        }
-        case Next.Done() -> {
-          return;
-        }
-      }
-    }
+  /**
+   * The first operations of a generator; each is that of another process, since some processes of a
+   * workload may only read.
+   */
+  static List<Invocation> sample(Generator generator) {
+    return Lookahead.of(generator, 0, earlier -> NEWCOMER + earlier, STEPS_MAX);
   }
 
   /** Sends requests until a server answers one; returns the last error if none does. */

@@ -2,6 +2,7 @@ package minos.run.loop;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import minos.cluster.Client.Completion;
@@ -12,6 +13,7 @@ import minos.run.Coverage;
 import minos.run.OperationEffect;
 import minos.run.RunResult;
 import minos.run.readback.ChangedObjects;
+import minos.run.trust.SuccessRate;
 import minos.time.Time;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -95,8 +97,9 @@ final class HistoryRecorder implements Nemesis.Witness {
                 completion.value(),
                 completion.extra()));
     total.count(op.type());
-    tally(op.f()).count(op.type());
-    tally(op.f()).note(completion.extra().get("error"));
+    Tally tally = tally(op.f());
+    tally.count(op.type());
+    tally.firstError = tally.firstError.or(() -> SuccessRate.error(op));
     observer.completed(invocation, node, op.type(), op.time());
     if (op.type() == Op.Type.FAIL) {
       changed.failed(invocation);
@@ -109,7 +112,7 @@ final class HistoryRecorder implements Nemesis.Witness {
           answering,
           new Coverage.Successes(changes ? 0 : 1, changes ? 1 : 0),
           Coverage.Successes::plus);
-      tally(op.f()).latency.recordValue(op.time() - invocation.time());
+      tally.latency.recordValue(op.time() - invocation.time());
     }
   }
 
@@ -136,27 +139,14 @@ final class HistoryRecorder implements Nemesis.Witness {
     return Map.copyOf(successes);
   }
 
-  Map<String, RunResult.Counts> countsByF() {
-    Map<String, RunResult.Counts> counts = new TreeMap<>();
-    tallies.forEach((f, tally) -> counts.put(f, tally.counts()));
-    return counts;
-  }
-
-  /** The first error of each kind of operation. */
-  Map<String, String> errorsByF() {
-    Map<String, String> errors = new TreeMap<>();
+  RunResult.Operations operations(Coverage coverage) {
+    var all = new RunResult.Operations(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), coverage);
     tallies.forEach((f, tally) -> {
-      if (tally.error != null) {
-        errors.put(f, tally.error);
-      }
+      all.counts().put(f, tally.counts());
+      tally.firstError.ifPresent(error -> all.errors().put(f, error));
+      all.latencies().put(f, tally.latency);
     });
-    return errors;
-  }
-
-  Map<String, Histogram> latenciesByF() {
-    Map<String, Histogram> latencies = new TreeMap<>();
-    tallies.forEach((f, tally) -> latencies.put(f, tally.latency));
-    return latencies;
+    return all;
   }
 
   /**
@@ -203,13 +193,7 @@ final class HistoryRecorder implements Nemesis.Witness {
     private long ok;
     private long fail;
     private long info;
-    private @Nullable String error;
-
-    void note(@Nullable Object said) {
-      if (error == null && said != null) {
-        error = said.toString();
-      }
-    }
+    private Optional<String> firstError = Optional.empty();
 
     void count(Op.Type type) {
       switch (type) {

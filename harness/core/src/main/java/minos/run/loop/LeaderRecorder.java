@@ -131,10 +131,7 @@ final class LeaderRecorder {
           long answered = recorder.nanos();
           pausesUntil = answered + PAUSE_PER_ANSWER_TIME * (answered - asked);
           answered(
-              switch (attempt) {
-                case Attempt.Succeeded<List<String>>(List<String> found) -> found;
-                case Attempt.Failed<List<String>> failed -> List.of();
-              });
+              attempt instanceof Attempt.Succeeded<List<String>>(var found) ? found : List.of());
           if (isOutdated) {
             readChange();
           }

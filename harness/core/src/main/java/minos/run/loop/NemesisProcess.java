@@ -80,10 +80,14 @@ final class NemesisProcess {
     }
   }
 
-  private void advanceIn(long nanos) {
+  private void cancelTimer() {
     if (timer != null) {
       timer.cancel();
     }
+  }
+
+  private void advanceIn(long nanos) {
+    cancelTimer();
     timer = time.after(nanos, this::advance);
   }
 
@@ -92,9 +96,7 @@ final class NemesisProcess {
     if (stopped) {
       return;
     }
-    if (timer != null) {
-      timer.cancel();
-    }
+    cancelTimer();
     awaited = Optional.empty();
     long now = recorder.nanos();
     Next next = schedule.next(now);
@@ -146,9 +148,7 @@ final class NemesisProcess {
   /** Ends the schedule; a running call continues. */
   void stop() {
     stopped = true;
-    if (timer != null) {
-      timer.cancel();
-    }
+    cancelTimer();
   }
 
   /** Whether the schedule has ended and no call is running. */

@@ -1,15 +1,12 @@
 package minos.run.loop;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import minos.cluster.Client;
 import minos.cluster.Cluster;
-import minos.cluster.FaultNotInjected;
-import minos.cluster.Node;
 import minos.cluster.StoreEvent;
 import minos.fault.FaultRecord;
 import minos.fault.inject.ActiveFaultJournal;
@@ -23,7 +20,8 @@ import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.run.RunResult.Phase;
 import minos.run.RunStatus;
-import minos.run.trust.ClientRecoveryCheck;
+import minos.run.RunnableTest;
+import minos.run.trust.RunFindings;
 import minos.time.Time;
 
 /**
@@ -85,7 +83,7 @@ public final class Runner {
     this.cluster = cluster;
     this.listener = listener;
     ClientConnections connections = new ClientConnections(cluster, plan.clients().pipeline());
-    List<Client> clients = PreparedClients.open(connections, plan, time);
+    List<Client> clients = connections.openPrepared(plan, time);
     this.nodes = cluster.roles().clientNodes();
     this.recorder = new HistoryRecorder(time, sink, new FaultObserver(cluster));
     Optional<RunPlan.Adaptive> adaptive = plan.clients().adaptive();
@@ -181,6 +179,22 @@ public final class Runner {
     }
   }
 
+  /**
+   * Performs the run and a final check. Every run of a test takes this path, whether it is stored
+   * or not.
+   *
+   * @param test the one that the plan was made of
+   */
+  public RunFindings run(RunnableTest test, FinalCheck check) {
+    RunResult result = run();
+    long endNanos = time.nanos();
+    if (check.sendsRequests()) {
+      result =
+          new FinalRequestCheck(cluster, time, plan, () -> stopAsked).complete(result, unusedLoad);
+    }
+    return check.findings(test, cluster, result, endNanos);
+  }
+
   private RunResult runToEnd() {
     load.start();
     deep.start(leaders);
@@ -195,7 +209,8 @@ public final class Runner {
     return unusedLoad;
   }
 
-  boolean hasWrongBallast() {
+  /** Whether a read of ballast has returned a wrong value so far. */
+  public boolean hasWrongBallast() {
     return deep.hasViolation();
   }
 
@@ -205,8 +220,8 @@ public final class Runner {
   }
 
   /**
-   * Ends the load soon; the run then heals all faults and makes the final reads with shorter time
-   * limits. May be called by any thread.
+   * Ends the load and the final check soon; the run then heals all faults and makes the final reads
+   * with shorter time limits. May be called by any thread.
    */
   public void stop() {
     stopAsked = true;
@@ -240,9 +255,7 @@ public final class Runner {
       case FINAL_READS -> {
         FinalReadRunner reads = finalReads.orElseThrow();
         if (reads.isOver()
-            && (stopAsked
-                || !reads.missing().isEmpty()
-                || deep.isReadBack(reads.answeringNodes()))) {
+            && (stopAsked || reads.hasMissing() || deep.isReadBack(reads.answeringNodes()))) {
           enter(Phase.DONE);
         }
       }
@@ -328,8 +341,7 @@ public final class Runner {
             ? nemesis.records()
             : recorder.observer().judged(nemesis.records());
     return new RunResult(
-        new RunResult.Operations(
-            recorder.countsByF(), recorder.errorsByF(), recorder.latenciesByF(), coverage),
+        recorder.operations(coverage),
         plan.faults(),
         records.stream().map(recorder.observer()::withOperationsAfterTakeover).toList(),
         new RunResult.Servers(
@@ -338,45 +350,13 @@ public final class Runner {
             cluster.takeover().toNanos(),
             leaders.areExpected()),
         List.copyOf(phases),
-        recovery(reads),
+        new RunResult.Recovery(
+            reads.result(cluster.nodes()),
+            Map.of(),
+            reads.limitNanos(),
+            plan.limits().promisesRecovery(),
+            cluster.isExtinct(),
+            leaders.lastChange()),
         stopAsked);
-  }
-
-  private RunResult.Recovery recovery(FinalReadRunner reads) {
-    return new RunResult.Recovery(
-        new RunResult.Reads(
-            reads.succeeded(),
-            reads.missing(),
-            reads.nanosToLastSuccess(),
-            reads.lastError(),
-            reads.missing().isEmpty() ? Map.of() : answers(reads.answers())),
-        Map.of(),
-        reads.limitNanos(),
-        plan.limits().promisesRecovery(),
-        cluster.isExtinct(),
-        leaders.lastChange());
-  }
-
-  /** What each node answered to final reads, or its state if it is not running. */
-  private Map<String, String> answers(Map<String, String> byNode) {
-    String otherwise = byNode.isEmpty() ? "running" : "no answer";
-    Map<String, String> answers = new LinkedHashMap<>();
-    for (Node node : cluster.nodes()) {
-      answers.put(node.name(), state(node).orElse(byNode.getOrDefault(node.name(), otherwise)));
-    }
-    return answers;
-  }
-
-  /** Empty if it is running. */
-  static Optional<String> state(Node node) {
-    try {
-      return switch (node.state()) {
-        case RUNNING -> Optional.empty();
-        case PAUSED -> Optional.of("paused");
-        case GONE, LOST -> Optional.of(ClientRecoveryCheck.NOT_RUNNING);
-      };
-    } catch (FaultNotInjected e) {
-      return Optional.of(String.valueOf(e.getMessage()));
-    }
   }
 }

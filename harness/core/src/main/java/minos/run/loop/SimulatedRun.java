@@ -7,7 +7,6 @@ import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.Traced;
-import minos.fault.inject.ActiveFaultJournal;
 import minos.fault.schedule.FaultScript;
 import minos.history.Op;
 import minos.run.RunResult;
@@ -52,9 +51,7 @@ public record SimulatedRun(List<Op> history, RunResult result) {
     Time time = run.newTime();
     try (Cluster cluster = system.start(run.setup(test.name(), false, false), time)) {
       cluster.trace(viewer);
-      return new ClusterRun(
-              run.plan(cluster), cluster, time, sink, ActiveFaultJournal.NONE, status -> {})
-          .run();
+      return new Runner(run.plan(cluster), cluster, time, sink, status -> {}).run();
     }
   }
 

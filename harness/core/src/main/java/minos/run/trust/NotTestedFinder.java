@@ -107,9 +107,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
                 .anyMatch(own -> own.name().equals(run.workload().name()));
     return described().isEmpty()
         ? Stream.empty()
-        : Stream.concat(
-            new UntestedDepth(plan.deep(), result, support.nodes()).entries(),
-            new LoadLimits(result, isOwnWorkload).entries());
+        : new UntestedDepth(plan.deep(), result, support.nodes(), isOwnWorkload).entries();
   }
 
   private Stream<NotTested> failover(RunResult result) {

@@ -40,14 +40,9 @@ public record RunFindings(
     if (!checksNodes || (failures.isEmpty() && result.servers().deaths().isEmpty())) {
       return trust;
     }
-    return new Verdict(
-        Validity.INVALID,
-        trust.checker(),
-        Stream.concat(failures.stream(), Stream.of(trust))
-            .flatMap(part -> part.reasons().stream())
-            .toList(),
-        Stream.concat(failures.stream(), trust.parts().stream().map(RunFindings::crashAsInvalid))
-            .toList());
+    List<Verdict> parts = trust.parts().stream().map(RunFindings::crashAsInvalid).toList();
+    return RunTrustCheck.withFailures(
+        failures, new Verdict(trust.validity(), trust.checker(), trust.reasons(), parts));
   }
 
   private List<Verdict> failures() {

@@ -68,17 +68,12 @@ public final class RunTrustCheck {
             "run",
             reasons,
             parts);
-    return reasons.isEmpty() || isExplained
-        ? trust
-        : result
-            .servers()
-            .overload()
-            .map(load ->
-                verdict(
-                    OVERLOAD,
-                    List.of("The machine was overloaded, which may explain this: " + load + ".")))
-            .map(load -> followedBy(trust, load))
-            .orElse(trust);
+    Optional<String> load = result.servers().overload();
+    if (reasons.isEmpty() || isExplained || load.isEmpty()) {
+      return trust;
+    }
+    String why = "The machine was overloaded, which may explain this: " + load.get() + ".";
+    return followedBy(trust, Verdict.unknown(OVERLOAD, why));
   }
 
   /**
@@ -90,6 +85,17 @@ public final class RunTrustCheck {
     return required.isEmpty() || wasStopped
         ? trust
         : followedBy(trust, verdict(COVERAGE, NotTestedText.sentences(required)));
+  }
+
+  /** The verdict on a run with failures of the store, which come first and make it invalid. */
+  public static Verdict withFailures(List<Verdict> failures, Verdict trust) {
+    return new Verdict(
+        Validity.INVALID,
+        trust.checker(),
+        Stream.concat(failures.stream(), Stream.of(trust))
+            .flatMap(part -> part.reasons().stream())
+            .toList(),
+        Stream.concat(failures.stream(), trust.parts().stream()).toList());
   }
 
   private static Verdict followedBy(Verdict trust, Verdict part) {

@@ -3,23 +3,35 @@ package minos.run.trust;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 import minos.cluster.StateRequest;
 import minos.cluster.StoreEvent;
+import minos.fault.Fault;
+import minos.fault.FaultRecord;
 import minos.run.BallastLimits;
 import minos.run.Depth;
 import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.untested.NotTested;
 import minos.untested.NotTested.Importance;
+import minos.untested.NotTested.Kind;
 
-/** Finds the paths of a described store that a run has not reached for lack of data, and why. */
-record UntestedDepth(RunPlan.Deep plan, RunResult result, int nodes) {
+/**
+ * Finds what the data, operations and faults of a run were too small, too short or too weakly
+ * checked to show of a described store, and why.
+ *
+ * @param isOwnWorkload whether the user wrote the workload, so that Minos knows nothing of its
+ *     values
+ */
+record UntestedDepth(RunPlan.Deep plan, RunResult result, int nodes, boolean isOwnWorkload) {
+  private static final String OWN_CHECKER = "check that with a 'checker' of your own";
   private static final String LOWER_THRESHOLD =
       "lower the store's threshold; Minos looks in its output and its 'files'";
 
   Stream<NotTested> entries() {
-    return Stream.of(maintenance(), ballast(), replicas()).flatMap(entries -> entries);
+    return Stream.of(maintenance(), ballast(), replicas(), sizes(), outages(), checks())
+        .flatMap(entries -> entries);
   }
 
   private Depth depth() {
@@ -106,14 +118,64 @@ record UntestedDepth(RunPlan.Deep plan, RunResult result, int nodes) {
         ? Stream.empty()
         : Stream.of(
             new NotTested(
-                NotTested.Kind.NODES,
+                Kind.NODES,
                 Importance.HIGH,
                 "whether every replica catches up",
                 "a node may refuse reads or pass them on",
                 "describe 'state'"));
   }
 
+  private Stream<NotTested> sizes() {
+    String reason = "the workload keeps them short, and ballast has only registers";
+    return succeeded("enqueue", "append")
+        .limit(1)
+        .map(any ->
+            entry(Importance.HIGH, "long queues and lists", reason, "add a workload of your own"));
+  }
+
+  private Stream<NotTested> outages() {
+    return result.faults().stream()
+        .filter(fault ->
+            Set.of(Fault.Family.PARTITION, Fault.Family.KILL, Fault.Family.PAUSE)
+                .contains(fault.fault().family()))
+        .filter(FaultRecord::proven)
+        .mapToLong(FaultRecord::inForceNanos)
+        .max()
+        .stream()
+        .mapToObj(nanos ->
+            new NotTested(
+                Kind.FAULTS,
+                Importance.HIGH,
+                "long outages (show timeouts and retries)",
+                "the longest in a run lasted " + RunTrustCheck.seconds(nanos),
+                "raise 'takeover' above the store's timeouts"));
+  }
+
+  private Stream<NotTested> checks() {
+    Stream<NotTested> owners =
+        succeeded("release")
+            .map(f ->
+                unchecked(
+                    "whether only the owner can release a lock",
+                    "the models of locks know no owners"));
+    Stream<NotTested> refusals =
+        succeeded("cas", "acquire")
+            .map(f ->
+                unchecked(
+                    "whether a refused " + f + " was rightly refused",
+                    "Minos checks only that it had no effect"));
+    return isOwnWorkload ? Stream.empty() : Stream.concat(owners, refusals);
+  }
+
+  private Stream<String> succeeded(String... operations) {
+    return Stream.of(operations).filter(result.operations()::hasSucceeded);
+  }
+
+  private static NotTested unchecked(String what, String reason) {
+    return new NotTested(Kind.OPERATIONS, Importance.HIGH, what, reason, OWN_CHECKER);
+  }
+
   private static NotTested entry(Importance importance, String what, String reason, String remedy) {
-    return new NotTested(NotTested.Kind.OBJECTS, importance, what, reason, remedy);
+    return new NotTested(Kind.OBJECTS, importance, what, reason, remedy);
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -92,7 +93,7 @@ class ClientRouterTest {
 
   @Test
   void keeps_reading_at_a_deposed_leader_after_a_write_succeeded_elsewhere() {
-    ClientRouter router = new ClientRouter(NODES, () -> 0);
+    ClientRouter router = new ClientRouter(NODES, () -> 0, Optional.empty(), 0);
     Invocation write = new Invocation("write", 1L, null);
     Invocation read = new Invocation("read", 1L, null);
     router.begin(1, read).end(Op.Type.OK);
@@ -115,7 +116,7 @@ class ClientRouterTest {
 
   @Test
   void keeps_a_client_at_the_node_that_gave_it_a_lock() {
-    ClientRouter router = new ClientRouter(NODES, () -> 0);
+    ClientRouter router = new ClientRouter(NODES, () -> 0, Optional.empty(), 0);
     ClientRouter.Trip acquired = router.begin(1, new Invocation("acquire", 1L, null));
     acquired.end(Op.Type.OK);
     router.visitAll();

@@ -6,8 +6,8 @@ import minos.report.FaultPeriod;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.picture.ChartFrame;
 import minos.report.picture.TimeAxis;
-import minos.report.statistics.ClockOffsets;
-import minos.report.statistics.ClockOffsets.Reading;
+import minos.results.logs.ClockOffsets;
+import minos.results.logs.ClockOffsets.Reading;
 
 /** Draws the clock offset of each node over time, with gaps where it was not measured. */
 public record ClockChart(List<ClockOffsets> lines, List<FaultPeriod> faults, TimeAxis axis) {
@@ -27,22 +27,12 @@ public record ClockChart(List<ClockOffsets> lines, List<FaultPeriod> faults, Tim
 
   public void draw(MarkupWriter markup) {
     double max = Math.max(1, highest());
-    markup.open(
-        "svg",
-        "viewBox",
-        "0 0 1120 176",
-        "role",
-        "img",
-        "aria-label",
-        "Clock offset of each node over time");
+    Svg.open(markup, BOTTOM + 20, "Clock offset of each node over time");
     ChartFrame.bands(markup, axis, clockFaults(), TOP - 14, BOTTOM);
     ChartFrame.axis(markup, axis, TOP, BOTTOM);
     markup.open("g", "class", "axis");
     for (double share : new double[] {-1, 0, 1}) {
-      double y = y(share * max, max);
-      markup.empty("line", "x1", ChartFrame.LEFT, "x2", ChartFrame.RIGHT, "y1", y, "y2", y);
-      String label = label(share * max, max);
-      markup.leaf("text", label, "x", ChartFrame.LEFT - 6, "y", y + 4, "text-anchor", "end");
+      Svg.gridLine(markup, y(share * max, max), label(share * max, max));
     }
     markup.close();
     for (int i = 0; i < lines.size(); i++) {
@@ -84,13 +74,9 @@ public record ClockChart(List<ClockOffsets> lines, List<FaultPeriod> faults, Tim
     Reading before = null;
     for (Reading reading : line.readings()) {
       boolean joined = before != null && reading.nanos() - before.nanos() <= GAP_NANOS;
-      path.append(
-          String.format(
-              Locale.ROOT,
-              "%s%.1f %.1f",
-              joined ? "L" : "M",
-              axis.x(reading.nanos()),
-              y(reading.millis(), max)));
+      double y = y(reading.millis(), max);
+      path.append(joined ? "L" : "M")
+          .append(String.format(Locale.ROOT, "%.1f %.1f", axis.x(reading.nanos()), y));
       farthest = Math.abs(reading.millis()) > Math.abs(farthest.millis()) ? reading : farthest;
       before = reading;
     }
@@ -99,16 +85,9 @@ public record ClockChart(List<ClockOffsets> lines, List<FaultPeriod> faults, Tim
     markup.leaf("title", line.node() + ": at most " + label(farthest.millis(), max));
     markup.empty("path", "class", look, "d", path);
     for (Reading reading : line.readings()) {
+      double x = axis.x(reading.nanos());
       markup.empty(
-          "circle",
-          "class",
-          look + " dot",
-          "cx",
-          axis.x(reading.nanos()),
-          "cy",
-          y(reading.millis(), max),
-          "r",
-          2);
+          "circle", "class", look + " dot", "cx", x, "cy", y(reading.millis(), max), "r", 2);
     }
     if (Math.abs(farthest.millis()) > NAMED_SHARE * max) {
       double x = Math.min(axis.x(farthest.nanos()) + 5, ChartFrame.RIGHT - NAME_WIDTH);

@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.Map;
 import minos.history.Op;
 import minos.report.html.markup.MarkupWriter;
-import minos.report.picture.ChartFrame;
 import minos.report.picture.OperationSpan;
 import minos.report.picture.TimeAxis;
 import minos.time.Durations;
@@ -33,13 +32,9 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
     scale.draw(markup);
     boolean binned = answered.size() > DOTS_MAX;
     Map<Op.Type, StringBuilder> paths = binned ? cells(answered, scale) : dots(answered, scale);
+    String look = binned ? "cells " : "dots ";
     paths.forEach((outcome, path) ->
-        markup.empty(
-            "path",
-            "class",
-            (binned ? "cells " : "dots ") + outcome.name().toLowerCase(Locale.ROOT),
-            "d",
-            path));
+        markup.empty("path", "class", look + outcome.name().toLowerCase(Locale.ROOT), "d", path));
   }
 
   /**
@@ -128,17 +123,7 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
       markup.open("g", "class", "axis");
       for (int power = lowest; power <= highest; power++) {
         long latency = (long) Math.pow(10, power);
-        double y = y(latency);
-        markup.empty("line", "x1", ChartFrame.LEFT, "x2", ChartFrame.RIGHT, "y1", y, "y2", y);
-        markup.leaf(
-            "text",
-            Durations.readable(latency).replaceAll("\\.0+ ", " "),
-            "x",
-            ChartFrame.LEFT - 6,
-            "y",
-            y + 4,
-            "text-anchor",
-            "end");
+        Svg.gridLine(markup, y(latency), Durations.readable(latency).replaceAll("\\.0+ ", " "));
       }
       markup.close();
     }

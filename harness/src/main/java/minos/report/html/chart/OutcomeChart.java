@@ -7,7 +7,6 @@ import java.util.Locale;
 import java.util.Map;
 import minos.history.Op;
 import minos.report.html.markup.MarkupWriter;
-import minos.report.picture.ChartFrame;
 import minos.report.picture.OperationSpan;
 import minos.report.picture.TimeAxis;
 
@@ -69,10 +68,10 @@ record OutcomeChart(List<OperationSpan> spans, TimeAxis axis, double top, double
     markup.open("g", "class", "axis");
     for (double share : new double[] {0, 0.5, 1}) {
       double y = bottom - share * (bottom - top) * 0.94;
-      markup.empty("line", "x1", ChartFrame.LEFT, "x2", ChartFrame.RIGHT, "y1", y, "y2", y);
+
       String label =
           String.format(Locale.ROOT, perSecond < 10 ? "%.1f/s" : "%,.0f/s", share * perSecond);
-      markup.leaf("text", label, "x", ChartFrame.LEFT - 6, "y", y + 4, "text-anchor", "end");
+      Svg.gridLine(markup, y, label);
     }
     markup.close();
   }

@@ -16,16 +16,12 @@ public final class OverviewChart {
 
   public static void draw(Timeline timeline, MarkupWriter markup) {
     TimeAxis axis = TimeAxis.whole(0, timeline.end(), ChartFrame.LEFT, ChartFrame.RIGHT);
-    markup.open(
-        "svg",
+    Svg.open(
+        markup,
+        BOTTOM + 22,
+        "Latency and outcome of all operations over the whole run",
         "id",
-        "whole",
-        "viewBox",
-        "0 0 1120 " + (int) (BOTTOM + 22),
-        "role",
-        "img",
-        "aria-label",
-        "Latency and outcome of all operations over the whole run");
+        "whole");
     ChartFrame.bands(markup, axis, timeline.faultPeriods(), 2, BOTTOM);
     ChartFrame.axis(markup, axis, TOP, BOTTOM);
     new LatencyChart(timeline.spans(), axis, TOP, LATENCY_BOTTOM).draw(markup);

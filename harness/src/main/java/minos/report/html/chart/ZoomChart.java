@@ -1,11 +1,15 @@
 package minos.report.html.chart;
 
+import static minos.report.picture.ChartFrame.CHARACTER_WIDTH;
+import static minos.report.picture.OperationSpan.seconds;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -20,7 +24,6 @@ import minos.report.picture.LabelSpace;
 import minos.report.picture.OperationSpan;
 import minos.report.picture.TimeAxis;
 import minos.report.run.NodeStates;
-import minos.report.run.RunReport;
 import minos.report.run.Timeline;
 
 /**
@@ -39,7 +42,7 @@ public final class ZoomChart {
   private static final double LABEL_HEIGHT = 18;
   private static final double NODE_HEIGHT = 13;
   private static final double LANE_HEIGHT = 22;
-  private static final double CHARACTER_WIDTH = 6.2;
+
   private static final int BESIDE_MAX = 24;
 
   private final Timeline timeline;
@@ -119,33 +122,23 @@ public final class ZoomChart {
     return timeline.clients() == 0 ? span.process() : span.process() % timeline.clients();
   }
 
+  private int lane(OperationSpan span) {
+    return Objects.requireNonNull(lanes.get(client(span)));
+  }
+
   private void draw() {
     markup.open("div", "class", "scroll");
-    markup.open(
-        "svg",
-        "id",
-        "zoom",
-        "viewBox",
-        "0 0 1120 " + (int) (bottom + 22),
-        "role",
-        "img",
-        "aria-label",
+    List<Object> attributes = new ArrayList<>(List.of("id", "zoom"));
+    attributes.addAll(List.of("data-left", ChartFrame.LEFT, "data-right", ChartFrame.RIGHT));
+    attributes.addAll(
+        List.of("data-top", nodesTop, "data-bottom", bottom, "data-end", timeline.end() / 1_000));
+    attributes.addAll(List.of("data-from", axis.from() / 1_000, "data-to", axis.to() / 1_000));
+    Svg.open(
+        markup,
+        bottom + 22,
         "Operations by client over time, with faults and node states; the log and the tables have"
             + " the same data",
-        "data-left",
-        ChartFrame.LEFT,
-        "data-right",
-        ChartFrame.RIGHT,
-        "data-top",
-        nodesTop,
-        "data-bottom",
-        bottom,
-        "data-end",
-        timeline.end() / 1_000,
-        "data-from",
-        axis.from() / 1_000,
-        "data-to",
-        axis.to() / 1_000);
+        attributes.toArray());
     ChartFrame.clip(markup, bottom);
     ChartFrame.axis(markup, axis, nodesTop, bottom);
     markup.open("g", "clip-path", "url(#plot)");
@@ -156,7 +149,7 @@ public final class ZoomChart {
     markup.close();
     names();
     markup.close().close();
-    markup.leaf("p", caption(), "class", "note");
+    Html.note(markup, caption());
   }
 
   private void band(int number) {
@@ -166,11 +159,8 @@ public final class ZoomChart {
     if (faultRows.isEmpty()) {
       bar(fault.from(), fault.to(), 0, bottom);
     } else {
-      bar(
-          fault.from(),
-          fault.to(),
-          LABEL_HEIGHT - 4 + faultRows.get(number) * ChartFrame.STRIP_HEIGHT,
-          ChartFrame.STRIP_HEIGHT - 1);
+      double top = LABEL_HEIGHT - 4 + faultRows.get(number) * ChartFrame.STRIP_HEIGHT;
+      bar(fault.from(), fault.to(), top, ChartFrame.STRIP_HEIGHT - 1);
     }
     double left = Math.max(axis.x(fault.from()), faultLabelsEnd);
     String label = BarLabel.ofFault(fault.label(), room(left, fault.to()));
@@ -185,36 +175,24 @@ public final class ZoomChart {
     for (int i = 0; i < timeline.nodes().size(); i++) {
       double top = nodesTop + i * NODE_HEIGHT;
       double middle = top + NODE_HEIGHT / 2 - 0.5;
-      markup.empty(
-          "line",
-          "class",
-          "node",
-          "x1",
-          ChartFrame.LEFT,
-          "x2",
-          ChartFrame.RIGHT,
-          "y1",
-          middle,
-          "y2",
-          middle);
+      Svg.line(markup, ChartFrame.LEFT, middle, ChartFrame.RIGHT, middle, "class", "node");
       for (NodeStates.StatePeriod period : timeline.nodes().get(i).periods()) {
-        item(look(period.state()), period.from(), period.to(), "");
-        markup.leaf("title", words(period.words(), period.from(), period.to()));
+        item(
+            "node " + period.state().name().toLowerCase(Locale.ROOT),
+            period.from(),
+            period.to(),
+            "");
+        markup.leaf(
+            "title",
+            period.words() + ", " + seconds(period.from()) + " to " + seconds(period.to()));
         bar(period.from(), period.to(), top + 1, NODE_HEIGHT - 3);
         markup.close();
       }
     }
   }
 
-  private static String look(NodeStates.State state) {
-    return "node " + state.name().toLowerCase(Locale.ROOT);
-  }
-
   private void operation(OperationSpan span) {
-    Integer lane = lanes.get(client(span));
-    if (lane == null) {
-      return;
-    }
+    int lane = lane(span);
     double top = lanesTop + lane * LANE_HEIGHT + 2;
     String look = look(span);
     item(look, span.from(), span.waitedUntil(), ContradictionChart.label(span));
@@ -234,9 +212,8 @@ public final class ZoomChart {
   }
 
   private void keepClear(OperationSpan span) {
-    Integer lane = lanes.get(client(span));
-    if (lane != null && shows(span.from(), span.waitedUntil())) {
-      labels.block(lane, axis.x(span.from()), axis.x(span.waitedUntil()));
+    if (shows(span.from(), span.waitedUntil())) {
+      labels.block(lane(span), axis.x(span.from()), axis.x(span.waitedUntil()));
     }
   }
 
@@ -274,8 +251,7 @@ public final class ZoomChart {
     double left = from < axis.from() ? axis.left() - 4 : axis.x(from);
     double right = to > axis.to() ? axis.right() + 4 : axis.x(to);
     if (shows(from, to)) {
-      markup.empty(
-          "rect", "x", left, "y", top, "width", Math.max(2, right - left), "height", height);
+      Svg.rect(markup, left, top, Math.max(2, right - left), height);
     } else {
       markup.empty("rect", "y", top, "height", height);
     }
@@ -322,10 +298,6 @@ public final class ZoomChart {
 
   private void name(String text, double y) {
     markup.leaf("text", ChartFrame.shortened(text, 13), "x", 4, "y", y);
-  }
-
-  private static String words(String words, long from, long to) {
-    return words + ", " + RunReport.seconds(from) + " to " + RunReport.seconds(to);
   }
 
   private String caption() {

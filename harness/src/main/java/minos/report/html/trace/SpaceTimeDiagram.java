@@ -1,5 +1,7 @@
 package minos.report.html.trace;
 
+import static minos.report.picture.OperationSpan.seconds;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import minos.report.FaultPeriod;
+import minos.report.html.chart.Svg;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.html.trace.TraceExcerpt.Cut;
 import minos.report.html.trace.TraceExcerpt.Message;
@@ -14,7 +17,6 @@ import minos.report.picture.ChartFrame;
 import minos.report.picture.ContradictionChart;
 import minos.report.picture.OperationSpan;
 import minos.report.run.NodeStates;
-import minos.report.run.RunReport;
 import minos.time.Durations;
 import minos.trace.RunTrace;
 import minos.trace.TracedNodeEvent;
@@ -79,18 +81,9 @@ final class SpaceTimeDiagram {
     double height = axis.end() + TOP;
     markup.open("div", "class", "space", "tabindex", 0);
     svg("heads", width, 26);
-    lanes
-        .names()
-        .forEach(name ->
-            markup.leaf(
-                "text",
-                lanes.heading(name),
-                "x",
-                lanes.x(name),
-                "y",
-                17,
-                "text-anchor",
-                lanes.anchor(name)));
+    for (String name : lanes.names()) {
+      Svg.text(markup, lanes.heading(name), lanes.x(name), 17, "text-anchor", lanes.anchor(name));
+    }
     markup.close();
     svg("diagram", width, height);
     arrowHead();
@@ -110,35 +103,16 @@ final class SpaceTimeDiagram {
 
   private void svg(String look, double width, double height) {
     String size = "width:%dpx;height:%dpx".formatted((long) width, (long) height);
+    String box = "0 0 %d %d".formatted((long) width, (long) height);
     markup.open(
-        "svg",
-        "class",
-        look,
-        "viewBox",
-        "0 0 %d %d".formatted((long) width, (long) height),
-        "preserveAspectRatio",
-        "xMinYMin",
-        "style",
-        size);
+        "svg", "class", look, "viewBox", box, "preserveAspectRatio", "xMinYMin", "style", size);
   }
 
   private void arrowHead() {
-    markup
-        .open("defs")
-        .open(
-            "marker",
-            "id",
-            "arrow",
-            "markerWidth",
-            7,
-            "markerHeight",
-            6,
-            "refX",
-            7,
-            "refY",
-            3,
-            "orient",
-            "auto");
+    Object[] marker = {
+      "id", "arrow", "markerWidth", 7, "markerHeight", 6, "refX", 7, "refY", 3, "orient", "auto"
+    };
+    markup.open("defs").open("marker", marker);
     markup.empty("path", "d", "M0,0 L7,3 L0,6 z").close().close();
   }
 
@@ -146,7 +120,7 @@ final class SpaceTimeDiagram {
     markup.open("g", "class", "axis");
     for (long nanos : axis.ticks()) {
       double y = axis.y(nanos);
-      markup.leaf("text", RunReport.seconds(nanos), "x", 4, "y", y + 4);
+      markup.leaf("text", seconds(nanos), "x", 4, "y", y + 4);
       markup.empty("line", "x1", LEFT - 8, "x2", width, "y1", y, "y2", y);
     }
     markup.close();
@@ -162,15 +136,11 @@ final class SpaceTimeDiagram {
         double top = axis.y(period.from());
         markup.open("g", "class", "node " + period.state().name().toLowerCase(Locale.ROOT));
         markup.leaf("title", period.words());
-        markup.empty(
-            "rect",
-            "x",
+        Svg.rect(
+            markup,
             lanes.x(node.node()) - BAR / 2,
-            "y",
             top,
-            "width",
             BAR,
-            "height",
             Math.max(2, axis.y(period.to()) - top));
         markup.close();
       }
@@ -229,8 +199,7 @@ final class SpaceTimeDiagram {
 
   private void arrow(String from, String to, double y) {
     double end = lanes.x(to) + Math.signum(lanes.x(from) - lanes.x(to)) * BAR / 2;
-    markup.empty(
-        "line", "x1", lanes.x(from), "y1", y, "x2", end, "y2", y, "marker-end", "url(#arrow)");
+    Svg.line(markup, lanes.x(from), y, end, y, "marker-end", "url(#arrow)");
   }
 
   private void open(Message message) {
@@ -249,12 +218,12 @@ final class SpaceTimeDiagram {
         boolean fromLeft = start <= x;
         x = message.lost().isPresent() ? start + WAY_OF_LOST * (x - start) : x;
         open(message);
-        markup.leaf(
-            "text",
-            ChartFrame.shortened(message.type(), (int) ((lanes.width() - 30) / CHARACTER_WIDTH)),
-            "x",
-            x + (fromLeft ? -12 : 12),
-            "y",
+        String name = shortened(message.type(), 30);
+        x += fromLeft ? -12 : 12;
+        Svg.text(
+            markup,
+            name,
+            x,
             axis.y(end) - 2,
             "text-anchor",
             fromLeft ? "end" : "start",
@@ -276,28 +245,10 @@ final class SpaceTimeDiagram {
             : focus.core().isEmpty() || focus.isCore(span) ? outcome : outcome + " dim";
     markup.open("g", "class", look);
     markup.leaf("title", ContradictionChart.title(span));
-    markup.empty(
-        "rect",
-        "x",
-        lanes.x(client) - BAR / 2,
-        "y",
-        top,
-        "width",
-        BAR,
-        "height",
-        Math.max(4, bottom - top));
-    markup.leaf(
-        "text",
-        ChartFrame.shortened(
-            ContradictionChart.label(span), (int) ((lanes.width() - 26) / CHARACTER_WIDTH)),
-        "x",
-        lanes.x(client) - BAR,
-        "y",
-        Math.max(top, TOP) + 9,
-        "text-anchor",
-        "end",
-        "class",
-        "over");
+    double x = lanes.x(client);
+    Svg.rect(markup, x - BAR / 2, top, BAR, Math.max(4, bottom - top));
+    String label = shortened(ContradictionChart.label(span), 26);
+    Svg.text(markup, label, x - BAR, Math.max(top, TOP) + 9, "text-anchor", "end", "class", "over");
     markup.close();
   }
 
@@ -322,14 +273,13 @@ final class SpaceTimeDiagram {
     markup.leaf(
         "title", notes.stream().map(TracedNodeEvent::line).collect(Collectors.joining("\n")));
     markup.empty("circle", "cx", x, "cy", axis.y(first.nanos()), "r", 2.5);
-    markup.leaf(
-        "text",
-        ChartFrame.shortened(words, (int) ((lanes.width() - 20) / CHARACTER_WIDTH)),
-        "x",
-        x + BAR,
-        "y",
-        y + 3);
+    Svg.text(markup, shortened(words, 20), x + BAR, y + 3);
     markup.close();
+  }
+
+  /** Shortens a label to the width of a lane, less a margin. */
+  private String shortened(String label, double margin) {
+    return ChartFrame.shortened(label, (int) ((lanes.width() - margin) / CHARACTER_WIDTH));
   }
 
   /** The number of messages whose names stand where the event of a node is to be written. */

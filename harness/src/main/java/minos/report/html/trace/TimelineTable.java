@@ -1,5 +1,7 @@
 package minos.report.html.trace;
 
+import static minos.report.picture.OperationSpan.seconds;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -7,7 +9,6 @@ import minos.history.Op;
 import minos.report.FaultPeriod;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.picture.OperationSpan;
-import minos.report.run.RunReport;
 import minos.results.logs.NodeLogs;
 import minos.trace.RunTrace;
 import minos.trace.TracedNodeEvent;
@@ -85,7 +86,7 @@ final class TimelineTable {
   }
 
   private void fault(FaultPeriod fault, long first, long last) {
-    String since = fault.from() < first ? " since " + RunReport.seconds(fault.from()) : "";
+    String since = fault.from() < first ? " since " + seconds(fault.from()) : "";
     rows.add(new Row(Math.max(first, fault.from()), -1, fault.label() + since, "fault"));
     if (fault.to() <= last) {
       rows.add(new Row(fault.to(), -1, "end of " + fault.label(), "fault"));
@@ -100,7 +101,7 @@ final class TimelineTable {
     markup.close().close().open("tbody");
     for (Row row : rows) {
       markup.open("tr", "class", row.look());
-      markup.leaf("td", RunReport.seconds(row.nanos()), "class", "number");
+      markup.leaf("td", seconds(row.nanos()), "class", "number");
       if (row.column() < 0) {
         markup.leaf("td", row.text(), "colspan", columns);
       } else {

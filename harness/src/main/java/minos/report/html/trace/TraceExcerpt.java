@@ -1,21 +1,24 @@
 package minos.report.html.trace;
 
+import static minos.report.picture.OperationSpan.seconds;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cluster.Traced;
 import minos.report.picture.OperationSpan;
-import minos.report.run.RunReport;
 import minos.trace.RunTrace;
 import minos.trace.TracedNodeEvent;
 
@@ -44,7 +47,13 @@ record TraceExcerpt(
    * @param from the first drawn moment, in nanoseconds since the run began
    * @param to the last one
    */
-  record Period(List<Cut> cuts, long from, long to) {}
+  record Period(List<Cut> cuts, long from, long to) {
+    boolean shows(long nanos) {
+      return nanos >= from
+          && nanos <= to
+          && cuts.stream().noneMatch(cut -> nanos > cut.from() && nanos < cut.to());
+    }
+  }
 
   static final String CLIENT = "client-";
 
@@ -63,12 +72,12 @@ record TraceExcerpt(
               type,
               sent.from(),
               sent.to(),
-              RunReport.seconds(sent.nanos()),
+              seconds(sent.nanos()),
               lost.map(drop -> "lost: " + drop.why())
                   .orElseGet(() ->
                       received.isEmpty()
                           ? "never received"
-                          : "received at " + RunReport.seconds(received.getFirst())),
+                          : "received at " + seconds(received.getFirst())),
               sent.body());
     }
 
@@ -110,6 +119,11 @@ record TraceExcerpt(
     moments.addAll(faultEdges(trace, moments));
     drawn.forEach(message -> message.moments().filter(focus::holds).forEach(moments::add));
     List<Cut> cuts = cuts(moments, eligible.subList(drawn.size(), eligible.size()));
+    Period period =
+        moments.isEmpty()
+            ? new Period(cuts, focus.from(), focus.from())
+            : new Period(cuts, moments.first(), moments.last());
+    LongPredicate isDrawn = nanos -> !moments.isEmpty() && period.shows(nanos);
     return new TraceExcerpt(
         clients.stream().sorted().toList(),
         trace.nodes().stream().filter(nodes::contains).toList(),
@@ -118,26 +132,21 @@ record TraceExcerpt(
             .filter(span -> clients.contains(span.process()))
             .filter(span ->
                 core.contains(span)
-                    || isDrawn(span.from(), moments, cuts)
-                    || isDrawn(span.waitedUntil(), moments, cuts))
+                    || isDrawn.test(span.from())
+                    || isDrawn.test(span.waitedUntil()))
             .toList(),
         trace.nodeEvents().stream()
-            .filter(note -> nodes.contains(note.node()) && isDrawn(note.nanos(), moments, cuts))
+            .filter(note -> nodes.contains(note.node()) && isDrawn.test(note.nanos()))
             .sorted(Comparator.comparingLong(note -> distance(note.nanos(), anchors)))
             .limit(NOTES_MAX)
             .sorted(Comparator.comparingLong(TracedNodeEvent::nanos))
             .toList(),
-        new Period(
-            cuts,
-            moments.isEmpty() ? focus.from() : moments.first(),
-            moments.isEmpty() ? focus.from() : moments.last()));
+        period);
   }
 
   /** Whether a moment is within the drawn part. */
   boolean shows(long nanos) {
-    return nanos >= period.from()
-        && nanos <= period.to()
-        && period.cuts().stream().noneMatch(cut -> nanos > cut.from() && nanos < cut.to());
+    return period.shows(nanos);
   }
 
   /** When faults began or ended between the first and the last moment. */
@@ -154,16 +163,14 @@ record TraceExcerpt(
    * those with the latest operations.
    */
   private static Set<Integer> clients(List<OperationSpan> core, TraceFocus focus) {
-    Set<Integer> clients = new LinkedHashSet<>();
-    core.stream()
+    return core.stream()
         .sorted(
             Comparator.comparing((OperationSpan span) -> !focus.refused().contains(span.index()))
                 .thenComparing(Comparator.comparingLong(OperationSpan::from).reversed()))
         .map(OperationSpan::process)
         .distinct()
         .limit(CLIENTS_MAX)
-        .forEach(clients::add);
-    return clients;
+        .collect(Collectors.toSet());
   }
 
   /** The moments that matter: operations of the contradiction, and changes of the leader. */
@@ -239,16 +246,14 @@ record TraceExcerpt(
   /** The nodes to draw: all of them or, if there are too many, those with the nearest messages. */
   private static Set<String> nodes(RunTrace trace, List<Message> nearest) {
     if (trace.nodes().size() <= NODES_MAX) {
-      return new LinkedHashSet<>(trace.nodes());
+      return Set.copyOf(trace.nodes());
     }
-    Set<String> nodes = new LinkedHashSet<>();
-    nearest.stream()
+    return nearest.stream()
         .flatMap(message -> Stream.of(message.sent().from(), message.sent().to()))
         .filter(trace.nodes()::contains)
         .distinct()
         .limit(NODES_MAX)
-        .forEach(nodes::add);
-    return nodes;
+        .collect(Collectors.toSet());
   }
 
   private static boolean isBetween(Message message, Set<String> nodes) {
@@ -257,28 +262,14 @@ record TraceExcerpt(
   }
 
   private static List<Cut> cuts(NavigableSet<Long> moments, List<Message> omitted) {
-    Map<Long, Integer> counts = new LinkedHashMap<>();
+    Map<Long, Cut> cuts = new TreeMap<>();
     for (Message message : omitted) {
-      Long before = moments.floor(message.sent().nanos());
-      if (before != null && moments.higher(before) != null) {
-        counts.merge(before, 1, Integer::sum);
+      Long from = moments.floor(message.sent().nanos());
+      Long to = moments.higher(message.sent().nanos());
+      if (from != null && to != null) {
+        cuts.merge(from, new Cut(from, to, 1), (cut, one) -> new Cut(from, to, cut.messages() + 1));
       }
     }
-    List<Cut> cuts = new ArrayList<>();
-    counts.forEach((from, messages) -> {
-      Long to = moments.higher(from);
-      if (to != null) {
-        cuts.add(new Cut(from, to, messages));
-      }
-    });
-    cuts.sort(Comparator.comparingLong(Cut::from));
-    return cuts;
-  }
-
-  private static boolean isDrawn(long nanos, NavigableSet<Long> moments, List<Cut> cuts) {
-    return !moments.isEmpty()
-        && nanos >= moments.first()
-        && nanos <= moments.last()
-        && cuts.stream().noneMatch(cut -> nanos > cut.from() && nanos < cut.to());
+    return List.copyOf(cuts.values());
   }
 }

@@ -1,21 +1,20 @@
 package minos.report.html.trace;
 
+import static minos.report.picture.OperationSpan.seconds;
+
 import java.util.List;
 import java.util.Locale;
 import minos.report.FaultPeriod;
+import minos.report.html.chart.Html;
 import minos.report.html.chart.PageScript;
-import minos.report.html.markup.FillPatterns;
 import minos.report.html.markup.MarkupWriter;
-import minos.report.html.markup.StyleSheet;
-import minos.report.run.RunReport;
 import minos.report.run.Timeline;
 import minos.results.logs.NodeLogs;
 import minos.trace.RunTrace;
 
 /**
- * Writes {@code trace.html}: a {@link SpaceTimeDiagram} with a checkbox for each type of message.
- * Messages are a {@link SpaceTimeDiagram} with a checkbox for each type; logs are a {@link
- * TimelineTable}.
+ * Writes {@code trace.html}. Messages are a {@link SpaceTimeDiagram} with a checkbox for each type;
+ * logs are a {@link TimelineTable}.
  */
 public final class TracePage {
   private static final String CSS =
@@ -53,13 +52,7 @@ public final class TracePage {
     TraceExcerpt part = TraceExcerpt.of(trace, focus);
     List<String> types =
         part.messages().stream().map(TraceExcerpt.Message::type).distinct().sorted().toList();
-    MarkupWriter markup = new MarkupWriter();
-    markup.open("html", "lang", "en").open("head").empty("meta", "charset", "utf-8");
-    markup.empty(
-        "meta", "http-equiv", "Content-Security-Policy", "content", PageScript.TRACE.policy());
-    markup.empty("meta", "name", "viewport", "content", "width=device-width, initial-scale=1");
-    markup.leaf("title", title).style(StyleSheet.CSS + CSS + filters(types)).close().open("body");
-    FillPatterns.write(markup);
+    MarkupWriter markup = Html.page(title, PageScript.TRACE, CSS + filters(types));
     markup.leaf("h1", title);
     focus.reasons().forEach(reason -> markup.leaf("p", reason));
     markup.open("p").leaf("a", "report of this run", "href", "./report.html").close();
@@ -75,7 +68,7 @@ public final class TracePage {
                 .formatted(omitted));
       }
       new TimelineTable(trace, focus, log).write(markup);
-      markup.leaf("p", timelineCaption(part, log), "class", "note");
+      Html.note(markup, timelineCaption(part, log));
     }
     return markup.script(PageScript.TRACE.text()).close().close().document();
   }
@@ -102,16 +95,14 @@ public final class TracePage {
     }
     new SpaceTimeDiagram(trace, part, focus, types, markup).draw();
     markup.leaf("output", "", "id", "chosen", "aria-live", "polite");
-    markup.leaf("p", caption(trace, part, focus), "class", "note");
+    Html.note(markup, caption(trace, part, focus));
   }
 
   private static String caption(RunTrace trace, TraceExcerpt part, TraceFocus focus) {
     int nodes = trace.nodes().size() - part.nodes().size();
     return "%,d messages between %s and %s"
             .formatted(
-                part.messages().size(),
-                RunReport.seconds(part.period().from()),
-                RunReport.seconds(part.period().to()))
+                part.messages().size(), seconds(part.period().from()), seconds(part.period().to()))
         + (focus.core().isEmpty() ? "" : ", the nearest to the contradiction")
         + (nodes == 0 ? "" : "; %d nodes are not shown".formatted(nodes))
         + ". Bars: operations of clients"

@@ -1,4 +1,4 @@
-package minos.report.statistics;
+package minos.results.logs;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,15 @@
 package minos.report.html;
 
 import java.util.List;
+import minos.report.html.chart.Html;
+import minos.report.html.chart.OverviewChart;
 import minos.report.html.chart.ZoomChart;
 import minos.report.html.chart.ZoomWindow;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.run.Timeline;
 
-/** Shows one object in detail, with buttons to zoom and scroll. */
-final class ZoomSection {
+/** Shows the charts of a timeline. */
+final class ChartSections {
   /** A button: its action in the page's script, its label and its key. */
   private record Button(String action, String face, String key) {}
 
@@ -22,9 +24,30 @@ final class ZoomSection {
           new Button("previous", "previous", "p"),
           new Button("next", "next", "n"));
 
-  private ZoomSection() {}
+  private ChartSections() {}
 
-  static void write(MarkupWriter markup, Timeline timeline) {
+  /** Shows latencies, outcomes and faults over the whole timeline. */
+  static void overview(MarkupWriter markup, Timeline timeline) {
+    if (timeline.spans().isEmpty()) {
+      return;
+    }
+    markup.leaf("h2", "The whole run");
+    markup.open("div", "class", "scroll");
+    OverviewChart.draw(timeline, markup);
+    markup.close();
+    Html.note(
+        markup,
+        "Top: latency of each operation by start time; ● ok, ✗ unknown, ╱ fail. Bottom: completed"
+            + " operations; solid ok, crossed unknown, striped fail."
+            + (timeline.faultPeriods().isEmpty()
+                ? ""
+                : " Grey: proven faults; dashed outline: unproven faults.")
+            + " The frame marks the part that \"Operations in real time\" shows; drag in either"
+            + " chart to move it, or use the arrow keys, + and -, 0, n and p.");
+  }
+
+  /** Shows one object in detail, with buttons to zoom and scroll. */
+  static void zoom(MarkupWriter markup, Timeline timeline) {
     markup.leaf(
         "h2", "Operations in real time" + HtmlReport.ofKey(ZoomWindow.of(timeline).key(timeline)));
     if (timeline.spans().isEmpty()) {

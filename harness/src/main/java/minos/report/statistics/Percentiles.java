@@ -1,0 +1,17 @@
+package minos.report.statistics;
+
+import java.util.List;
+
+/** The distribution of some latencies, in nanoseconds; all 0 if there are none. */
+public record Percentiles(int count, long p50, long p95, long p99, long max) {
+  static Percentiles of(List<Long> nanos) {
+    long[] sorted = nanos.stream().mapToLong(Long::longValue).sorted().toArray();
+    return new Percentiles(
+        sorted.length, at(sorted, 0.50), at(sorted, 0.95), at(sorted, 0.99), at(sorted, 1));
+  }
+
+  /** Returns a quantile of sorted numbers by the nearest-rank method. */
+  private static long at(long[] sorted, double quantile) {
+    return sorted.length == 0 ? 0 : sorted[(int) Math.ceil(quantile * sorted.length) - 1];
+  }
+}
