@@ -1,7 +1,6 @@
 package minos.report;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -10,16 +9,20 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import minos.cluster.Grudge;
 import minos.cluster.Trouble;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
 import minos.fault.FaultExposure;
 import minos.fault.FaultRecord;
 import minos.fault.FaultValue;
+import minos.fault.NodeChange;
 import minos.fault.target.ExplicitTargetNodes;
 import minos.report.picture.ChartFrame;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The period of a run during which a fault was active.
@@ -80,13 +83,14 @@ public record FaultPeriod(
         faults.stream().sorted(Comparator.comparingLong(FaultPeriod::from)).toList()) {
       FaultPeriod first =
           !merged.isEmpty() && merged.getLast().to > next.from ? merged.removeLast() : next;
+      long to = Math.max(first.to, next.to);
       merged.add(
           new FaultPeriod(
               first.kind,
               first.label,
               first.requested,
               first.from,
-              Math.max(first.to, next.to),
+              to,
               first.proof,
               first.exposure));
     }
@@ -124,68 +128,44 @@ public record FaultPeriod(
 
   /** What the fault hit, unless its name says so: {@code n5 73 ms}. */
   private static String target(FaultRecord fault) {
-    if (fault.fault().scope() instanceof ExplicitTargetNodes(List<String> named)
-        && fault.value() instanceof FaultValue.Nodes
-        && fault.nodes().equals(Set.copyOf(named))) {
-      return "";
-    }
-    Optional<Trouble> trouble = fault.fault().type().trouble();
-    return trouble.isPresent()
-            && fault.value() instanceof FaultValue.Amounts(Map<String, Long> amounts)
-        ? amounts.entrySet().stream()
-            .map(each -> each.getKey() + " " + each.getValue() + " " + trouble.get().unit())
-            .collect(Collectors.joining(", "))
-        : description(fault.storedValue());
-  }
-
-  private static String description(@Nullable Object value) {
-    return switch (value) {
+    String unit = fault.fault().type().trouble().map(Trouble::unit).orElse("");
+    return switch (fault.value()) {
       case null -> "";
-      case List<?> nodes -> nodes.stream().map(String::valueOf).collect(Collectors.joining(" "));
-      case Map<?, ?> grudge -> groups(grudge).orElseGet(() -> drops(grudge));
-      default -> value.toString();
+      case FaultValue.Nodes(List<String> names) ->
+          fault.fault().scope() instanceof ExplicitTargetNodes(List<String> named)
+                  && Set.copyOf(names).equals(Set.copyOf(named))
+              ? ""
+              : String.join(" ", names);
+      case FaultValue.Amounts(Map<String, Long> amounts) ->
+          each(amounts, amount -> amount + " " + unit);
+      case FaultValue.Changes(Map<String, NodeChange> changes) ->
+          each(new TreeMap<>(changes), NodeChange::label);
+      case FaultValue.CutLinks(Grudge grudge) ->
+          groups(grudge.drops())
+              .orElseGet(() -> each(grudge.drops(), nodes -> "drops " + String.join(" ", nodes)));
     };
   }
 
-  /** {@code n1 | n2 n3} if the nodes are split into groups that do not reach each other. */
-  private static Optional<String> groups(Map<?, ?> grudge) {
-    Map<Set<Object>, List<Object>> byBlockedNodes = new LinkedHashMap<>();
-    for (Map.Entry<?, ?> drops : grudge.entrySet()) {
-      if (drops.getValue() instanceof Collection<?> sources) {
-        byBlockedNodes
-            .computeIfAbsent(new HashSet<>(sources), foes -> new ArrayList<>())
-            .add(drops.getKey());
-      }
-    }
-    boolean apart =
-        byBlockedNodes.entrySet().stream()
-            .allMatch(island -> island.getKey().equals(others(grudge, island.getValue())));
-    return byBlockedNodes.size() > 1 && apart
-        ? Optional.of(
-            byBlockedNodes.values().stream()
-                .map(FaultPeriod::description)
-                .collect(Collectors.joining(" | ")))
-        : Optional.empty();
-  }
-
-  private static Set<Object> others(Map<?, ?> grudge, List<Object> island) {
-    Set<Object> others = new HashSet<>(grudge.keySet());
-    others.removeAll(new HashSet<>(island));
-    return others;
-  }
-
-  private static String drops(Map<?, ?> grudge) {
-    return grudge.entrySet().stream()
-        .map(each -> each.getKey() + verb(each.getValue()) + description(each.getValue()))
+  private static <T> String each(Map<String, T> byNode, Function<T, String> words) {
+    return byNode.entrySet().stream()
+        .map(node -> node.getKey() + " " + words.apply(node.getValue()))
         .collect(Collectors.joining(", "));
   }
 
-  /**
-   * Returns the word before a fault's value: "drops" if the value lists the nodes whose packets are
-   * dropped, otherwise none.
-   */
-  private static String verb(@Nullable Object value) {
-    return value instanceof Collection<?> ? " drops " : " ";
+  /** {@code n1 | n2 n3} if the nodes are split into groups that do not reach each other. */
+  private static Optional<String> groups(Map<String, Set<String>> drops) {
+    Map<Set<String>, List<String>> byDropped = new LinkedHashMap<>();
+    drops.forEach(
+        (node, dropped) -> byDropped.computeIfAbsent(dropped, any -> new ArrayList<>()).add(node));
+    StringJoiner groups = new StringJoiner(" | ");
+    boolean areApart = byDropped.size() > 1;
+    for (Map.Entry<Set<String>, List<String>> group : byDropped.entrySet()) {
+      Set<String> others = new HashSet<>(drops.keySet());
+      group.getValue().forEach(others::remove);
+      areApart &= group.getKey().equals(others);
+      groups.add(String.join(" ", group.getValue()));
+    }
+    return areApart ? Optional.of(groups.toString()) : Optional.empty();
   }
 
   /** Counts from the request on: a killed process is gone before its end is proven. */

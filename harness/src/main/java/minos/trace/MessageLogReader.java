@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import minos.cluster.Traced;
@@ -37,8 +38,8 @@ public final class MessageLogReader {
 
   private final List<Traced> events = new ArrayList<>();
 
-  /** Events with times of the log's own clock, until it is known when the run began. */
-  private final List<Traced> early = new ArrayList<>();
+  /** Events that wait until it is known when the run began, by the log's own clock. */
+  private final List<LongFunction<Traced>> early = new ArrayList<>();
 
   private final TraceWindow window;
 
@@ -86,17 +87,8 @@ public final class MessageLogReader {
     if (began.isEmpty()) {
       return;
     }
-    long zero = began.getAsLong();
     early.stream()
-        .<Traced>map(event ->
-            switch (event) {
-              case Traced.Sent it ->
-                  new Traced.Sent(it.nanos() - zero, it.message(), it.from(), it.to(), it.body());
-              case Traced.Received it -> new Traced.Received(it.nanos() - zero, it.message());
-              case Traced.Dropped it ->
-                  new Traced.Dropped(it.nanos() - zero, it.message(), it.why());
-              case Traced.Noted it -> it;
-            })
+        .map(event -> event.apply(began.getAsLong()))
         .filter(event -> event.nanos() >= 0 && window.keeps(event))
         .forEach(events::add);
     early.clear();
@@ -119,12 +111,9 @@ public final class MessageLogReader {
     if (!clients.containsKey(target)) {
       members.add(target);
     }
-    early.add(
-        event(
-            line,
-            nanos,
-            clients.getOrDefault(source, source),
-            clients.getOrDefault(target, target)));
+    String from = clients.getOrDefault(source, source);
+    String to = clients.getOrDefault(target, target);
+    early.add(zero -> event(line, nanos - zero, from, to));
   }
 
   /**

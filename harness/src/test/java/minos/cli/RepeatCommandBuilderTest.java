@@ -153,7 +153,8 @@ class RepeatCommandBuilderTest {
             asked.limits(),
             Instant.EPOCH,
             SoftwareVersions.current(),
-            Map.of());
+            Map.of(),
+            Optional.empty());
     RunFolder run = RunFolder.create(folder, "run", info.started());
 
     info.writeTo(run);

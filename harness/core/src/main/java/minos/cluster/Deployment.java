@@ -104,19 +104,10 @@ public record Deployment(
 
   /** A copy on these machines. */
   public Deployment on(List<String> machines) {
+    List<String> copy = List.copyOf(machines);
     return new Deployment(
-        system,
-        world,
-        nodes,
-        flaws,
-        image,
-        program,
-        latency,
-        swarm,
-        firstNode,
-        roles,
-        variables,
-        List.copyOf(machines));
+        system, world, nodes, flaws, image, program, latency, swarm, firstNode, roles, variables,
+        copy);
   }
 
   public Deployment withNodes(int count) {
@@ -133,18 +124,9 @@ public record Deployment(
 
   /** A copy whose nodes are started by this command. */
   public Deployment running(List<String> words) {
+    List<String> copy = List.copyOf(words);
     return new Deployment(
-        system,
-        world,
-        nodes,
-        flaws,
-        image,
-        List.copyOf(words),
-        latency,
-        swarm,
-        firstNode,
-        roles,
-        variables,
+        system, world, nodes, flaws, image, copy, latency, swarm, firstNode, roles, variables,
         hosts);
   }
 
@@ -175,18 +157,9 @@ public record Deployment(
   }
 
   public Deployment with(Roles others, Map<String, String> values) {
+    int count = others.areNamed() ? others.nodeCount() : nodes;
     return new Deployment(
-        system,
-        world,
-        others.areNamed() ? others.nodeCount() : nodes,
-        flaws,
-        image,
-        program,
-        latency,
-        swarm,
-        firstNode,
-        others,
-        values,
+        system, world, count, flaws, image, program, latency, swarm, firstNode, others, values,
         hosts);
   }
 

@@ -107,7 +107,7 @@ final class CheckPhase {
     Optional<ServerLogFormat> format = request.system().logFormat();
     NodeLogs logs = NodeLogs.of(folder, ended.info(), checked.history());
     Verdict ofRun =
-        new LogLineCheck(request.system().logLines(), ended.faults())
+        new LogLineCheck(request.system().profile().logLines(), ended.faults())
             .extend(ended.runVerdict(), logs);
     if (request.runsTwice()
         && !stopAsked

@@ -73,7 +73,8 @@ public final class RunExecution {
             request.limits(),
             started,
             SoftwareVersions.current(),
-            Map.of());
+            Map.of(),
+            Optional.empty());
     info.writeTo(folder);
     try (RunLog log = openLog(folder)) {
       log.note(info.repeatCommand(folder.path().toString()));

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import minos.check.Verdict;
 import minos.cluster.Secrets;
 import minos.fault.FaultRecord;
 import minos.history.Op;
+import minos.local.Folders;
 import minos.results.FileAccessException;
 
 /**
@@ -91,13 +91,11 @@ record SecretMasker(Secrets secrets) {
     if (secrets.isEmpty() || !Files.exists(path)) {
       return;
     }
-    try (Stream<Path> files = Files.walk(path)) {
-      for (Path file :
-          files
-              .filter(Files::isRegularFile)
-              .filter(it -> !it.toString().endsWith(".times"))
-              .toList()) {
-        maskLog(file);
+    try {
+      for (Path file : Folders.files(path)) {
+        if (!file.toString().endsWith(".times")) {
+          maskLog(file);
+        }
       }
     } catch (IOException e) {
       throw FileAccessException.writing(path, e);

@@ -20,8 +20,11 @@ public enum FamilyTrait {
   TAKES_NODES_DOWN,
   /** Healing may restart its nodes, which also ends a kill of them. */
   HEALED_BY_RESTART,
-  /** See {@link Fault.Family#isInsideProcess}. */
+  /** It changes only a process, so that it ends when the process is restarted. */
   INSIDE_PROCESS,
-  /** See {@link Fault.Family#isNodeByNode}. */
+  /**
+   * It changes one node after the other with programs of the user, so that it takes longer with
+   * more nodes.
+   */
   NODE_BY_NODE
 }

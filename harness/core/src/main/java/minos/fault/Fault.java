@@ -211,21 +211,6 @@ public sealed interface Fault {
       return name().toLowerCase(Locale.ROOT);
     }
 
-    /**
-     * Whether these faults change only a process, so that they end when the process is restarted.
-     */
-    public boolean isInsideProcess() {
-      return has(INSIDE_PROCESS);
-    }
-
-    /**
-     * Whether these faults change one node after the other with programs of the user, so that they
-     * take longer with more nodes.
-     */
-    public boolean isNodeByNode() {
-      return has(NODE_BY_NODE);
-    }
-
     /** The name of the operation in the history that heals these faults. */
     public String healing() {
       return healing;

@@ -43,6 +43,11 @@ public record FaultRecord(
       this(nanos, evidence, Optional.empty());
     }
 
+    /** A copy whose evidence no longer counts as a proof. */
+    public Proof withdrawn() {
+      return with(null, evidence);
+    }
+
     /** A copy with another time and other evidence. */
     public Proof with(@Nullable Long at, List<String> seen) {
       return new Proof(at, seen, trigger);
@@ -101,15 +106,9 @@ public record FaultRecord(
 
   /** A copy of a fault whose harm clients could not have seen. */
   public FaultRecord unobserved(String why) {
-    return new FaultRecord(
-        fault,
-        value,
-        askedNanos,
-        injection,
-        healing,
-        errors,
-        service,
-        new FaultExposure(exposure.missedLeader(), exposure.missed(), Optional.of(why)));
+    FaultExposure unseen =
+        new FaultExposure(exposure.missedLeader(), exposure.missed(), Optional.of(why));
+    return new FaultRecord(fault, value, askedNanos, injection, healing, errors, service, unseen);
   }
 
   /** A copy with {@link Service#afterTakeover}. */
@@ -123,14 +122,7 @@ public record FaultRecord(
   public FaultRecord disproven(String why) {
     List<String> all = Stream.concat(errors.stream(), Stream.of(why)).toList();
     return new FaultRecord(
-        fault,
-        value,
-        askedNanos,
-        injection.with(null, injection.evidence()),
-        healing,
-        all,
-        service,
-        exposure);
+        fault, value, askedNanos, injection.withdrawn(), healing, all, service, exposure);
   }
 
   /**

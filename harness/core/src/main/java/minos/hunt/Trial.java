@@ -140,14 +140,11 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
       return new Outcome(
           seen, doubt, cluster.flawDeviations(), time.nanos(), CpuTime.nanos() - begun);
     } catch (UnexpectedReplyException e) {
-      Detection detection = new Detection(time.nanos(), String.valueOf(e.getMessage()));
+      String what = String.valueOf(e.getMessage());
+      boolean counts = detectors.contains(BugDetector.HISTORY);
       return new Outcome(
-          detectors.contains(BugDetector.HISTORY)
-              ? Map.of(BugDetector.HISTORY, detection)
-              : Map.of(),
-          detectors.contains(BugDetector.HISTORY)
-              ? Optional.empty()
-              : Optional.of(detection.what()),
+          counts ? Map.of(BugDetector.HISTORY, new Detection(time.nanos(), what)) : Map.of(),
+          counts ? Optional.empty() : Optional.of(what),
           test.deployment().flaws().isEmpty() ? OptionalLong.empty() : OptionalLong.of(1),
           time.nanos(),
           CpuTime.nanos() - begun);

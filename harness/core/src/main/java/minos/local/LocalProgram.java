@@ -125,8 +125,7 @@ public record LocalProgram(List<String> words, Path folder, Map<String, String> 
   public CommandResult run(Duration limit, String input) {
     try {
       Process process = start();
-      CompletableFuture<String> output = new CompletableFuture<>();
-      Thread.ofVirtual().start(() -> output.complete(drain(process.getInputStream())));
+      CompletableFuture<String> output = drain(process.getInputStream());
       try (var in = process.getOutputStream()) {
         in.write(input.getBytes(StandardCharsets.UTF_8));
       } catch (IOException e) {
@@ -154,9 +153,7 @@ public record LocalProgram(List<String> words, Path folder, Map<String, String> 
               .orElse(ProcessBuilder.Redirect.DISCARD));
       Process process = builder.start();
       process.getOutputStream().close();
-      CompletableFuture<String> errors =
-          CompletableFuture.supplyAsync(
-              () -> drain(process.getErrorStream()), Thread::startVirtualThread);
+      CompletableFuture<String> errors = drain(process.getErrorStream());
       return new CommandResult(await(process, limit), errors.join());
     } catch (IOException e) {
       return new CommandResult(CommandResult.NOT_FOUND, String.valueOf(e.getMessage()));
@@ -177,7 +174,11 @@ public record LocalProgram(List<String> words, Path folder, Map<String, String> 
     }
   }
 
-  private static String drain(InputStream out) {
+  private static CompletableFuture<String> drain(InputStream out) {
+    return CompletableFuture.supplyAsync(() -> readAll(out), Thread::startVirtualThread);
+  }
+
+  private static String readAll(InputStream out) {
     try (out) {
       return new String(out.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import minos.cluster.BrokenOff;
+import minos.fault.FamilyTrait;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
 import minos.fault.inject.ActiveFaultJournal;
@@ -120,10 +121,9 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
 
     /** The faults that have to be healed; empty if there are none. */
     Optional<BrokenOff> brokenOff() {
-      return inForce.isEmpty()
-          ? Optional.empty()
-          : Optional.of(
-              new BrokenOff(run, inForce.values().stream().anyMatch(Family::isInsideProcess)));
+      boolean isInside =
+          inForce.values().stream().anyMatch(family -> family.has(FamilyTrait.INSIDE_PROCESS));
+      return inForce.isEmpty() ? Optional.empty() : Optional.of(new BrokenOff(run, isInside));
     }
 
     /** Records that nothing is left to clean up, so that the next start ignores this run. */

@@ -49,17 +49,6 @@ public record RunInfo(
   /** A run notices the end of its time with its next task, which comes within this. */
   private static final Duration LOAD_PRECISION = Duration.ofMillis(100);
 
-  /** Creates the description of a run that has not found a known bug. */
-  public RunInfo(
-      Test test,
-      boolean failFast,
-      Limits limits,
-      Instant started,
-      SoftwareVersions versions,
-      Map<String, String> cluster) {
-    this(test, failFast, limits, started, versions, cluster, Optional.empty());
-  }
-
   public RunInfo withCluster(Map<String, String> description) {
     return new RunInfo(test, failFast, limits, started, versions, description, knownBug);
   }

@@ -36,7 +36,7 @@ public final class WitnessWriter implements AutoCloseable {
         out.newLine();
       }
     } catch (IOException e) {
-      throw failed(e);
+      throw FileAccessException.writingNamed(file, e);
     }
   }
 
@@ -66,11 +66,7 @@ public final class WitnessWriter implements AutoCloseable {
         Files.delete(file);
       }
     } catch (IOException e) {
-      throw failed(e);
+      throw FileAccessException.writingNamed(file, e);
     }
-  }
-
-  private FileAccessException failed(IOException e) {
-    return FileAccessException.writingNamed(file, e);
   }
 }

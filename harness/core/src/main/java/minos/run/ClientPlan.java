@@ -30,22 +30,19 @@ public record ClientPlan(
     }
   }
 
-  /** Creates a plan for workloads whose transactions are strictly serializable. */
-  public ClientPlan(
-      String workload, int concurrency, double rate, int keys, Optional<OpScript> ops) {
+  /**
+   * Creates a plan in which the workload generates the operations, and whose transactions are
+   * strictly serializable.
+   */
+  public ClientPlan(String workload, int concurrency, double rate, int keys) {
     this(
         workload,
         concurrency,
         rate,
         keys,
-        ops,
+        Optional.empty(),
         Isolation.STRICT_SERIALIZABLE,
         WorkloadSettings.NONE);
-  }
-
-  /** Creates a plan in which the workload generates the operations. */
-  public ClientPlan(String workload, int concurrency, double rate, int keys) {
-    this(workload, concurrency, rate, keys, Optional.empty());
   }
 
   /** A copy with these settings of the workload. */

@@ -29,16 +29,7 @@ public record OpScript(List<Op> load, List<Op> finals) {
   OpScript slower(int times) {
     return new OpScript(
         load.stream()
-            .map(op ->
-                new Op(
-                    op.index(),
-                    times * op.time(),
-                    op.process(),
-                    op.type(),
-                    op.f(),
-                    op.key(),
-                    op.value(),
-                    op.extra()))
+            .map(op -> invocation(op).op(op.index(), times * op.time(), op.process()))
             .toList(),
         finals);
   }

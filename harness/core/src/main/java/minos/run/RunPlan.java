@@ -37,12 +37,6 @@ public record RunPlan(
 
   private static final int BALLAST_CLIENTS = 4;
 
-  /** Creates a plan in which all operations are in the history. */
-  public RunPlan(
-      Operations operations, Clients clients, Faults faults, Duration time, RunTimeouts limits) {
-    this(operations, clients, faults, time, limits, Deep.NONE);
-  }
-
   /**
    * What is tested outside the history.
    *
@@ -58,7 +52,7 @@ public record RunPlan(
       boolean readsSettle,
       StateRequest state,
       Seed seed) {
-    static final Deep NONE =
+    public static final Deep NONE =
         new Deep(BallastLimits.OFF, 0, false, false, StateRequest.NONE, new Seed(0));
   }
 
@@ -94,11 +88,7 @@ public record RunPlan(
    * @param adaptive how the load follows the store; empty if it has a fixed rate
    */
   public record Clients(
-      int concurrency, int pipeline, int surge, boolean areRouted, Optional<Adaptive> adaptive) {
-    public Clients(int concurrency, int pipeline, int surge, boolean areRouted) {
-      this(concurrency, pipeline, surge, areRouted, Optional.empty());
-    }
-  }
+      int concurrency, int pipeline, int surge, boolean areRouted, Optional<Adaptive> adaptive) {}
 
   /**
    * @param rateMax operations per second; 0 for no limit
@@ -120,16 +110,7 @@ public record RunPlan(
       Optional<FaultScript> script,
       Seed seed,
       boolean canAimAtLeader,
-      boolean needsEachKind) {
-    public Faults(
-        List<NamedFaults> kinds,
-        FaultSchedule schedule,
-        Optional<FaultScript> script,
-        Seed seed,
-        boolean canAimAtLeader) {
-      this(kinds, schedule, script, seed, canAimAtLeader, true);
-    }
-  }
+      boolean needsEachKind) {}
 
   /**
    * The plan of a test, with the default time limits.
@@ -140,7 +121,11 @@ public record RunPlan(
       Test test, Workload workload, FaultSupport support, ClientRouting system) {
     WorkloadSettings settings = test.clients().settings();
     RunTimeouts limits =
-        system.clientTimeout().map(RunTimeouts.DEFAULT::afterClients).orElse(RunTimeouts.DEFAULT);
+        system
+            .profile()
+            .clientTimeout()
+            .map(RunTimeouts.DEFAULT::afterClients)
+            .orElse(RunTimeouts.DEFAULT);
     return new RunPlan(
         operations(test, workload, system.clientsSwitchNodes()),
         new Clients(

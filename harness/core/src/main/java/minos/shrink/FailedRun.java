@@ -7,7 +7,6 @@ import minos.check.Counterexamples;
 import minos.check.Verdict;
 import minos.cluster.Mishap;
 import minos.history.History;
-import minos.history.Op;
 import minos.history.Operation;
 
 /**
@@ -40,12 +39,7 @@ public record FailedRun<R>(
 
   /** A copy whose schedule has the operations that the workload has generated. */
   FailedRun<R> withItsOperations() {
-    List<Op> ops =
-        history.operations().stream()
-            .map(Operation::invocation)
-            .map(op -> RunSchedule.at(op, op.time(), op.process() % schedule.clients()))
-            .toList();
-    RunSchedule fixed = schedule.replaying(ops);
+    RunSchedule fixed = schedule.replaying(RunSchedule.invocations(history, schedule.clients()));
     return schedule.load().isEmpty()
         ? this
         : new FailedRun<>(fixed, history, contradiction, mishaps, recording);

@@ -113,15 +113,19 @@ public record RunSchedule(
   }
 
   private static OpScript scriptOf(Test test, History history, boolean asking) {
-    List<Op> begun =
-        history.ops().stream()
-            .filter(op -> !op.isByNemesis() && op.type() == Op.Type.INVOKE)
-            .map(op -> at(op, op.time(), op.process() % test.clients().concurrency()))
-            .toList();
+    List<Op> begun = invocations(history, test.clients().concurrency());
     long end = asking ? test.time().toNanos() : Long.MAX_VALUE;
     return new OpScript(
         begun.stream().filter(op -> op.time() < end).toList(),
         begun.stream().filter(op -> op.time() >= end).map(op -> at(op, 0, 0)).distinct().toList());
+  }
+
+  /** The invocations of a history, each with the number of its client. */
+  static List<Op> invocations(History history, int clients) {
+    return history.ops().stream()
+        .filter(op -> !op.isByNemesis() && op.type() == Op.Type.INVOKE)
+        .map(op -> at(op, op.time(), op.process() % clients))
+        .toList();
   }
 
   /** Adds the node that had last been named as the leader when the fault began. */
@@ -310,12 +314,7 @@ public record RunSchedule(
 
   /** Leaves out what had not begun when a run was stopped at a violation. */
   public RunSchedule executed(History history) {
-    long last =
-        history.ops().stream()
-            .filter(op -> !op.isByNemesis() && op.type() == Op.Type.INVOKE)
-            .mapToLong(Op::time)
-            .max()
-            .orElse(0);
+    long last = invocations(history, clients).stream().mapToLong(Op::time).max().orElse(0);
     return finalReads.isEmpty() && load.isEmpty() ? until(last) : this;
   }
 

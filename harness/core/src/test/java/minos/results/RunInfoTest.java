@@ -45,7 +45,8 @@ class RunInfoTest {
           Limits.DEFAULT,
           Instant.parse("2026-11-21T12:00:00.250Z"),
           new SoftwareVersions("1.0", "25", "Linux"),
-          Map.of("image", "sha256:12"));
+          Map.of("image", "sha256:12"),
+          Optional.empty());
 
   @TempDir private Path results = Path.of(".");
 
@@ -92,7 +93,8 @@ class RunInfoTest {
             INFO.limits(),
             INFO.started(),
             INFO.versions(),
-            INFO.cluster());
+            INFO.cluster(),
+            Optional.empty());
     RunFolder folder = RunFolder.create(results, "t", info.started());
 
     folder.write("run.json", info.toJson("results/t"));
@@ -122,7 +124,14 @@ class RunInfoTest {
             usual.time(),
             usual.seed());
     RunInfo info =
-        new RunInfo(test, false, INFO.limits(), INFO.started(), INFO.versions(), INFO.cluster());
+        new RunInfo(
+            test,
+            false,
+            INFO.limits(),
+            INFO.started(),
+            INFO.versions(),
+            INFO.cluster(),
+            Optional.empty());
     RunFolder folder = RunFolder.create(results, "t", info.started());
 
     folder.write("run.json", info.toJson("results/t"));
@@ -142,7 +151,14 @@ class RunInfoTest {
             List.of(new Op(2, 0, 0, Op.Type.INVOKE, "read", "x", null, Map.of())));
     minos.run.Test test = replaying(script);
     RunInfo info =
-        new RunInfo(test, false, INFO.limits(), INFO.started(), INFO.versions(), INFO.cluster());
+        new RunInfo(
+            test,
+            false,
+            INFO.limits(),
+            INFO.started(),
+            INFO.versions(),
+            INFO.cluster(),
+            Optional.empty());
     RunFolder folder = RunFolder.create(results, "t", info.started());
 
     folder.write("run.json", info.toJson("results/t"));
@@ -205,7 +221,8 @@ class RunInfoTest {
             Limits.DEFAULT,
             INFO.started(),
             INFO.versions(),
-            Map.of());
+            Map.of(),
+            Optional.empty());
     RunFolder folder = RunFolder.create(results, "t", INFO.started());
     folder.write("run.json", info.toJson("t"));
 

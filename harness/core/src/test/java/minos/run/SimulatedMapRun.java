@@ -70,7 +70,7 @@ public final class SimulatedMapRun {
             opScript,
             finalReads,
             nextAttempt),
-        new RunPlan.Clients(concurrency, 1, surge, routesClients),
+        new RunPlan.Clients(concurrency, 1, surge, routesClients, Optional.empty()),
         new RunPlan.Faults(
             faultScript.map(FaultScript::kinds).orElse(kinds),
             faultScript
@@ -78,9 +78,11 @@ public final class SimulatedMapRun {
                 .orElseGet(() -> SequentialSchedule.of(kinds, pace, root.child("faults"))),
             faultScript,
             root.child("nemesis"),
+            true,
             true),
         length,
-        limits);
+        limits,
+        RunPlan.Deep.NONE);
   }
 
   /** Runs on a machine that gives Minos no processor for half a second. */

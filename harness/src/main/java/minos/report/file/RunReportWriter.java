@@ -1,19 +1,17 @@
 package minos.report.file;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import minos.check.proof.MissingWrites;
 import minos.history.Op;
 import minos.history.Operation;
 import minos.history.write.JsonLines;
+import minos.local.Folders;
 import minos.report.html.HtmlReport;
 import minos.report.picture.Contradiction;
 import minos.report.picture.ContradictionImage;
@@ -77,19 +75,12 @@ public final class RunReportWriter {
       operation.completion().ifPresent(ops::add);
     }
     ops.sort(Comparator.comparingLong(Op::index));
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    try {
-      JsonLines.write(ops, out);
-    } catch (IOException e) {
-      throw new IllegalStateException("unexpected I/O error while formatting the history", e);
-    }
-    return out.toString(StandardCharsets.UTF_8);
+    return ops.stream().map(op -> JsonLines.line(op) + "\n").collect(Collectors.joining());
   }
 
   private static List<String> linked(Path folder) throws FileAccessException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      return files
-          .filter(Files::isRegularFile)
+    try {
+      return Folders.files(folder).stream()
           .map(file -> folder.relativize(file).toString().replace('\\', '/'))
           .filter(file -> !file.startsWith("."))
           .sorted()

@@ -1,9 +1,7 @@
 package minos.report.run;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -137,21 +135,18 @@ public record NodeStates(String node, List<StatePeriod> periods) {
 
   private static List<StatePeriod> leading(String node, List<TracedNodeEvent> notes, long end) {
     List<StatePeriod> periods = new ArrayList<>();
-    Map<String, TracedNodeEvent> won = new HashMap<>();
+    TracedNodeEvent won = null;
     for (TracedNodeEvent note : notes) {
-      if (!note.node().equals(node)) {
-        continue;
-      }
-      TracedNodeEvent begun =
-          note.endsLeadership() || note.beginsLeadership() ? won.remove(node) : null;
-      if (begun != null) {
-        periods.add(leads(begun, note.nanos()));
-      }
-      if (note.beginsLeadership()) {
-        won.put(node, note);
+      if (note.node().equals(node) && (note.beginsLeadership() || note.endsLeadership())) {
+        if (won != null) {
+          periods.add(leads(won, note.nanos()));
+        }
+        won = note.beginsLeadership() ? note : null;
       }
     }
-    won.values().forEach(begun -> periods.add(leads(begun, Math.max(end, begun.nanos()))));
+    if (won != null) {
+      periods.add(leads(won, Math.max(end, won.nanos())));
+    }
     return periods;
   }
 

@@ -43,13 +43,15 @@ public final class CoverageText {
       events.add(calls.hit() + " of " + calls.seen() + " kinds of disk calls hit");
     }
     faults(run.faultPeriods()).ifPresent(events::add);
-    if (!events.isEmpty()) {
-      lines.add(String.join(" · ", events));
+    lines.add(String.join(" · ", events));
+    if (coverage.readBack().changed() > 0) {
+      lines.add(readBack(coverage.readBack()));
     }
-    readBack(coverage.readBack()).ifPresent(lines::add);
-    ballast(coverage.depth().ballast()).ifPresent(lines::add);
-    maintenance(coverage.depth()).ifPresent(lines::add);
-    return lines;
+    if (coverage.depth().ballast().changes() > 0) {
+      lines.add(ballast(coverage.depth().ballast()));
+    }
+    lines.add(maintenance(coverage.depth()));
+    return lines.stream().filter(line -> !line.isEmpty()).toList();
   }
 
   /** The limits of a verdict; empty for a violation, which stands whatever else was left out. */
@@ -61,45 +63,36 @@ public final class CoverageText {
   }
 
   /** Formats {@code 412 of 412 changed objects read back at n1, n2, n3}. */
-  private static Optional<String> readBack(Coverage.ReadBack read) {
+  private static String readBack(Coverage.ReadBack read) {
     List<String> nodes =
         read.byNode().entrySet().stream()
             .filter(node -> node.getValue() > 0 && node.getValue() == read.anywhere())
             .map(Map.Entry::getKey)
             .toList();
     String where = nodes.size() > NODES_MAX ? nodes.size() + " nodes" : String.join(", ", nodes);
-    return read.changed() == 0
-        ? Optional.empty()
-        : Optional.of(
-            String.format(
-                Locale.ROOT,
-                "%,d of %,d changed objects read back%s",
-                read.anywhere(),
-                read.changed(),
-                nodes.isEmpty() ? "" : " at " + where));
+    return String.format(
+            Locale.ROOT, "%,d of %,d changed objects read back", read.anywhere(), read.changed())
+        + (nodes.isEmpty() ? "" : " at " + where);
   }
 
   /** Formats {@code ballast: 8,120 changes, values up to 1 MB · 1,302 keys read back at n1, n2}. */
-  private static Optional<String> ballast(Depth.Ballast ballast) {
+  private static String ballast(Depth.Ballast ballast) {
     List<String> nodes = ballast.readBackAt();
-    return ballast.changes() == 0
-        ? Optional.empty()
-        : Optional.of(
-            String.format(
-                Locale.ROOT,
-                "ballast: %,d changes, %s · %,d keys read back%s",
-                ballast.changes(),
-                ballast.largestBytes() == 0
-                    ? "only numbers"
-                    : "values up to " + BallastLimits.size(ballast.largestBytes()),
-                ballast.readBack(),
-                nodes.isEmpty() || nodes.size() > NODES_MAX
-                    ? ""
-                    : " at " + String.join(", ", nodes)));
+    String values =
+        ballast.largestBytes() == 0
+            ? "only numbers"
+            : "values up to " + BallastLimits.size(ballast.largestBytes());
+    return String.format(
+            Locale.ROOT,
+            "ballast: %,d changes, %s · %,d keys read back",
+            ballast.changes(),
+            values,
+            ballast.readBack())
+        + (nodes.isEmpty() || nodes.size() > NODES_MAX ? "" : " at " + String.join(", ", nodes));
   }
 
   /** Formats {@code snapshots: 41 taken, 2 installed · compactions: 9 · 3 replicas agree}. */
-  private static Optional<String> maintenance(Depth depth) {
+  private static String maintenance(Depth depth) {
     List<String> parts = new ArrayList<>();
     long taken = depth.count(StoreEvent.Kind.SNAPSHOT);
     long installed = depth.count(StoreEvent.Kind.SNAPSHOT_INSTALL);
@@ -119,7 +112,7 @@ public final class CoverageText {
     if (depth.agreeing().size() > 1) {
       parts.add(depth.agreeing().size() + " replicas agree");
     }
-    return Optional.of(String.join(" · ", parts)).filter(line -> !line.isEmpty());
+    return String.join(" · ", parts);
   }
 
   /** Formats {@code reads/changes ok: n1 310/122 · n2 0/0}. */

@@ -29,12 +29,6 @@ public final class TerminalReport {
 
   /**
    * @param columns maximum line width; paths and commands are never wrapped
-   */
-  public static String of(RunReport run, Paint paint, int columns) {
-    return of(run, paint, columns, true);
-  }
-
-  /**
    * @param isRepeatable whether the command line can repeat the run, so that the report shows how
    */
   public static String of(RunReport run, Paint paint, int columns, boolean isRepeatable) {

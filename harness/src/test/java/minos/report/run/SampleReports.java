@@ -64,7 +64,8 @@ public final class SampleReports {
         Limits.DEFAULT,
         Instant.parse("2026-11-21T07:00:00Z"),
         new SoftwareVersions("1", "25", "Linux"),
-        Map.of("image", "sha256:12"));
+        Map.of("image", "sha256:12"),
+        Optional.empty());
   }
 
   /** A stale read: 4 was acknowledged to process 2 before process 6 began to read 3. */

@@ -43,7 +43,7 @@ class LongContradictionTest {
 
   @Test
   void is_shown_in_part_with_the_place_of_the_rest() {
-    String text = TerminalReport.of(run, Paint.NONE, 200);
+    String text = TerminalReport.of(run, Paint.NONE, 200, true);
 
     assertTrue(text.lines().count() < 40, text);
     assertTrue(text.contains("ok 7   <- fits no order\n"), text);

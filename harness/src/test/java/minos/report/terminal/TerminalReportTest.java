@@ -32,7 +32,7 @@ class TerminalReportTest {
 
   @Test
   void shows_a_contradiction_with_all_that_is_known_about_it() {
-    String text = TerminalReport.of(SampleReports.staleRead(), Paint.NONE, 100);
+    String text = TerminalReport.of(SampleReports.staleRead(), Paint.NONE, 100, true);
 
     assertEquals(
         """
@@ -59,7 +59,7 @@ class TerminalReportTest {
   /** An overloaded machine may explain that a server exited, but never a stale read. */
   @Test
   void shows_what_else_was_wrong_with_a_run_apart_from_its_violation() {
-    String text = TerminalReport.of(SampleReports.staleReadWithDoubts(), Paint.NONE, 100);
+    String text = TerminalReport.of(SampleReports.staleReadWithDoubts(), Paint.NONE, 100, true);
 
     assertTrue(
         text.contains(
@@ -81,7 +81,7 @@ class TerminalReportTest {
 
   @Test
   void ends_with_the_command_for_the_logs_since_a_store_stopped_to_serve_clients() {
-    String text = TerminalReport.of(SampleReports.unrecovered(), Paint.NONE, 100);
+    String text = TerminalReport.of(SampleReports.unrecovered(), Paint.NONE, 100, true);
 
     assertTrue(text.startsWith("DID NOT RECOVER · register"), text);
     assertTrue(
@@ -92,7 +92,7 @@ class TerminalReportTest {
 
   @Test
   void breaks_lines_between_words_but_never_what_is_to_be_copied() {
-    String text = TerminalReport.of(SampleReports.staleRead(), Paint.NONE, 60);
+    String text = TerminalReport.of(SampleReports.staleRead(), Paint.NONE, 60, true);
 
     for (String line : text.lines().toList()) {
       assertTrue(
@@ -107,7 +107,7 @@ class TerminalReportTest {
 
   @Test
   void says_how_a_system_took_its_faults() {
-    String text = TerminalReport.of(SampleReports.busy(4_000), Paint.NONE, 100);
+    String text = TerminalReport.of(SampleReports.busy(4_000), Paint.NONE, 100, true);
 
     assertTrue(text.startsWith("LINEARIZABLE · register · raft-kv x5"), text);
     assertTrue(text.contains("pause: 1 requested, 0 proven, 1 healed"), text);
@@ -117,9 +117,10 @@ class TerminalReportTest {
 
   @Test
   void uses_escape_codes_only_where_colour_is_wanted() {
-    assertFalse(TerminalReport.of(SampleReports.staleRead(), Paint.NONE, 100).contains("\u001b"));
+    assertFalse(
+        TerminalReport.of(SampleReports.staleRead(), Paint.NONE, 100, true).contains("\u001b"));
     assertTrue(
-        TerminalReport.of(SampleReports.staleRead(), Paint.ANSI, 100)
+        TerminalReport.of(SampleReports.staleRead(), Paint.ANSI, 100, true)
             .startsWith("\u001b[1;31mNOT LINEARIZABLE\u001b[0m · register"));
   }
 
@@ -133,7 +134,8 @@ class TerminalReportTest {
         TerminalReport.of(
             SampleReports.report(history, Verdict.unknown("x", attack), List.of()),
             Paint.NONE,
-            100);
+            100,
+            true);
 
     assertFalse(text.contains("\u001b") || text.contains("\u0007") || text.contains("\r"), text);
     assertFalse(text.lines().anyMatch(line -> line.startsWith("root#")), text);

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import minos.check.Limits;
 import minos.cluster.LogArrivalTimes;
 import minos.cluster.Traced;
@@ -192,7 +193,8 @@ class NodeLogsTest {
         Limits.DEFAULT,
         SampleReports.INFO.started(),
         SampleReports.INFO.versions(),
-        Map.of("began", "2026-11-21T07:00:00Z"));
+        Map.of("began", "2026-11-21T07:00:00Z"),
+        Optional.empty());
   }
 
   private void write(String node, String file, String text) throws Exception {

@@ -107,10 +107,12 @@ final class HarnessBenchCommand implements Callable<Integer> {
                 }));
     return new RunPlan(
         new RunPlan.Operations(load, Optional.empty(), Generators.nothing(), read -> read),
-        new RunPlan.Clients(CONCURRENCY, 1, 1, false),
-        new RunPlan.Faults(List.of(), FaultSchedule.NONE, Optional.empty(), new Seed(SEED), true),
+        new RunPlan.Clients(CONCURRENCY, 1, 1, false, Optional.empty()),
+        new RunPlan.Faults(
+            List.of(), FaultSchedule.NONE, Optional.empty(), new Seed(SEED), true, true),
         Duration.ofDays(1),
-        RunTimeouts.DEFAULT);
+        RunTimeouts.DEFAULT,
+        RunPlan.Deep.NONE);
   }
 
   private static void append(HistoryWriter writer, Op op) {

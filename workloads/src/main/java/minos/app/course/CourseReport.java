@@ -64,7 +64,7 @@ final class CourseReport {
     RunReport report = RunReportWriter.write(run.outcome());
     if (run.outcome().verdict().validity() != Validity.VALID) {
       Paint paint = console.paint();
-      console.print(TerminalReport.of(report, paint, console.columns()));
+      console.print(TerminalReport.of(report, paint, console.columns(), true));
     }
   }
 

@@ -119,7 +119,8 @@ public record ProgramRun(Verdict verdict, RunResult result) {
         plan.clients(),
         plan.faults(),
         plan.time(),
-        limits);
+        limits,
+        RunPlan.Deep.NONE);
   }
 
   private static Generator withoutWaiting(Generator generator) {

@@ -1,8 +1,6 @@
 package minos.cluster.capability;
 
-import java.time.Duration;
 import java.util.Optional;
-import minos.cluster.LogLines;
 import minos.cluster.ServerLogFormat;
 import minos.cluster.StoreProfile;
 
@@ -34,16 +32,6 @@ public interface ClientRouting {
    */
   default boolean hasCostlyClients() {
     return false;
-  }
-
-  /** How long clients wait for an answer, if the user has chosen that. */
-  default Optional<Duration> clientTimeout() {
-    return profile().clientTimeout();
-  }
-
-  /** The lines that the logs of servers must have, and must not have. */
-  default LogLines logLines() {
-    return profile().logLines();
   }
 
   /** Whether Minos can find out the leader, so that faults can target it. */

@@ -27,14 +27,9 @@ record ActiveFaults(List<Fault.Resolved> all, List<String> leaders) {
     this(all, List.of());
   }
 
-  /** The nodes that faults of a family have hit. */
-  Set<String> nodes(Family family) {
-    return nodes(fault -> fault.family() == family);
-  }
-
   /** The nodes that faults of some families have hit. */
-  Set<String> nodesOf(Set<Family> families) {
-    return nodes(fault -> families.contains(fault.family()));
+  Set<String> nodes(Family... families) {
+    return nodes(fault -> List.of(families).contains(fault.family()));
   }
 
   /** The nodes that faults of some types have hit. */
@@ -48,6 +43,11 @@ record ActiveFaults(List<Fault.Resolved> all, List<String> leaders) {
    */
   Set<String> wiped() {
     return nodes(List.of(BuiltInFaultType.WIPE));
+  }
+
+  /** The nodes whose processes are ended or paused until a fault is healed. */
+  Set<String> down() {
+    return nodes(Family.KILL, Family.PAUSE, Family.CRASH, Family.WIPE);
   }
 
   /** The nodes with a damaged file, which may refuse to start until that is healed. */

@@ -17,9 +17,6 @@ import minos.fault.FaultValue;
 
 /** Injects custom faults, which the store itself defines, into one node after the other. */
 final class CustomFaultInjector implements TargetedFaultInjector {
-  /** The families of faults that end or pause the process of a node until they are healed. */
-  private static final Set<Family> KEEP_DOWN =
-      Set.of(Family.KILL, Family.PAUSE, Family.CRASH, Family.WIPE);
 
   private static final Duration START_LIMIT = Duration.ofSeconds(15);
 
@@ -53,7 +50,7 @@ final class CustomFaultInjector implements TargetedFaultInjector {
    */
   FaultOutcome heal(ActiveFaults active) {
     Set<String> still = active.nodes(Family.CUSTOM);
-    Set<String> down = active.nodesOf(KEEP_DOWN);
+    Set<String> down = active.down();
     return FaultOutcome.ofEach(
         cluster,
         name -> affected.containsKey(name) && !still.contains(name),
@@ -69,7 +66,7 @@ final class CustomFaultInjector implements TargetedFaultInjector {
    * Heals the nodes that were down when their faults should have been healed, and no longer are.
    */
   FaultOutcome healDelayed(ActiveFaults active) {
-    Set<String> down = active.nodesOf(KEEP_DOWN);
+    Set<String> down = active.down();
     FaultOutcome outcome = FaultOutcome.healed(List.of());
     for (Node node : cluster.nodes()) {
       if (!down.contains(node.name()) && delayed.remove(node.name())) {

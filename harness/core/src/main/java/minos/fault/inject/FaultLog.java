@@ -212,31 +212,29 @@ final class FaultLog {
 
   /** Records whether faults were healed. */
   void healed(Healing ended, FaultOutcome outcome, Nemesis.Witness witness) {
-    ended.places().stream()
-        .map(entries::get)
-        .filter(entry -> !entry.record.healed())
-        .forEach(entry -> {
-          entry.ending = false;
-          FaultRecord was = entry.record;
-          entry.record =
-              new FaultRecord(
-                  was.fault(),
-                  was.value(),
-                  was.askedNanos(),
-                  outcome.disproves()
-                      ? was.injection().with(null, was.injection().evidence())
-                      : was.injection(),
-                  new FaultRecord.Proof(
-                      outcome.isWhole() ? witness.nanos() : null, outcome.evidence()),
-                  Stream.concat(was.errors().stream(), outcome.errors().stream())
-                      .distinct()
-                      .toList(),
-                  new FaultRecord.Service(
-                      was.appliedNanos() == null ? 0 : witness.begun() - entry.endedBefore,
-                      was.appliedNanos() == null ? 0 : witness.ok() - entry.okBefore,
-                      was.service().leavesMajority()),
-                  was.exposure());
-        });
+    for (int place : ended.places()) {
+      Entry entry = entries.get(place);
+      if (!entry.record.healed()) {
+        entry.ending = false;
+        entry.record = healed(entry, outcome, witness);
+      }
+    }
+  }
+
+  private static FaultRecord healed(Entry entry, FaultOutcome outcome, Nemesis.Witness witness) {
+    FaultRecord was = entry.record;
+    return new FaultRecord(
+        was.fault(),
+        was.value(),
+        was.askedNanos(),
+        outcome.disproves() ? was.injection().withdrawn() : was.injection(),
+        new FaultRecord.Proof(outcome.isWhole() ? witness.nanos() : null, outcome.evidence()),
+        Stream.concat(was.errors().stream(), outcome.errors().stream()).distinct().toList(),
+        new FaultRecord.Service(
+            was.appliedNanos() == null ? 0 : witness.begun() - entry.endedBefore,
+            was.appliedNanos() == null ? 0 : witness.ok() - entry.okBefore,
+            was.service().leavesMajority()),
+        was.exposure());
   }
 
   List<FaultRecord> records() {

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import minos.cluster.Client.Completion;
 import minos.cluster.Cluster;
+import minos.fault.FamilyTrait;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
 import minos.fault.FaultExposure;
@@ -96,7 +97,7 @@ public final class Nemesis {
    * once.
    */
   public int turns(FaultAction action) {
-    return action.family().isNodeByNode() ? cluster.roles().nodeCount() : 1;
+    return action.family().has(FamilyTrait.NODE_BY_NODE) ? cluster.roles().nodeCount() : 1;
   }
 
   /** The nodes and links that an action would affect. */

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import minos.cluster.NodeRole;
 import minos.cluster.Roles;
 import minos.fault.BuiltInFaultType;
+import minos.fault.FamilyTrait;
 import minos.fault.Fault;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.FaultSchedule.Step;
@@ -219,7 +220,7 @@ public enum SchedulePattern {
   }
 
   private static boolean needsWork(Fault.Family family) {
-    return family.isInsideProcess() || family == Fault.Family.MEMBERS;
+    return family.has(FamilyTrait.INSIDE_PROCESS) || family == Fault.Family.MEMBERS;
   }
 
   /**

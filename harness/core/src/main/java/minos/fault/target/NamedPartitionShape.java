@@ -1,16 +1,16 @@
 package minos.fault.target;
 
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cluster.Grudge;
 import minos.generate.Seed;
@@ -91,38 +91,32 @@ public enum NamedPartitionShape implements PartitionShape {
       throw new IllegalArgumentException(label() + " has no effect on " + nodes.size() + " nodes");
     }
     List<String> shuffled = seed.shuffle(nodes);
+    List<String> leaderFirst =
+        Stream.concat(primaries.stream().limit(1), shuffled.stream())
+            .distinct()
+            .limit(nodes.size())
+            .toList();
     int half = nodes.size() / 2;
     return switch (this) {
-      case ONE -> PartitionShape.islands(shuffled.subList(0, 1), shuffled.subList(1, nodes.size()));
-      case HALVES ->
-          PartitionShape.islands(shuffled.subList(0, half), shuffled.subList(half, nodes.size()));
+      case ONE -> split(shuffled, 1);
+      case HALVES -> split(shuffled, half);
       case RING -> circle(shuffled, (nodes.size() / 2 + 1) / 2);
       case BRIDGE ->
           PartitionShape.islands(
               shuffled.subList(0, half), shuffled.subList(half + 1, nodes.size()));
       case ONE_WAY -> {
-        int receivers = seed.child("deaf").flip() ? half : nodes.size() - half;
-        yield withoutIncoming(
-            shuffled.subList(0, receivers), shuffled.subList(receivers, nodes.size()));
+        List<String> deaf =
+            shuffled.subList(0, seed.child("deaf").flip() ? half : nodes.size() - half);
+        yield dropping(nodes, (node, other) -> deaf.contains(node) && !deaf.contains(other));
       }
-      case LEADER -> {
-        List<String> first =
-            primaries.isEmpty() ? shuffled : startingWith(primaries.getFirst(), shuffled);
-        int few = primaries.isEmpty() ? 1 : 1 + seed.child("company").below((nodes.size() - 1) / 2);
-        yield PartitionShape.islands(first.subList(0, few), first.subList(few, nodes.size()));
-      }
+      case LEADER ->
+          split(
+              leaderFirst,
+              primaries.isEmpty() ? 1 : 1 + seed.child("company").below((nodes.size() - 1) / 2));
       case ALL -> alone(nodes, nodes);
-      case FOLLOWERS -> {
-        List<String> first =
-            primaries.isEmpty() ? shuffled : startingWith(primaries.getFirst(), shuffled);
-        int many = nodes.size() / 2 + 1;
-        yield PartitionShape.islands(first.subList(many, nodes.size()), first.subList(0, many));
-      }
-      case MINORITY_THIRD -> {
-        int few = (nodes.size() - 1) / 3;
-        yield PartitionShape.islands(shuffled.subList(0, few), shuffled.subList(few, nodes.size()));
-      }
-      case RING_BY_CHANCE -> linkedByChance(nodes, seed);
+      case FOLLOWERS -> split(leaderFirst, half + 1);
+      case MINORITY_THIRD -> split(shuffled, (nodes.size() - 1) / 3);
+      case RING_BY_CHANCE -> linkedAtRandom(nodes, seed);
       case NEIGHBOURS -> circle(shuffled, 1);
       case PRIMARIES -> alone(primaries.isEmpty() ? shuffled.subList(0, 1) : primaries, nodes);
     };
@@ -133,69 +127,34 @@ public enum NamedPartitionShape implements PartitionShape {
    * Symmetric; unlike in {@link #RING}, two nodes may reach the same ones, and some may reach more
    * than needed.
    */
-  private static Grudge linkedByChance(List<String> nodes, Seed seed) {
-    Map<String, Set<String>> heard = new TreeMap<>();
-    nodes.forEach(node -> heard.put(node, new TreeSet<>(Set.of(node))));
-    Seed draw = seed;
-    while (true) {
-      String leastConnected = leastConnected(heard, nodes, draw.shuffle(nodes));
-      if (size(heard, leastConnected) > nodes.size() / 2) {
-        return new Grudge(everyoneBut(heard, nodes));
+  private static Grudge linkedAtRandom(List<String> nodes, Seed seed) {
+    Set<List<String>> links = new HashSet<>();
+    BiPredicate<String, String> reaches =
+        (node, other) -> node.equals(other) || links.contains(List.of(node, other));
+    ToLongFunction<String> reached =
+        node -> nodes.stream().filter(other -> reaches.test(node, other)).count();
+    for (Seed draw = seed; ; draw = draw.next().next()) {
+      String node = Collections.min(draw.shuffle(nodes), Comparator.comparingLong(reached));
+      if (reached.applyAsLong(node) > nodes.size() / 2) {
+        return dropping(nodes, reaches.negate());
       }
-      draw = draw.next();
-      List<String> disconnected = new ArrayList<>(draw.shuffle(nodes));
-      disconnected.removeAll(heard.getOrDefault(leastConnected, Set.of()));
-      String other = leastConnected(heard, nodes, disconnected);
-      Objects.requireNonNull(heard.get(leastConnected)).add(other);
-      Objects.requireNonNull(heard.get(other)).add(leastConnected);
-      draw = draw.next();
+      String other =
+          draw.next().shuffle(nodes).stream()
+              .filter(it -> !reaches.test(node, it))
+              .min(Comparator.comparingLong(reached))
+              .orElseThrow();
+      links.addAll(List.of(List.of(node, other), List.of(other, node)));
     }
-  }
-
-  /** Returns the first of the candidates that reach the fewest nodes. */
-  private static String leastConnected(
-      Map<String, Set<String>> heard, List<String> nodes, List<String> candidates) {
-    return candidates.stream()
-        .min(Comparator.comparingInt(node -> size(heard, node)))
-        .orElse(nodes.getFirst());
-  }
-
-  private static int size(Map<String, Set<String>> heard, String node) {
-    return heard.getOrDefault(node, Set.of()).size();
-  }
-
-  private static Map<String, Set<String>> everyoneBut(
-      Map<String, Set<String>> heard, List<String> nodes) {
-    Map<String, Set<String>> drops = new TreeMap<>();
-    heard.forEach((node, all) -> {
-      Set<String> others = new TreeSet<>(nodes);
-      others.removeAll(all);
-      drops.put(node, others);
-    });
-    return drops;
   }
 
   /** Isolates each of these nodes from all others. */
   private static Grudge alone(List<String> isolated, List<String> nodes) {
-    Map<String, Set<String>> heard = new TreeMap<>();
-    for (String node : nodes) {
-      Set<String> all = new TreeSet<>(isolated.contains(node) ? List.of() : nodes);
-      all.removeAll(isolated);
-      all.add(node);
-      heard.put(node, all);
-    }
-    return new Grudge(everyoneBut(heard, nodes));
+    return dropping(nodes, (node, other) -> isolated.contains(node) || isolated.contains(other));
   }
 
-  private static List<String> startingWith(String node, List<String> nodes) {
-    return Stream.concat(Stream.of(node), nodes.stream().filter(other -> !other.equals(node)))
-        .toList();
-  }
-
-  private static Grudge withoutIncoming(List<String> receivers, List<String> unheardSenders) {
-    Map<String, Set<String>> drops = new HashMap<>();
-    receivers.forEach(node -> drops.put(node, new TreeSet<>(unheardSenders)));
-    return new Grudge(drops);
+  /** Separates the first nodes from the rest. */
+  private static Grudge split(List<String> nodes, int first) {
+    return PartitionShape.islands(nodes.subList(0, first), nodes.subList(first, nodes.size()));
   }
 
   /**
@@ -204,15 +163,26 @@ public enum NamedPartitionShape implements PartitionShape {
    * @param reach how many on each side
    */
   private static Grudge circle(List<String> circle, int reach) {
-    int size = circle.size();
-    Map<String, Set<String>> drops = new TreeMap<>();
-    for (int i = 0; i < size; i++) {
-      Set<String> dropped = new HashSet<>();
-      for (int distance = reach + 1; distance < size - reach; distance++) {
-        dropped.add(circle.get((i + distance) % size));
-      }
-      drops.put(circle.get(i), dropped);
+    return dropping(
+        circle,
+        (node, other) -> {
+          int distance = Math.abs(circle.indexOf(node) - circle.indexOf(other));
+          return Math.min(distance, circle.size() - distance) > reach;
+        });
+  }
+
+  /**
+   * @param drops whether a node drops the packets of another one
+   */
+  private static Grudge dropping(List<String> nodes, BiPredicate<String, String> drops) {
+    Map<String, Set<String>> all = new TreeMap<>();
+    for (String node : nodes) {
+      all.put(
+          node,
+          nodes.stream()
+              .filter(other -> !other.equals(node) && drops.test(node, other))
+              .collect(Collectors.toSet()));
     }
-    return new Grudge(drops);
+    return new Grudge(all);
   }
 }

@@ -79,14 +79,8 @@ public final class RunIndex {
    */
   private List<Found> found() throws FileAccessException {
     List<Found> found = new ArrayList<>();
-    if (!Files.isDirectory(results)) {
-      return found;
-    }
-    try (DirectoryStream<Path> tests = Files.newDirectoryStream(results)) {
-      for (Path test : tests) {
-        if (!Files.isDirectory(test, LinkOption.NOFOLLOW_LINKS)) {
-          continue;
-        }
+    try {
+      for (Path test : RunFolder.foldersIn(results)) {
         if (Files.exists(test.resolve("run.json"))) {
           add("", test, found);
         } else {

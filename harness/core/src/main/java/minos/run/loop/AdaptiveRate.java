@@ -35,10 +35,6 @@ final class AdaptiveRate {
     return latency;
   }
 
-  void succeeded(long tookNanos) {
-    latency.add(tookNanos);
-  }
-
   /** When the next operation may begin. */
   long dueNanos() {
     return dueNanos;

@@ -196,7 +196,7 @@ final class GeneratedOperationStarter implements OperationStarter {
         .filter(any -> !todo.isEmpty())
         .ifPresent(this::begin);
     if (completion.type() == Op.Type.OK) {
-      rate.ifPresent(it -> it.succeeded(recorder.nanos() - beganNanos));
+      rate.ifPresent(it -> it.latency().add(recorder.nanos() - beganNanos));
     }
     if (completion.type() == Op.Type.OK && !todo.isEmpty()) {
       for (Invocation next : todo.getFirst().after(invocation)) {

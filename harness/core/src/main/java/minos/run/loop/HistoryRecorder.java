@@ -85,17 +85,7 @@ final class HistoryRecorder implements Nemesis.Witness {
   }
 
   void completed(Op invocation, Completion completion, String node) {
-    Op op =
-        record(
-            new Op(
-                index,
-                nanos(),
-                invocation.process(),
-                completion.type(),
-                invocation.f(),
-                invocation.key(),
-                completion.value(),
-                completion.extra()));
+    Op op = record(invocation.process(), invocation.f(), invocation.key(), completion);
     total.count(op.type());
     Tally tally = tally(op.f());
     tally.count(op.type());
@@ -118,16 +108,7 @@ final class HistoryRecorder implements Nemesis.Witness {
 
   /** Records the invocation or the completion of a fault or of its healing. */
   void nemesis(Invocation asked, Completion said) {
-    record(
-        new Op(
-            index,
-            nanos(),
-            Op.NEMESIS,
-            said.type(),
-            asked.f(),
-            asked.key(),
-            said.value(),
-            said.extra()));
+    record(Op.NEMESIS, asked.f(), asked.key(), said);
   }
 
   RunResult.Counts counts() {
@@ -170,6 +151,10 @@ final class HistoryRecorder implements Nemesis.Witness {
     if (failure != null) {
       throw failure;
     }
+  }
+
+  private Op record(int process, String f, @Nullable Object key, Completion said) {
+    return record(new Op(index, nanos(), process, said.type(), f, key, said.value(), said.extra()));
   }
 
   private Op record(Op op) {

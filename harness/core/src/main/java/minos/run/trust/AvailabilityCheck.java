@@ -1,8 +1,6 @@
 package minos.run.trust;
 
-import java.util.List;
 import java.util.Locale;
-import minos.check.Validity;
 import minos.check.Verdict;
 import minos.run.RunResult.Counts;
 
@@ -30,6 +28,6 @@ public final class AvailabilityCheck {
             operations.begun(),
             PERCENT * operations.ok() / operations.begun(),
             required == 1 ? "all" : String.format(Locale.ROOT, "%.2f %%", PERCENT * required));
-    return new Verdict(Validity.INVALID, NAME, List.of(reason), List.of());
+    return Verdict.invalid(NAME, reason);
   }
 }

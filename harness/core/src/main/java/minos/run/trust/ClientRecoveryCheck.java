@@ -14,7 +14,8 @@ import minos.run.RunResult;
 /**
  * Decides whether clients were served again after the load had ended and all faults were healed.
  */
-public final class ClientRecoveryCheck {
+public record ClientRecoveryCheck(
+    RunResult result, RunResult.Recovery recovery, RunResult.Reads reads) {
   static final String NAME = "recovery";
 
   /** The state of a server that has ended, among {@link RunResult.Reads#answers}. */
@@ -22,23 +23,13 @@ public final class ClientRecoveryCheck {
 
   private static final int NAMED_MAX = 5;
 
-  private final RunResult result;
-  private final RunResult.Recovery recovery;
-  private final RunResult.Reads reads;
-
-  private ClientRecoveryCheck(RunResult result) {
-    this.result = result;
-    this.recovery = result.recovery();
-    this.reads = recovery.reads();
-  }
-
   /**
    * Returns valid if clients were served again. Otherwise the store {@linkplain
    * StoreFailure#DID_NOT_RECOVER did not recover}, which is invalid if the user promised that it
    * would; but if something else may explain it, the result is just unknown.
    */
   static Verdict of(RunResult result) {
-    return new ClientRecoveryCheck(result).verdict();
+    return new ClientRecoveryCheck(result, result.recovery(), result.recovery().reads()).verdict();
   }
 
   private Verdict verdict() {
@@ -46,12 +37,9 @@ public final class ClientRecoveryCheck {
     if (reasons.isEmpty()) {
       return Verdict.valid(NAME);
     }
-    if (!isFaultOfStore()) {
-      return new Verdict(Validity.UNKNOWN, NAME, reasons, List.of());
-    }
     boolean isBroken = recovery.promised() && result.servers().overload().isEmpty();
-    if (!isBroken && haveAllCrashed()) {
-      // Reports then say that a server failed, which is the cause.
+    // If all have crashed, reports say that a server failed, which is the cause.
+    if (!isFaultOfStore() || (!isBroken && haveAllCrashed())) {
       return new Verdict(Validity.UNKNOWN, NAME, reasons, List.of());
     }
     return StoreFailure.DID_NOT_RECOVER.verdict(

@@ -26,7 +26,7 @@ class AdaptiveRateTest {
     for (long now = 0; now < 60 * SECOND; now = Math.max(now, rate.dueNanos())) {
       begins.add(now);
       rate.began(now);
-      rate.succeeded(begins.size() % 10 == 0 ? 2 * SECOND : latencyMillis * 1_000_000);
+      rate.latency().add(begins.size() % 10 == 0 ? 2 * SECOND : latencyMillis * 1_000_000);
     }
     return begins;
   }

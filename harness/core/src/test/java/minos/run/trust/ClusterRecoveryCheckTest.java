@@ -85,7 +85,8 @@ class ClusterRecoveryCheckTest {
     RunResult calm =
         new RunResult(
             new RunResult.Operations(Map.of(), Map.of(), Map.of(), Coverage.NONE),
-            new RunPlan.Faults(List.of(), FaultSchedule.NONE, Optional.empty(), new Seed(0), false),
+            new RunPlan.Faults(
+                List.of(), FaultSchedule.NONE, Optional.empty(), new Seed(0), false, true),
             List.of(),
             new RunResult.Servers(List.of(), Optional.empty(), 1, false),
             List.of(),
