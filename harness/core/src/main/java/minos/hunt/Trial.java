@@ -17,16 +17,15 @@ import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.UnexpectedReplyException;
-import minos.fault.inject.ActiveFaultJournal;
 import minos.history.History;
 import minos.history.Op;
 import minos.run.RunnableTest;
 import minos.run.Test;
 import minos.run.TimedCheck;
 import minos.run.Workload;
-import minos.run.loop.ClusterRun;
-import minos.run.loop.ClusterRun.FinalCheck;
+import minos.run.loop.FinalCheck;
 import minos.run.loop.RunAbortedException;
+import minos.run.loop.Runner;
 import minos.run.trust.RunFindings;
 import minos.time.CpuTime;
 import minos.time.Time;
@@ -69,16 +68,12 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
       return !detections.isEmpty();
     }
 
-    Set<BugDetector> caughtBy() {
-      return detections.keySet();
-    }
-
     FlawResult.Example example(TrialConditions conditions, Test of) {
       BugDetector first = first();
       return new FlawResult.Example(
           conditions,
           of,
-          Set.copyOf(caughtBy()),
+          Set.copyOf(detections.keySet()),
           first,
           Objects.requireNonNull(detections.get(first)).what());
     }
@@ -127,14 +122,9 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
     List<Op> history = new ArrayList<>();
     try (Cluster cluster = system.start(setup, time)) {
 
-      ClusterRun active =
-          new ClusterRun(
-              run.plan(cluster),
-              cluster,
-              time,
-              history::add,
-              ActiveFaultJournal.NONE,
-              status -> requireTime(isOver));
+      Runner active =
+          new Runner(run.plan(cluster), cluster, time, history::add, status -> requireTime(isOver));
+
       RunFindings findings =
           active.run(
               run,
@@ -150,14 +140,11 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
       return new Outcome(
           seen, doubt, cluster.flawDeviations(), time.nanos(), CpuTime.nanos() - begun);
     } catch (UnexpectedReplyException e) {
-      Detection detection = new Detection(time.nanos(), String.valueOf(e.getMessage()));
+      String what = String.valueOf(e.getMessage());
+      boolean counts = detectors.contains(BugDetector.HISTORY);
       return new Outcome(
-          detectors.contains(BugDetector.HISTORY)
-              ? Map.of(BugDetector.HISTORY, detection)
-              : Map.of(),
-          detectors.contains(BugDetector.HISTORY)
-              ? Optional.empty()
-              : Optional.of(detection.what()),
+          counts ? Map.of(BugDetector.HISTORY, new Detection(time.nanos(), what)) : Map.of(),
+          counts ? Optional.empty() : Optional.of(what),
           test.deployment().flaws().isEmpty() ? OptionalLong.empty() : OptionalLong.of(1),
           time.nanos(),
           CpuTime.nanos() - begun);

@@ -1,6 +1,5 @@
 package minos.results;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import minos.cluster.BrokenOff;
+import minos.fault.FamilyTrait;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
 import minos.fault.inject.ActiveFaultJournal;
@@ -121,10 +121,9 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
 
     /** The faults that have to be healed; empty if there are none. */
     Optional<BrokenOff> brokenOff() {
-      return inForce.isEmpty()
-          ? Optional.empty()
-          : Optional.of(
-              new BrokenOff(run, inForce.values().stream().anyMatch(Family::isInsideProcess)));
+      boolean isInside =
+          inForce.values().stream().anyMatch(family -> family.has(FamilyTrait.INSIDE_PROCESS));
+      return inForce.isEmpty() ? Optional.empty() : Optional.of(new BrokenOff(run, isInside));
     }
 
     /** Records that nothing is left to clean up, so that the next start ignores this run. */
@@ -168,17 +167,11 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
   /** Reads the complete lines; the fault in an incomplete line was never injected. */
   private static List<JsonNode> lines(Path file) throws FileAccessException {
     try {
-      return Files.readAllLines(file).stream().flatMap(line -> parsed(line).stream()).toList();
+      return Files.readAllLines(file).stream()
+          .flatMap(line -> JsonTrees.tryParse(line).stream())
+          .toList();
     } catch (IOException e) {
       throw FileAccessException.reading(file, e);
-    }
-  }
-
-  private static Optional<JsonNode> parsed(String line) {
-    try {
-      return line.isBlank() ? Optional.empty() : Optional.of(JsonTrees.parse(line));
-    } catch (JsonProcessingException e) {
-      return Optional.empty();
     }
   }
 }

@@ -7,7 +7,6 @@ import minos.check.Counterexamples;
 import minos.check.Verdict;
 import minos.cluster.Mishap;
 import minos.history.History;
-import minos.history.Op;
 import minos.history.Operation;
 
 /**
@@ -40,21 +39,7 @@ public record FailedRun<R>(
 
   /** A copy whose schedule has the operations that the workload has generated. */
   FailedRun<R> withItsOperations() {
-    List<Op> ops =
-        history.operations().stream()
-            .map(Operation::invocation)
-            .map(op -> RunSchedule.at(op, op.time(), op.process() % schedule.clients()))
-            .toList();
-    RunSchedule fixed =
-        new RunSchedule(
-            ops,
-            List.of(),
-            schedule.faults(),
-            schedule.nodes(),
-            schedule.firstNode(),
-            schedule.clients(),
-            schedule.seed(),
-            schedule.mishaps());
+    RunSchedule fixed = schedule.replaying(RunSchedule.invocations(history, schedule.clients()));
     return schedule.load().isEmpty()
         ? this
         : new FailedRun<>(fixed, history, contradiction, mishaps, recording);

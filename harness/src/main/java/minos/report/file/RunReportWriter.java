@@ -1,19 +1,17 @@
 package minos.report.file;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import minos.check.proof.MissingWrites;
 import minos.history.Op;
 import minos.history.Operation;
 import minos.history.write.JsonLines;
+import minos.local.Folders;
 import minos.report.html.HtmlReport;
 import minos.report.picture.Contradiction;
 import minos.report.picture.ContradictionImage;
@@ -38,10 +36,9 @@ public final class RunReportWriter {
    */
   public static RunReport write(RunOutcome outcome) throws FileAccessException {
     RunFolder folder = outcome.folder();
-    RunReport outside = report(outcome);
+    RunReport outside = RunReport.of(outcome);
     RunReport report =
-        outside.withContext(
-            NodeActivity.of(outcome, outside), EarlierOccurrences.of(outcome, outside));
+        outside.withContext(NodeActivity.of(outside), EarlierOccurrences.of(outside));
     if (report.contradiction().isPresent()) {
       Contradiction found = report.contradiction().get();
       folder.write(RunReport.COUNTEREXAMPLE, TerminalReport.counterexample(report, found));
@@ -56,21 +53,9 @@ public final class RunReportWriter {
 
   /** Writes only {@code figures.json}, for runs that can be reproduced from their seed. */
   public static RunReport writeFigures(RunOutcome outcome) throws FileAccessException {
-    RunReport report = report(outcome);
+    RunReport report = RunReport.of(outcome);
     outcome.folder().write(StatisticsJson.FILE, StatisticsJson.of(report));
     return report;
-  }
-
-  /** Creates the report without writing a file. */
-  public static RunReport report(RunOutcome outcome) {
-    return RunReport.of(
-        outcome.info(),
-        outcome.folder().path().toString(),
-        outcome.history(),
-        outcome.verdict(),
-        outcome.faults(),
-        outcome.coverage(),
-        outcome.checkNanos());
   }
 
   /**
@@ -90,19 +75,12 @@ public final class RunReportWriter {
       operation.completion().ifPresent(ops::add);
     }
     ops.sort(Comparator.comparingLong(Op::index));
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    try {
-      JsonLines.write(ops, out);
-    } catch (IOException e) {
-      throw new IllegalStateException("unexpected I/O error while formatting the history", e);
-    }
-    return out.toString(StandardCharsets.UTF_8);
+    return ops.stream().map(op -> JsonLines.line(op) + "\n").collect(Collectors.joining());
   }
 
   private static List<String> linked(Path folder) throws FileAccessException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      return files
-          .filter(Files::isRegularFile)
+    try {
+      return Folders.files(folder).stream()
           .map(file -> folder.relativize(file).toString().replace('\\', '/'))
           .filter(file -> !file.startsWith("."))
           .sorted()

@@ -3,7 +3,6 @@ package minos.report.file;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.nio.file.Files;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import minos.json.JsonTrees;
@@ -16,7 +15,6 @@ import minos.report.statistics.ReplicationStatistics;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import minos.schema.StoredJsonFormat;
-import minos.schema.UnreadableJsonException;
 
 /** Writes {@code figures.json}: the statistics of a run. */
 final class StatisticsJson {
@@ -38,7 +36,7 @@ final class StatisticsJson {
         .put("rate", figures.rate());
     put(root, run.availability().share(0, run.end()));
     root.put("p50Nanos", figures.all().p50()).put("p99Nanos", figures.all().p99());
-    ReplicationStatistics replication = run.figures().replication();
+    ReplicationStatistics replication = run.replication();
     root.put("okShare", replication.okShare());
     replication.messages().ifPresent(number -> root.put("messages", number));
     replication.perOperation().ifPresent(number -> root.put("messagesPerOp", number));
@@ -46,7 +44,7 @@ final class StatisticsJson {
         .stable()
         .ifPresent(stable ->
             root.putObject("stable")
-                .put("elements", stable.elements())
+                .put("elements", stable.count())
                 .put("p50Nanos", stable.p50())
                 .put("p95Nanos", stable.p95())
                 .put("p99Nanos", stable.p99())
@@ -91,15 +89,9 @@ final class StatisticsJson {
 
   /** Reads the sentence about the contradiction; empty without one, and before version 0.4.0. */
   static Optional<String> sentence(RunFolder folder) throws FileAccessException {
-    if (!Files.exists(folder.path().resolve(FILE))) {
-      return Optional.empty();
-    }
-    try {
-      JsonNode root = StoredJsonFormat.FIGURES.read(FILE, folder.read(FILE));
-      return Optional.ofNullable(root.path(CONTRADICTION).path(SENTENCE).textValue());
-    } catch (UnreadableJsonException e) {
-      throw new FileAccessException(String.valueOf(e.getMessage()));
-    }
+    return folder
+        .readJson(StoredJsonFormat.FIGURES, root -> root.path(CONTRADICTION).path(SENTENCE))
+        .map(JsonNode::textValue);
   }
 
   private static void put(ObjectNode node, OptionalDouble availability) {

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import minos.cluster.Client.Completion;
 import minos.cluster.Cluster;
+import minos.fault.FamilyTrait;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
 import minos.fault.FaultExposure;
@@ -34,7 +35,7 @@ public final class Nemesis {
    * new store may need all of its nodes to find out that none has lost data.
    */
   private static final FaultOutcome TOO_EARLY =
-      FaultOutcome.notApplicable(List.of("not applicable: no client request has succeeded yet"));
+      FaultOutcome.notApplicable("no client request has succeeded yet");
 
   private static final long PATIENCE_NANOS = Duration.ofSeconds(15).toNanos();
   private static final long PAUSE_NANOS = Duration.ofMillis(100).toNanos();
@@ -96,7 +97,7 @@ public final class Nemesis {
    * once.
    */
   public int turns(FaultAction action) {
-    return action.family().isNodeByNode() ? cluster.roles().nodeCount() : 1;
+    return action.family().has(FamilyTrait.NODE_BY_NODE) ? cluster.roles().nodeCount() : 1;
   }
 
   /** The nodes and links that an action would affect. */
@@ -206,12 +207,8 @@ public final class Nemesis {
         || !log.wasDisturbed(number, hit.nodes(), cluster.takeover().toNanos())) {
       return outcome;
     }
-    return new FaultOutcome(
-        hit,
-        outcome.errors(),
-        List.of(),
-        FaultExposure.harmless(
-            "it failed during or just after another fault: " + outcome.errors().getFirst()));
+    String why = "it failed during or just after another fault: " + outcome.errors().getFirst();
+    return new FaultOutcome(hit, outcome.errors(), List.of()).with(FaultExposure.harmless(why));
   }
 
   /**
@@ -224,7 +221,7 @@ public final class Nemesis {
             && hit != null
             && hit.nodes().isEmpty()
             && !hit.equals(FaultValue.Nodes.NOBODY)
-        ? FaultOutcome.notApplicable(List.of("not applicable: it would hit no node and no link"))
+        ? FaultOutcome.notApplicable("it would hit no node and no link")
         : outcome;
   }
 

@@ -2,6 +2,7 @@ package minos.run.loop;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import minos.cluster.Client.Completion;
@@ -12,6 +13,7 @@ import minos.run.Coverage;
 import minos.run.OperationEffect;
 import minos.run.RunResult;
 import minos.run.readback.ChangedObjects;
+import minos.run.trust.SuccessRate;
 import minos.time.Time;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -83,20 +85,11 @@ final class HistoryRecorder implements Nemesis.Witness {
   }
 
   void completed(Op invocation, Completion completion, String node) {
-    Op op =
-        record(
-            new Op(
-                index,
-                nanos(),
-                invocation.process(),
-                completion.type(),
-                invocation.f(),
-                invocation.key(),
-                completion.value(),
-                completion.extra()));
+    Op op = record(invocation.process(), invocation.f(), invocation.key(), completion);
     total.count(op.type());
-    tally(op.f()).count(op.type());
-    tally(op.f()).note(completion.extra().get("error"));
+    Tally tally = tally(op.f());
+    tally.count(op.type());
+    tally.firstError = tally.firstError.or(() -> SuccessRate.error(op));
     observer.completed(invocation, node, op.type(), op.time());
     if (op.type() == Op.Type.FAIL) {
       changed.failed(invocation);
@@ -109,22 +102,13 @@ final class HistoryRecorder implements Nemesis.Witness {
           answering,
           new Coverage.Successes(changes ? 0 : 1, changes ? 1 : 0),
           Coverage.Successes::plus);
-      tally(op.f()).latency.recordValue(op.time() - invocation.time());
+      tally.latency.recordValue(op.time() - invocation.time());
     }
   }
 
   /** Records the invocation or the completion of a fault or of its healing. */
   void nemesis(Invocation asked, Completion said) {
-    record(
-        new Op(
-            index,
-            nanos(),
-            Op.NEMESIS,
-            said.type(),
-            asked.f(),
-            asked.key(),
-            said.value(),
-            said.extra()));
+    record(Op.NEMESIS, asked.f(), asked.key(), said);
   }
 
   RunResult.Counts counts() {
@@ -136,27 +120,14 @@ final class HistoryRecorder implements Nemesis.Witness {
     return Map.copyOf(successes);
   }
 
-  Map<String, RunResult.Counts> countsByF() {
-    Map<String, RunResult.Counts> counts = new TreeMap<>();
-    tallies.forEach((f, tally) -> counts.put(f, tally.counts()));
-    return counts;
-  }
-
-  /** The first error of each kind of operation. */
-  Map<String, String> errorsByF() {
-    Map<String, String> errors = new TreeMap<>();
+  RunResult.Operations operations(Coverage coverage) {
+    var all = new RunResult.Operations(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), coverage);
     tallies.forEach((f, tally) -> {
-      if (tally.error != null) {
-        errors.put(f, tally.error);
-      }
+      all.counts().put(f, tally.counts());
+      tally.firstError.ifPresent(error -> all.errors().put(f, error));
+      all.latencies().put(f, tally.latency);
     });
-    return errors;
-  }
-
-  Map<String, Histogram> latenciesByF() {
-    Map<String, Histogram> latencies = new TreeMap<>();
-    tallies.forEach((f, tally) -> latencies.put(f, tally.latency));
-    return latencies;
+    return all;
   }
 
   /**
@@ -182,6 +153,10 @@ final class HistoryRecorder implements Nemesis.Witness {
     }
   }
 
+  private Op record(int process, String f, @Nullable Object key, Completion said) {
+    return record(new Op(index, nanos(), process, said.type(), f, key, said.value(), said.extra()));
+  }
+
   private Op record(Op op) {
     throwIfFailed();
     index++;
@@ -203,13 +178,7 @@ final class HistoryRecorder implements Nemesis.Witness {
     private long ok;
     private long fail;
     private long info;
-    private @Nullable String error;
-
-    void note(@Nullable Object said) {
-      if (error == null && said != null) {
-        error = said.toString();
-      }
-    }
+    private Optional<String> firstError = Optional.empty();
 
     void count(Op.Type type) {
       switch (type) {

@@ -1,5 +1,7 @@
 package minos.report.html.trace;
 
+import static minos.report.picture.OperationSpan.seconds;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -7,8 +9,7 @@ import minos.history.Op;
 import minos.report.FaultPeriod;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.picture.OperationSpan;
-import minos.report.run.RunReport;
-import minos.results.logs.NodeLogMerger;
+import minos.results.logs.NodeLogs;
 import minos.trace.RunTrace;
 import minos.trace.TracedNodeEvent;
 
@@ -26,13 +27,13 @@ final class TimelineTable {
 
   private final RunTrace trace;
   private final TraceFocus focus;
-  private final List<NodeLogMerger.Line> log;
+  private final List<NodeLogs.Line> log;
   private final List<Row> rows = new ArrayList<>();
 
   /**
    * @param log lines of all nodes, ordered by time
    */
-  TimelineTable(RunTrace trace, TraceFocus focus, List<NodeLogMerger.Line> log) {
+  TimelineTable(RunTrace trace, TraceFocus focus, List<NodeLogs.Line> log) {
     this.trace = trace;
     this.focus = focus;
     this.log = log;
@@ -85,7 +86,7 @@ final class TimelineTable {
   }
 
   private void fault(FaultPeriod fault, long first, long last) {
-    String since = fault.from() < first ? " since " + RunReport.seconds(fault.from()) : "";
+    String since = fault.from() < first ? " since " + seconds(fault.from()) : "";
     rows.add(new Row(Math.max(first, fault.from()), -1, fault.label() + since, "fault"));
     if (fault.to() <= last) {
       rows.add(new Row(fault.to(), -1, "end of " + fault.label(), "fault"));
@@ -100,7 +101,7 @@ final class TimelineTable {
     markup.close().close().open("tbody");
     for (Row row : rows) {
       markup.open("tr", "class", row.look());
-      markup.leaf("td", RunReport.seconds(row.nanos()), "class", "number");
+      markup.leaf("td", seconds(row.nanos()), "class", "number");
       if (row.column() < 0) {
         markup.leaf("td", row.text(), "colspan", columns);
       } else {
