@@ -120,6 +120,21 @@ public final class CallsByObject {
     return new Call(columns.fAt(columns.f(op)), argument, known, result);
   }
 
+  /**
+   * Whether the call of an operation never changes the state.
+   *
+   * @throws IllegalArgumentException if the model does not know the operation; names it
+   */
+  public static <S> boolean onlyReads(Model<S> model, Call call, Columns columns, int op) {
+    try {
+      var unused = model.step(model.initial(), call);
+      return model.onlyReads(call);
+    } catch (IllegalArgumentException e) {
+      long index = columns.operation(op).invocation().index();
+      throw new IllegalArgumentException("at index %d, %s".formatted(index, e.getMessage()), e);
+    }
+  }
+
   private Calls calls(int key, IntPredicate assertsNothing) {
     int from = byKey.starts()[key];
     int to = byKey.starts()[key + 1];
@@ -141,26 +156,18 @@ public final class CallsByObject {
         events[ranks++] = 2 * callOf[operation] + 1;
       }
     }
-    return ranked(Arrays.copyOf(op, size), Arrays.copyOf(events, ranks));
-  }
-
-  private Calls ranked(int[] op, int[] events) {
-    int[] invoked = new int[op.length];
-    int[] returned = new int[op.length];
-    Arrays.fill(returned, Calls.NEVER);
-    for (int rank = 0; rank < events.length; rank++) {
-      int call = events[rank] >> 1;
-      if ((events[rank] & 1) == 0) {
-        invoked[call] = rank;
-      } else {
-        returned[call] = rank;
-      }
-    }
-    return new Calls(columns, op, new int[0], 0, invoked, returned, events);
+    return Calls.ranked(
+        columns, Arrays.copyOf(op, size), new int[0], 0, Arrays.copyOf(events, ranks));
   }
 
   /** Calls with kinds, and the state transitions of the model for these kinds. */
-  public record SearchInput(Calls calls, StateTransitions steps) {}
+  public record SearchInput(Calls calls, StateTransitions steps) {
+    /** Whether the result of some completed call depends on the state. */
+    public boolean observes() {
+      return IntStream.range(0, calls.size())
+          .anyMatch(call -> !calls.isCrashed(call) && steps.observes(calls.kind()[call]));
+    }
+  }
 
   /** Assigns kinds to calls, and asks the model about each kind once. */
   private final class Kinds {
@@ -174,15 +181,8 @@ public final class CallsByObject {
       int kind = number(op);
       if (kind == kinds.size()) {
         Call call = call(columns, op);
-        try {
-          kinds.add(call);
-          assertsNothing.add(changesNothing(model, call) && !call.known());
-        } catch (IllegalArgumentException e) {
-          throw new IllegalArgumentException(
-              "at index %d, %s"
-                  .formatted(columns.operation(op).invocation().index(), e.getMessage()),
-              e);
-        }
+        assertsNothing.add(onlyReads(model, call, columns, op) && !call.known());
+        kinds.add(call);
       }
       return assertsNothing.get(kind);
     }
@@ -192,11 +192,6 @@ public final class CallsByObject {
       long result = known ? columns.result(op) : 0;
       int value = values.of((long) columns.argument(op) << 32 | result);
       return numbers.of((long) value << 32 | 2L * columns.f(op) | (known ? 1 : 0));
-    }
-
-    private static <S> boolean changesNothing(Model<S> model, Call call) {
-      var unused = model.step(model.initial(), call);
-      return model.onlyReads(call);
     }
 
     Calls numbered(Calls calls) {

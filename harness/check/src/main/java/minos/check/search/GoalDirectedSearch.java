@@ -1,6 +1,8 @@
 package minos.check.search;
 
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -8,6 +10,7 @@ import minos.check.calls.Calls;
 import minos.check.calls.RegisterTransitions;
 import minos.check.calls.StateTransitions;
 import minos.check.search.ChoiceOrder.Style;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Searches depth-first for one order that explains all calls; {@link ChoiceOrder} says which
@@ -44,7 +47,7 @@ final class GoalDirectedSearch {
   private final long[] current;
   private final SearchConfigurationSet seen;
   private final BacktrackStack branches;
-  private final Optional<ValueReachabilityCheck> sources;
+  private final @Nullable ValueReachabilityCheck sources;
   private final ChoiceOrder order;
   private final SplittableRandom random = new SplittableRandom(1);
   private int position;
@@ -87,7 +90,10 @@ final class GoalDirectedSearch {
     current = start;
     seen = moves.configurations();
     branches = new BacktrackStack(current.length);
-    sources = ValueReachabilityCheck.of(calls, steps, moves);
+    sources =
+        steps instanceof RegisterTransitions values
+            ? new ValueReachabilityCheck(calls, values, moves)
+            : null;
     order = new ChoiceOrder(moves, branches, style);
   }
 
@@ -110,7 +116,7 @@ final class GoalDirectedSearch {
       SearchBudget budget,
       Style style,
       List<ResumeState> starts) {
-    Optional<SearchResult.Refused> refused = Optional.empty();
+    List<SearchResult.Refused> refused = new ArrayList<>();
     boolean gaveUp = false;
     for (ResumeState start : starts) {
       int ways = new SearchMoves(calls, steps, null, SearchOptimizations.ALL).at(start).size();
@@ -121,25 +127,17 @@ final class GoalDirectedSearch {
             new GoalDirectedSearch(budget, style, moves, first, Patience.USUAL);
         search.isWhole = false;
         Optional<SearchResult> found = search.run();
-        if (found.isPresent() && found.get() instanceof SearchResult.Explained) {
+        if (found.orElse(null) instanceof SearchResult.Refused one) {
+          refused.add(one);
+        } else if (found.isPresent()) {
           return found;
         }
         gaveUp |= found.isEmpty();
-        refused = later(calls, refused, found);
       }
     }
-    return gaveUp ? Optional.empty() : refused.map(found -> found);
-  }
-
-  /** Returns the result whose refused call returned later. */
-  private static Optional<SearchResult.Refused> later(
-      Calls calls, Optional<SearchResult.Refused> one, Optional<SearchResult> other) {
-    if (other.isPresent()
-        && other.get() instanceof SearchResult.Refused found
-        && (one.isEmpty() || calls.returned()[found.call()] > calls.returned()[one.get().call()])) {
-      return Optional.of(found);
-    }
-    return one;
+    Comparator<SearchResult.Refused> byReturn =
+        Comparator.comparingInt(one -> calls.returned()[one.call()]);
+    return gaveUp ? Optional.empty() : refused.stream().max(byReturn).map(last -> last);
   }
 
   /** Returns the order that was found; empty if there is none, or if the search gave up. */
@@ -289,7 +287,7 @@ final class GoalDirectedSearch {
     if (position == furthest) {
       statesThere.set(SearchMoves.state(current));
     }
-    if (sources.isPresent() && !sources.get().suffice(current, calls.returned()[call])) {
+    if (sources != null && !sources.suffice(current, calls.returned()[call])) {
       cut = true;
       return;
     }

@@ -1,6 +1,7 @@
 package minos.check.anomaly.dependency;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import minos.check.anomaly.AnomalyType.Kind;
-import minos.check.anomaly.FoundAnomaly;
 import minos.check.anomaly.Isolation.Order;
 import minos.check.anomaly.graph.DependencyGraph;
 import minos.check.anomaly.transaction.MicroOp;
@@ -80,34 +80,29 @@ final class RegisterDependencyFinder extends DependencyFinder {
       return;
     }
     if (write.isEmpty()) {
-      note(Kind.GARBAGE_READ, reader, read, "nobody ever wrote that");
+      report(Kind.GARBAGE_READ, reader, key, value, "but nobody ever wrote that");
       return;
     }
     int writer = write.get().transaction();
     if (writer == reader) {
       if (write.get().place() >= own) {
-        note(Kind.FUTURE_READ, reader, read, "wrote that itself only later");
+        report(Kind.FUTURE_READ, reader, key, value, "but wrote that itself only later");
       }
     } else if (transactions.get(writer).isAborted()) {
-      note(Kind.G1A, reader, read, where(writer) + " wrote that", writer);
+      report(Kind.G1A, reader, key, value, "but " + where(writer) + " wrote that", writer);
     } else {
       seen.add(writer);
       graph.edge(writer, reader, DependencyGraph.WR, key);
       if (!write.get().last()) {
-        note(Kind.G1B, reader, read, where(writer) + " wrote that and then overwrote it", writer);
+        report(
+            Kind.G1B,
+            reader,
+            key,
+            value,
+            "but " + where(writer) + " wrote that and then overwrote it",
+            writer);
       }
     }
-  }
-
-  private void note(Kind kind, int reader, MicroOp read, String why, Integer... writer) {
-    found.add(
-        FoundAnomaly.of(
-            kind,
-            "%s read %s as %s, but %s"
-                .formatted(
-                    where(reader), keyName(read.key()), Objects.toString(read.value(), "nil"), why),
-            reader,
-            writer));
   }
 
   private void finds(TransactionKeyEffect access, int reader, Key key) {
@@ -147,34 +142,25 @@ final class RegisterDependencyFinder extends DependencyFinder {
   }
 
   private void byTime(int number, Key key, int[] writers, RangeEdgeBuilder all) {
+    int[] begins = Arrays.stream(writers).map(transactions::invoked).toArray();
     key.written.forEach((writer, version) -> {
       int completed = transactions.get(writer).completed();
       all.edges(
-          writer, after(writers, completed), DependencyGraph.WW | DependencyGraph.REALTIME, number);
+          writer, after(begins, completed), DependencyGraph.WW | DependencyGraph.REALTIME, number);
       int known = completed;
       for (int reader : version.readers) {
         known = Math.min(known, transactions.get(reader).completed());
       }
-      int later = after(writers, known);
+      int later = after(begins, known);
       for (int reader : version.readers) {
         all.edges(reader, later, DependencyGraph.RW | DependencyGraph.REALTIME, number);
       }
     });
   }
 
-  /** Index of the first writer that began after an event. */
-  private int after(int[] writers, int event) {
-    int low = 0;
-    int high = writers.length;
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (transactions.get(writers[middle]).invoked() > event) {
-        high = middle;
-      } else {
-        low = middle + 1;
-      }
-    }
-    return low;
+  /** Index of the first writer that began after a completion. */
+  private static int after(int[] begins, int completed) {
+    return -Arrays.binarySearch(begins, completed) - 1;
   }
 
   /**

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import minos.history.Columns;
 import minos.history.DenseNumbering;
+import minos.history.Indices;
 import minos.history.Operation;
 import minos.history.Values;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +48,7 @@ public final class Transactions {
   private final int[] operations;
   private final Values values;
   private final StepColumns steps;
-  private final StepsByKey byKey;
+  private final Indices.Groups byKey;
   private final WriteIndex writes;
   private @Nullable List<RecordedTransaction> all;
 
@@ -60,7 +61,7 @@ public final class Transactions {
     operations = source.operations();
     this.values = values;
     this.steps = steps;
-    byKey = new StepsByKey(steps, source.keys().size());
+    byKey = Indices.grouped(steps.size(), source.keys().size(), steps::key);
     writes = new WriteIndex(this);
   }
 
@@ -100,7 +101,8 @@ public final class Transactions {
     return steps;
   }
 
-  public StepsByKey byKey() {
+  /** The steps of each key, in order of invocation. */
+  public Indices.Groups byKey() {
     return byKey;
   }
 
@@ -143,12 +145,7 @@ public final class Transactions {
 
   /** The committed transactions in order of completion. */
   public int[] byCompletion() {
-    return IntStream.range(0, size())
-        .filter(this::isCommitted)
-        .mapToLong(number -> (long) completed(number) << 32 | number)
-        .sorted()
-        .mapToInt(one -> (int) one)
-        .toArray();
+    return Indices.sorted(IntStream.range(0, size()).filter(this::isCommitted), this::completed);
   }
 
   /** All transactions as objects, which need much memory. */
@@ -170,21 +167,25 @@ public final class Transactions {
   private RecordedTransaction create(int number) {
     List<MicroOp> own = new ArrayList<>(steps.start(number + 1) - steps.start(number));
     for (int step = steps.start(number); step < steps.start(number + 1); step++) {
-      MicroOp.Kind kind =
-          steps.reads(step)
-              ? MicroOp.Kind.READ
-              : areLists() ? MicroOp.Kind.APPEND : MicroOp.Kind.WRITE;
       int value = steps.value(step);
-      own.add(new MicroOp(kind, steps.key(step), value, values.get(value)));
+      own.add(new MicroOp(steps.reads(step), steps.key(step), value, values.get(value)));
     }
-    RecordedTransaction.Fate fate =
-        isCommitted(number)
-            ? RecordedTransaction.Fate.COMMITTED
-            : isAborted(number)
-                ? RecordedTransaction.Fate.ABORTED
-                : RecordedTransaction.Fate.UNKNOWN;
     return new RecordedTransaction(
-        number, fate, process(number), invoked(number), completed(number), own);
+        number,
+        isCommitted(number),
+        isAborted(number),
+        process(number),
+        invoked(number),
+        completed(number),
+        own);
+  }
+
+  /** What a transaction did to one of its keys. */
+  public TransactionKeyEffect effect(int transaction, int key) {
+    return TransactionKeyEffect.of(get(transaction), areLists()).stream()
+        .filter(effect -> effect.key() == key)
+        .findFirst()
+        .orElseThrow();
   }
 
   public int keys() {

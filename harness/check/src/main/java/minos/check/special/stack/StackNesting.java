@@ -4,8 +4,9 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import minos.check.special.CallSorting;
 import minos.check.special.SpecializedAlgorithm;
+import minos.check.special.ValueLifetimes;
+import minos.history.Indices;
 
 /**
  * Nests the values of a stack: decides how far down each one was, and so when it was pushed and
@@ -56,22 +57,12 @@ final class StackNesting {
    */
   StackNesting(ValueLifetimes lives, int[] values, int all) {
     this.lives = lives;
-    this.values = CallSorting.sorted(values, lives::putEnded);
-    coverage = new CoverageTree(covered());
+    this.values = Indices.sorted(values, lives::putEnded);
+    coverage = new CoverageTree(lives.inside(values));
     begun = new int[values.length];
     order = new int[values.length];
     pushedAt = new int[all];
     poppedAt = new int[all];
-  }
-
-  private int[] covered() {
-    int[] changes = new int[lives.end() + 1];
-    for (int value : values) {
-      changes[lives.putEnded(value)]++;
-      changes[gone(value)]--;
-    }
-    Arrays.parallelPrefix(changes, Integer::sum);
-    return changes;
   }
 
   /** The first moment at which the value may no longer be in the stack. */
@@ -86,7 +77,7 @@ final class StackNesting {
 
   /** Nests all values; returns false if some cannot be nested. */
   boolean nest() {
-    int[] byBegin = CallSorting.sorted(values, lives::putBegan);
+    int[] byBegin = Indices.sorted(values, lives::putBegan);
     int next = 0;
     for (int first : values) {
       while (!nested.get(first)) {
